@@ -1,6 +1,5 @@
 package io.swell.controller;
 
-import akka.actor.typed.ActorRef;
 import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.QueueLimits;
@@ -11,14 +10,17 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.BacklogCommand;
 import io.swell.shared.protocol.BacklogCommand.ReadBacklog;
-import io.swell.shared.protocol.BacklogCommand.StandBy;
+import io.swell.shared.protocol.BacklogOffer;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
-import io.swell.shared.protocol.ControllerCommand.OfferBacklog;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BacklogReaders {
 
-    /** A reader that is silent for so long is replaced. */
-    private static final long SILENT_MICROS = TimeUnit.SECONDS.toMicros(5);
-
-    /** So is one that fails for so long, since the cause may be its own connection. */
+    /** A reader that fails for so long is replaced, since the cause may be its own connection. */
     private static final long FAILING_MICROS = TimeUnit.SECONDS.toMicros(30);
 
     /** A deployment without offers for so long is no worker any more. */
@@ -41,21 +40,25 @@ final class BacklogReaders {
     /** The reader of one deployment. */
     private static final class Reader {
         @Nullable
-        ActorRef<BacklogCommand> ref;
+        Object process;
 
         final JobFlow flow = new JobFlow();
         boolean takesOver;
         boolean hasRead;
         long offeredMicros;
-        long heardMicros;
         long workedMicros;
         int size = BacklogCommand.NO_SIZE;
+
+        boolean needsSuccessor(long nowMicros) {
+            return process == null || nowMicros - workedMicros >= FAILING_MICROS;
+        }
     }
 
     private final ControllerState state;
     private final Autoscaler autoscaler;
     private final ObjIntConsumer<DeploymentId> grant;
     private final Map<DeploymentId, Reader> readers = new HashMap<>();
+    private final Set<DeploymentId> vacant = new LinkedHashSet<>();
 
     /** @param grant saves a target that was adopted */
     BacklogReaders(ControllerState state, ObjIntConsumer<DeploymentId> grant) {
@@ -64,47 +67,59 @@ final class BacklogReaders {
         this.grant = grant;
     }
 
-    /** Takes in an offer and answers it. */
-    void take(OfferBacklog offer, long nowMicros) {
+    /**
+     * Takes in an offer, and returns the command if its process is the reader. A reader's offer must be repeated about once a second.
+     *
+     * @param process identifies the sender
+     */
+    Optional<ReadBacklog> take(Object process, BacklogOffer offer, long nowMicros) {
         DeploymentId id = offer.deployment();
         Reader reader = readers.computeIfAbsent(id, first -> new Reader());
         reader.offeredMicros = nowMicros;
+        reader.flow.heard(process, offer.replicas(), offer.listener());
         state.fleet().setWorkers(id, !offer.scaleTarget());
         DeploymentConfig config = state.specs().config(id);
         if (config == null || config.hosted() == offer.scaleTarget()) {
             forgetSize(id, reader);
-            reader.ref = null;
+            reader.process = null;
             autoscaler.limit(
                     id,
                     QueueLimits.unknown(
                             offer.scaleTarget()
                                     ? "a scale target needs hosted = false"
                                     : "a worker needs hosted = true"));
-            offer.replyTo().tell(new StandBy(state.term()));
-        } else {
-            choose(reader, offer, nowMicros);
-            offer.replicas()
-                    .ifPresent(health -> reader.flow.heard(offer.replyTo(), health, offer.listener(), nowMicros));
-            offer.replyTo()
-                    .tell(
-                            offer.replyTo().equals(reader.ref)
-                                    ? read(reader, config, offer.reading(), nowMicros)
-                                    : new StandBy(state.term()));
+            vacant.add(id);
+            return Optional.empty();
         }
+        choose(reader, process, offer, nowMicros);
+        Optional<ReadBacklog> command = process.equals(reader.process)
+                ? Optional.of(read(reader, config, offer.reading().orElse(BacklogReading.NONE), nowMicros))
+                : Optional.empty();
+        if (reader.needsSuccessor(nowMicros)) {
+            vacant.add(id);
+        } else {
+            vacant.remove(id);
+        }
+        return command;
     }
 
-    private void choose(Reader reader, OfferBacklog offer, long nowMicros) {
+    /** The deployments that need another reader. Their offers must be repeated too. */
+    Set<DeploymentId> vacant() {
+        return vacant;
+    }
+
+    private void choose(Reader reader, Object process, BacklogOffer offer, long nowMicros) {
         DeploymentId id = offer.deployment();
-        if (offer.replyTo().equals(reader.ref)) {
+        if (process.equals(reader.process)) {
             if (offer.leaving()) {
                 dismiss(id, reader);
             }
-        } else if (!offer.leaving() && (reader.ref == null || nowMicros - reader.workedMicros >= FAILING_MICROS)) {
+        } else if (!offer.leaving() && reader.needsSuccessor(nowMicros)) {
             boolean followsFailOver = !reader.hasRead && state.term().number() > 1;
             if (followsFailOver) {
                 autoscaler.of(id).changedAt(nowMicros); // the last controller may just have changed it
             }
-            reader.ref = offer.replyTo();
+            reader.process = process;
             reader.takesOver = reader.hasRead || (followsFailOver && begun(id) > 0);
             reader.workedMicros = nowMicros;
         }
@@ -112,7 +127,6 @@ final class BacklogReaders {
 
     private ReadBacklog read(Reader reader, DeploymentConfig config, BacklogReading reading, long nowMicros) {
         DeploymentId id = config.id();
-        reader.heardMicros = nowMicros;
         int size = BacklogCommand.NO_SIZE;
         if (reading.problem().isEmpty()) {
             reader.hasRead = true;
@@ -204,23 +218,33 @@ final class BacklogReaders {
         return load.ends() + load.ongoing() - load.queued();
     }
 
-    /** Dismisses silent readers. To be called before each turn. */
-    void check(long nowMicros) {
-        readers.entrySet().removeIf(entry -> {
-            Reader reader = entry.getValue();
-            if (reader.ref != null && nowMicros - reader.heardMicros >= SILENT_MICROS) {
-                dismiss(entry.getKey(), reader);
+    /** The process is silent or has left. */
+    void withdraw(Object process, DeploymentId id) {
+        Reader reader = readers.get(id);
+        if (reader != null) {
+            if (process.equals(reader.process)) {
+                dismiss(id, reader);
             }
+            reader.flow.forget(process);
+        }
+    }
+
+    /** Forgets the deployments for which no process has made an offer for a long time. */
+    void forgetAbandoned(long nowMicros) {
+        vacant.removeIf(id -> {
+            Reader reader = Objects.requireNonNull(readers.get(id));
             boolean isGone = nowMicros - reader.offeredMicros >= FORGOTTEN_MICROS;
             if (isGone) {
-                forget(entry.getKey(), reader);
+                readers.remove(id);
+                forget(id, reader);
             }
             return isGone;
         });
     }
 
     private void dismiss(DeploymentId id, Reader reader) {
-        reader.ref = null;
+        vacant.add(id);
+        reader.process = null;
         DeploymentConfig config = state.specs().config(id);
         WorkerTraits traits = config != null && config.hosted() ? reader.flow.traits("", 0) : WorkerTraits.NONE;
         autoscaler.limit(id, QueueLimits.unknown("no process reads the backlog", traits));

@@ -27,6 +27,7 @@ import io.swell.controller.deploy.PoolChanges;
 import io.swell.controller.deploy.applied.AppliedDeployments;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.load.Receipt;
 import io.swell.controller.pace.TickSchedule;
 import io.swell.controller.routes.RoutingBook;
 import io.swell.controller.saved.Recall;
@@ -56,6 +57,7 @@ import io.swell.shared.protocol.ControllerCommand.ScaleByHand;
 import io.swell.shared.protocol.ControllerCommand.SetReportInterval;
 import io.swell.shared.protocol.ControllerCommand.TermRefused;
 import io.swell.shared.protocol.OrderAnswer;
+import io.swell.shared.protocol.Readings;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.timer.PreciseTimer;
 import io.swell.shared.transport.PayloadChannel;
@@ -90,7 +92,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private final HostIntake hostIntake;
     private final SilenceWatch silence;
     private final Deployer deployer;
-    private final BacklogReaders backlogs;
+    private final BacklogOffers backlogs;
     private final NodeOrders nodes;
     private final ControlLoop loop;
     private final SavedTexts saved;
@@ -165,14 +167,14 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 nowMicros,
                 wallMillis.getAsLong() * 1_000 - nowMicros,
                 random);
-        this.answers = new ReportAnswers(state, context.getLog());
         this.membership =
                 new Membership(state, context.getSelf(), settings.replicaHost().reportInterval(), nowMicros);
         this.hostIntake = new HostIntake(state);
         this.silence = new SilenceWatch(state, settings.controller().reportExpiry(), context.getLog());
         RoutePublisher routes = new RoutePublisher(state, context.getLog());
         this.deployer = new Deployer(state, saved, routes, wallMillis, context.getLog());
-        this.backlogs = new BacklogReaders(state, (id, target) -> deployer.grant(id, target, nowMicros()));
+        this.backlogs = new BacklogOffers(state, (id, target) -> deployer.grant(id, target, nowMicros()));
+        this.answers = new ReportAnswers(state, backlogs, context.getLog());
         this.nodes = new NodeOrders(context, state, settings.nodePools(), saved, nowMicros);
         this.loop = new ControlLoop(
                 state,
@@ -331,7 +333,14 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
 
     private Behavior<ControllerCommand> onPushMetrics(PushMetrics message) {
         long nowMicros = nowMicros();
-        if (answers.add(message, loop.take(message, nowMicros), nowMicros)) {
+        Receipt receipt = loop.take(message, nowMicros);
+        if (receipt instanceof Receipt.Held || receipt instanceof Receipt.Partial) {
+            Readings readings = message.readings();
+            backlogs.take(message.report().process(), readings.offers(), nowMicros);
+            readings.servers().forEach(this::onServerUse);
+            readings.host().forEach(hostIntake::take);
+        }
+        if (answers.add(message, receipt, nowMicros)) {
             turns.withTheRound();
         } else {
             turns.soon(nowMicros);
@@ -359,7 +368,6 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
 
     private Behavior<ControllerCommand> onOfferBacklog(ControllerCommand.OfferBacklog offer) {
         backlogs.take(offer, nowMicros());
-        nodes.take(offer, nowMicros());
         return settleSoon();
     }
 
@@ -374,6 +382,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     }
 
     private Behavior<ControllerCommand> onSayGoodbye(SayGoodbye message) {
+        backlogs.remove(message.process());
         membership.saidGoodbye(message.process(), nowMicros());
         return settleSoon();
     }
@@ -458,6 +467,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     }
 
     private Behavior<ControllerCommand> onProcessGone(ProcessGone message) {
+        backlogs.remove(message.process());
         membership.gone(message.process(), nowMicros());
         return settleSoon();
     }
@@ -510,7 +520,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
 
     /** Sets the timer for the next time at which something is due. */
     private void arm(long nowMicros) {
-        long dueMicros = loop.dueMicros();
+        long dueMicros = Math.min(loop.dueMicros(), backlogs.dueMicros());
         if (!turns.isArmed()) {
             dueMicros = Math.min(dueMicros, silence.dueMicros());
         }

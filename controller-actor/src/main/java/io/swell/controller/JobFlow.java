@@ -8,12 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Decides whether a worker is stalled, from the failures that its processes report and from its load. */
 final class JobFlow {
-
-    /** A process reports every second. What it said counts for so long. */
-    private static final long HEARD_MICROS = TimeUnit.SECONDS.toMicros(5);
 
     /** Longer than a lease of 30 s and Kafka's session timeout of 45 s, for which jobs wait after a crash. */
     private static final long STILL_SECONDS = 60;
@@ -31,35 +29,61 @@ final class JobFlow {
     /** The load of the worker, now. {@code ended} counts jobs since any fixed time. */
     record Load(int replicas, int waiting, int running, long ended) {}
 
-    private record Heard(WorkerHealth health, Optional<ListenerState> listener, long micros) {
+    private record Heard(WorkerHealth health, Optional<ListenerState> listener) {
 
         boolean isStopped() {
             return listener.filter(ListenerState::isStopped).isPresent();
         }
 
         /** A listener that is stopped on purpose is a problem only while jobs wait. */
-        WorkerHealth healthAt(Load load) {
+        WorkerHealth health(boolean jobsWait) {
             int replicas = health.working() + health.stalled();
-            return isStopped() && replicas > 0 && load.waiting() > 0 ? new WorkerHealth(0, replicas, STOPPED) : health;
+            return isStopped() && replicas > 0 && jobsWait ? new WorkerHealth(0, replicas, STOPPED) : health;
         }
     }
 
+    /** Of all processes. A worker is judged every second, but its processes seldom change. */
+    private record Sum(WorkerHealth whileJobsWait, WorkerHealth otherwise, WorkerTraits traits) {}
+
     private final Map<Object, Heard> processes = new LinkedHashMap<>();
+    private @Nullable Sum sum;
     private boolean isStill;
     private long stillSinceMicros;
     private long lastEnded;
 
-    void heard(Object process, WorkerHealth health, Optional<ListenerState> listener, long nowMicros) {
-        processes.put(process, new Heard(health, listener, nowMicros));
-        forgetSilent(nowMicros);
+    void heard(Object process, WorkerHealth health, Optional<ListenerState> listener) {
+        Heard heard = new Heard(health, listener);
+        if (!heard.equals(processes.put(process, heard))) {
+            sum = null;
+        }
     }
 
-    private void forgetSilent(long nowMicros) {
-        processes.values().removeIf(heard -> nowMicros - heard.micros() >= HEARD_MICROS);
+    void forget(Object process) {
+        processes.remove(process);
+        sum = null;
+    }
+
+    private Sum sum() {
+        if (sum == null) {
+            sum = new Sum(healthOfAll(true), healthOfAll(false), traitsOfAll());
+        }
+        return sum;
+    }
+
+    private WorkerHealth healthOfAll(boolean jobsWait) {
+        return processes.values().stream()
+                .map(heard -> heard.health(jobsWait))
+                .reduce(WorkerHealth.NONE, WorkerHealth::plus);
     }
 
     /** @param needsReplica the queue's own reason, which precedes those of the processes; may be empty */
     WorkerTraits traits(String needsReplica, int partitions) {
+        WorkerTraits all = sum().traits();
+        return new WorkerTraits(
+                all.kind(), needsReplica.isEmpty() ? all.needsReplica() : needsReplica, all.isStopped(), partitions);
+    }
+
+    private WorkerTraits traitsOfAll() {
         List<ListenerState> listeners = processes.values().stream()
                 .flatMap(heard -> heard.listener().stream())
                 .toList();
@@ -67,18 +91,14 @@ final class JobFlow {
                 listeners.isEmpty() ? WorkerTraits.Kind.WORKER : WorkerTraits.Kind.LISTENER,
                 listeners.stream()
                         .map(ListenerState::needsReplica)
-                        .reduce(needsReplica, (first, next) -> first.isEmpty() ? next : first),
+                        .reduce("", (first, next) -> first.isEmpty() ? next : first),
                 !listeners.isEmpty() && processes.values().stream().allMatch(Heard::isStopped),
-                partitions);
+                0);
     }
 
     /** @param stuck why some jobs do not move, as the backlog says; empty if it does not say so */
     Verdict judge(Load load, String stuck, long nowMicros) {
-        forgetSilent(nowMicros);
-        WorkerHealth all = processes.values().stream()
-                .map(heard -> heard.healthAt(load))
-                .reduce(WorkerHealth.NONE, WorkerHealth::plus)
-                .with(stuck);
+        WorkerHealth all = (load.waiting() > 0 ? sum().whileJobsWait() : sum().otherwise()).with(stuck);
         boolean standsStill = standsStill(load, nowMicros);
         if (all.stalled() > 0) {
             String share = all.working() == 0

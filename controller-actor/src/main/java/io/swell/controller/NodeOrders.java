@@ -19,7 +19,6 @@ import io.swell.controller.saved.SavedTexts;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand;
-import io.swell.shared.protocol.ControllerCommand.OfferBacklog;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.Term;
 import java.util.HashMap;
@@ -73,11 +72,6 @@ final class NodeOrders {
         if (answered.term().equals(state.term())) {
             scaler.answered(answered.answer(), nowMicros);
         }
-    }
-
-    void take(OfferBacklog offer, long nowMicros) {
-        String address = offer.replyTo().path().address().toString();
-        scaler.offered(offer.deployment(), ProcessId.of(address, 0).address(), nowMicros);
     }
 
     /** Takes its part of a turn. */

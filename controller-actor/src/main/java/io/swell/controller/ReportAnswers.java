@@ -28,13 +28,15 @@ final class ReportAnswers {
     private final Term term;
     private final ClusterLoad load;
     private final ReportPace pace;
+    private final BacklogOffers backlogs;
     private final Logger log;
     private final List<Answer> answers = new ArrayList<>();
     private final RoundAttendance attendance = new RoundAttendance();
     private @Nullable Reporters expected;
     private long expectedIntervalMicros;
 
-    ReportAnswers(ControllerState state, Logger log) {
+    ReportAnswers(ControllerState state, BacklogOffers backlogs, Logger log) {
+        this.backlogs = backlogs;
         this.term = state.term();
         this.load = state.autoscaler().load();
         this.pace = state.pace();
@@ -48,7 +50,9 @@ final class ReportAnswers {
         if (receipt instanceof Receipt.Held held) {
             Duration wait = untilNext(report, nowMicros);
             answers.add(new Answer(
-                    message.pusher(), new PusherCommand.ReportAcknowledged(term, held.sequence(), wait, true)));
+                    message.pusher(),
+                    new PusherCommand.ReportAcknowledged(
+                            term, held.sequence(), wait, true, true, backlogs.answer(report))));
         } else if (receipt instanceof Receipt.BaseMissing missing) {
             Duration wait = untilNext(report, nowMicros);
             answers.add(new Answer(message.pusher(), new PusherCommand.SnapshotNeeded(term, missing.sequence(), wait)));

@@ -25,7 +25,7 @@ class BacklogReadersTest {
     private static final DeploymentId CARTS = new DeploymentId("carts");
 
     private final ControllerState state = BareController.state(KIT);
-    private final BacklogReaders readers = new BacklogReaders(state, (id, target) -> {});
+    private final BacklogOffers readers = new BacklogOffers(state, (id, target) -> {});
     private final TestProbe<BacklogCommand> first = KIT.createTestProbe();
     private final TestProbe<BacklogCommand> second = KIT.createTestProbe();
 

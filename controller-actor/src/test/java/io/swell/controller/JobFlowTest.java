@@ -22,19 +22,20 @@ class JobFlowTest {
 
     @Test
     void replicasThatCannotTakeAreStalledUntilTheyCan() {
-        flow.heard("a", new WorkerHealth(0, 2, "read-only"), Optional.empty(), 0);
+        flow.heard("a", new WorkerHealth(0, 2, "read-only"), Optional.empty());
         assertThat(flow.judge(MOVING, "", 0)).isEqualTo(new Verdict("read-only", true));
 
-        flow.heard("a", new WorkerHealth(2, 0, ""), Optional.empty(), SECOND);
+        flow.heard("a", new WorkerHealth(2, 0, ""), Optional.empty());
         assertThat(flow.judge(MOVING, "", SECOND)).isEqualTo(HEALTHY);
     }
 
     @Test
     void oneNodeThatCannotTakeDoesNotKeepTheOthersFromScalingAndIsForgottenWhenItIsGone() {
-        flow.heard("a", new WorkerHealth(0, 1, "refused"), Optional.empty(), 0);
-        flow.heard("b", new WorkerHealth(2, 0, ""), Optional.empty(), 4 * SECOND);
+        flow.heard("a", new WorkerHealth(0, 1, "refused"), Optional.empty());
+        flow.heard("b", new WorkerHealth(2, 0, ""), Optional.empty());
 
         assertThat(flow.judge(MOVING, "", 4 * SECOND)).isEqualTo(new Verdict("refused by 1 of 3 replicas", false));
+        flow.forget("a");
         assertThat(flow.judge(MOVING, "", 5 * SECOND)).isEqualTo(HEALTHY);
     }
 
@@ -91,11 +92,11 @@ class JobFlowTest {
 
     @Test
     void aStoppedListenerGetsNoReplicasAndIsAProblemOnlyWhileJobsWait() {
-        flow.heard("a", new WorkerHealth(1, 0, ""), Optional.of(new ListenerState(true, "")), 0);
+        flow.heard("a", new WorkerHealth(1, 0, ""), Optional.of(new ListenerState(true, "")));
         assertThat(flow.judge(new JobFlow.Load(1, 0, 0, 0), "", 0)).isEqualTo(new JobFlow.Verdict("", true));
         assertThat(flow.traits("", 0).isStopped()).isTrue();
 
-        flow.heard("b", WorkerHealth.NONE, Optional.of(new ListenerState(false, "it holds jobs")), 0);
+        flow.heard("b", WorkerHealth.NONE, Optional.of(new ListenerState(false, "it holds jobs")));
         JobFlow.Verdict verdict = flow.judge(new JobFlow.Load(1, 9, 0, 0), "", 0);
         assertThat(verdict.isStalled()).isTrue();
         assertThat(verdict.problem()).contains("the application has stopped");

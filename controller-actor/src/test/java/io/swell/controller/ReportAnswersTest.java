@@ -35,7 +35,8 @@ class ReportAnswersTest {
     private final TestInbox<PusherCommand> toC = TestInbox.create();
     private final TestInbox<DirectoryCommand> directory = TestInbox.create();
     private final ControllerState state = BareController.state(KIT);
-    private final ReportAnswers answers = new ReportAnswers(state, LoggerFactory.getLogger(ReportAnswersTest.class));
+    private final ReportAnswers answers = new ReportAnswers(
+            state, new BacklogOffers(state, (id, target) -> {}), LoggerFactory.getLogger(ReportAnswersTest.class));
 
     @AfterAll
     static void stop() {

@@ -216,8 +216,7 @@ public final class Servers {
                 if (idleReadings == 0 || idleReadings % READINGS_PER_IDLE_REPORT == 1) {
                     Links links = links();
                     ServerUse use = ServerUse.of(deployment, links.process(), replica.get() != null, now);
-                    links.controller().tell(use);
-                    links.system().classicSystem().eventStream().publish(use); // for a recording
+                    links.system().classicSystem().eventStream().publish(use); // for the pusher, and for a recording
                 }
             }
         }

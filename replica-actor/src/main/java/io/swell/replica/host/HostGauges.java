@@ -94,9 +94,9 @@ final class HostGauges {
         }
     }
 
-    /** A new controller has no measurements. */
+    /** A new controller needs the measurements before its first decision, so they do not wait for a report. */
     void tellEverything() {
-        tell(metrics.everything());
+        link.controller().ifPresent(controller -> metrics.everything().forEach(controller::tell));
     }
 
     Optional<HostHeap> heapToReport() {
@@ -135,7 +135,8 @@ final class HostGauges {
         }
     }
 
+    /** The JVM's pusher adds them to its next report. */
     private void tell(List<HostMetrics> messages) {
-        link.controller().ifPresent(controller -> messages.forEach(controller::tell));
+        messages.forEach(message -> context.getSystem().eventStream().tell(new EventStream.Publish<>(message)));
     }
 }

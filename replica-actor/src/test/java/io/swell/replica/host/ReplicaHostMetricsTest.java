@@ -4,6 +4,7 @@ import static io.swell.replica.host.HostFixture.TERM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.javadsl.Adapter;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.TestSystems;
 import io.swell.shared.id.ReplicaId;
@@ -16,6 +17,7 @@ import io.swell.shared.protocol.Term;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Metrics recorded by user code, as the host sends them to the controller. */
@@ -26,6 +28,13 @@ final class ReplicaHostMetricsTest {
     private static final Duration INTERVAL = TestSystems.SETTINGS.reportInterval();
 
     private final HostFixture fixture = new HostFixture().introduced();
+
+    @BeforeEach
+    void forwardLikeThePusher() {
+        Adapter.toClassic(fixture.kit.system())
+                .eventStream()
+                .subscribe(Adapter.toClassic(fixture.controller.getRef()), HostMetrics.class);
+    }
 
     @AfterEach
     void close() {
@@ -78,7 +87,7 @@ final class ReplicaHostMetricsTest {
 
         assertThat(next.expectMessageClass(HostMetrics.class).metrics()).containsExactly(backlog(1, 3));
         next.expectMessageClass(HostReport.class);
-        fixture.time.expectNoMessageFor(INTERVAL.multipliedBy(20), fixture.controller);
+        fixture.time.expectNoMessageFor(INTERVAL.multipliedBy(9), fixture.controller);
     }
 
     private void running(ReplicaId replica) {

@@ -14,10 +14,18 @@ public sealed interface BacklogCommand {
      * @param size that the scale target must get, or {@link #NO_SIZE}
      */
     record ReadBacklog(Term term, String handlerConfig, long begun, boolean takesOver, int size)
-            implements BacklogCommand, WireMessage {}
+            implements BacklogCommand, WireMessage {
+
+        public ReadBacklog withBegun(long jobs) {
+            return new ReadBacklog(term, handlerConfig, jobs, takesOver, size);
+        }
+    }
 
     /** This process does not read the backlog. */
     record StandBy(Term term) implements BacklogCommand, WireMessage {}
+
+    /** A newer value for {@link ReadBacklog#begun}. */
+    record JobsBegun(Term term, long begun) implements Local {}
 
     /** Messages that never leave the JVM. */
     non-sealed interface Local extends BacklogCommand {}

@@ -28,8 +28,18 @@ import java.util.OptionalInt;
 public sealed interface ControllerCommand {
 
     /** The load of one process. Answered with an acknowledgement or a request for a snapshot. */
-    record PushMetrics(MetricsReport report, ActorRef<PusherCommand> pusher, ActorRef<DirectoryCommand> directory)
-            implements ControllerCommand, WireMessage {}
+    record PushMetrics(
+            MetricsReport report,
+            ActorRef<PusherCommand> pusher,
+            ActorRef<DirectoryCommand> directory,
+            Readings readings)
+            implements ControllerCommand, WireMessage {
+
+        /** With load only. */
+        public PushMetrics(MetricsReport report, ActorRef<PusherCommand> pusher, ActorRef<DirectoryCommand> directory) {
+            this(report, pusher, directory, Readings.NONE);
+        }
+    }
 
     /** The process leaves the cluster: its handles and their load have ended. */
     record SayGoodbye(ProcessId process, long sequence) implements ControllerCommand, WireMessage {}
@@ -365,13 +375,8 @@ public sealed interface ControllerCommand {
     }
 
     /**
-     * A process offers to read a deployment's backlog; repeated every few seconds. Answered with a {@link BacklogCommand}. The waiting
-     * jobs are in its load report.
-     *
-     * @param scaleTarget whether it has a scale target and not a worker
-     * @param reading the latest one, if it is the reader
-     * @param replicas of the worker in this process
-     * @param listener empty for other workers
+     * A {@link BacklogOffer} as a message of its own, from or to a node of version 0.6. It is repeated every second, and answered with a
+     * {@link BacklogCommand}.
      */
     record OfferBacklog(
             DeploymentId deployment,

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.javadsl.Adapter;
 import akka.serialization.ByteBufferSerializer;
+import akka.serialization.SerializationExtension;
 import akka.serialization.SerializerWithStringManifest;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.columns.ReportFormat;
@@ -22,6 +23,7 @@ import java.util.Arrays;
  * version       1 byte
  * pusher        as text
  * directory     as text
+ * readings      only in version 2: their length, then CBOR
  * report        {@link ReportFormat}
  * </pre>
  *
@@ -30,7 +32,7 @@ import java.util.Arrays;
  *
  * <p>As CBOR, a row costs 24 to 52 bytes; here about 7. Differences to the previous report would save 3 more, but make
  * a lost report dearer, and compressed CBOR is no faster. The serializer's identifier must never change. Unknown
- * versions are refused, so a new column needs the controllers upgraded first.
+ * versions are refused, so a report has readings only if the controller has said that it takes them.
  */
 final class PushMetricsSerializer extends SerializerWithStringManifest implements ByteBufferSerializer {
 
@@ -38,7 +40,8 @@ final class PushMetricsSerializer extends SerializerWithStringManifest implement
     private static final int IDENTIFIER = 7301;
 
     private static final String MANIFEST = "report";
-    private static final byte VERSION = 1;
+    private static final byte LOAD_ONLY = 1;
+    private static final byte WITH_READINGS = 2;
 
     /** Usual size of version, two refs, process and numbers. */
     private static final int HEAD_BYTES = 128;
@@ -63,25 +66,40 @@ final class PushMetricsSerializer extends SerializerWithStringManifest implement
     @Override
     public byte[] toBinary(Object message) {
         PushMetrics push = asPush(message);
+        byte[] readings = encode(push.readings());
         ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES
+                + readings.length
                 + 4
                         * (text(push.pusher()).length()
                                 + text(push.directory()).length()
                                 + push.report().process().address().length())
                 + ReportFormat.bytes(push.report().names(), push.report().load()));
-        toBinary(message, out);
+        write(push, readings, out);
         return Arrays.copyOf(out.array(), out.position());
     }
 
     @Override
     public void toBinary(Object message, ByteBuffer buffer) {
         PushMetrics push = asPush(message);
+        write(push, encode(push.readings()), buffer);
+    }
+
+    private byte[] encode(Readings readings) {
+        return readings.equals(Readings.NONE)
+                ? new byte[0]
+                : SerializationExtension.get(system).serialize(readings).get();
+    }
+
+    private void write(PushMetrics push, byte[] readings, ByteBuffer buffer) {
         ByteOrder before = buffer.order();
         buffer.order(ByteOrder.LITTLE_ENDIAN);
         try {
-            buffer.put(VERSION);
+            buffer.put(readings.length == 0 ? LOAD_ONLY : WITH_READINGS);
             ReportFormat.writeText(text(push.pusher()), buffer);
             ReportFormat.writeText(text(push.directory()), buffer);
+            if (readings.length > 0) {
+                ReportFormat.writeBytes(readings, buffer);
+            }
             ReportFormat.write(push.report(), buffer);
         } finally {
             buffer.order(before);
@@ -113,12 +131,23 @@ final class PushMetricsSerializer extends SerializerWithStringManifest implement
 
     private PushMetrics read(ByteBuffer in) {
         byte version = in.get();
-        if (version != VERSION) {
-            throw new IllegalArgumentException("its version must be " + VERSION + ", was: " + version);
+        if (version != LOAD_ONLY && version != WITH_READINGS) {
+            throw new IllegalArgumentException("its version must be 1 or 2, was: " + version);
         }
         ActorRef<PusherCommand> pusher = ref(ReportFormat.readText(in));
         ActorRef<DirectoryCommand> directory = ref(ReportFormat.readText(in));
-        return new PushMetrics(ReportFormat.read(in), pusher, directory);
+        Readings readings =
+                version == LOAD_ONLY ? Readings.NONE : decode(ReportFormat.readBytes(in, "bytes of the readings"));
+        return new PushMetrics(ReportFormat.read(in), pusher, directory, readings);
+    }
+
+    private Readings decode(byte[] bytes) {
+        var read = SerializationExtension.get(system).deserialize(bytes, Readings.class);
+        if (read.isFailure()) {
+            throw new IllegalArgumentException(
+                    "its readings are damaged", read.failed().get());
+        }
+        return read.get();
     }
 
     private static PushMetrics asPush(Object message) {

@@ -130,7 +130,8 @@ public final class ProcessReports {
         return session.nextSequence();
     }
 
-    private boolean hurry() {
+    /** Makes the next report urgent. */
+    public boolean hurry() {
         schedule.want();
         return true;
     }

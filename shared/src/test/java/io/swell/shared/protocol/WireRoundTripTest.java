@@ -71,6 +71,7 @@ class WireRoundTripTest {
     private static final Map<Class<?>, List<String>> NEWER = Map.ofEntries(
             Map.entry(ControllerCommand.HostMetrics.class, List.of("use")),
             Map.entry(ControllerCommand.ServerUse.class, List.of("progress")),
+            Map.entry(PusherCommand.ReportAcknowledged.class, List.of("takesReadings", "backlogs")),
             Map.entry(HistoryAnswer.class, List.of("replays")),
             Map.entry(HistoryCommand.KeepCopy.class, List.of("replays", "served")),
             Map.entry(HandleCommand.RequestCompleted.class, List.of("inLine", "streaming")),
@@ -162,7 +163,7 @@ class WireRoundTripTest {
         String prefix = "io.swell.shared.protocol.";
         assertThat(names)
                 .containsExactly(
-                        "report[report, pusher, directory]",
+                        "report[report, pusher, directory, readings]",
                         prefix + "ControllerCommand$SayGoodbye[process, sequence]",
                         prefix + "ControllerCommand$TermRefused[highest]",
                         prefix
@@ -215,7 +216,8 @@ class WireRoundTripTest {
                         prefix + "HostCommand$CountRequests[term, deployment]",
                         prefix + "HostCommand$SetSlots[term, deployment, slots]",
                         prefix + "HostCommand$ReportReceived[term, sequence]",
-                        prefix + "PusherCommand$ReportAcknowledged[term, sequence, nextInterval, takesNewNumbers]",
+                        prefix
+                                + "PusherCommand$ReportAcknowledged[term, sequence, nextInterval, takesNewNumbers, takesReadings, backlogs]",
                         prefix + "PusherCommand$SnapshotNeeded[term, sequence, nextInterval]",
                         prefix
                                 + "ReplicaCommand$Execute[requestId, request, remaining, replyTo, waitedMicros,"

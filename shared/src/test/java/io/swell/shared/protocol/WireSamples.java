@@ -102,7 +102,21 @@ final class WireSamples {
 
     List<WireMessage> all() {
         return List.of(
-                new ControllerCommand.PushMetrics(report(), pusher, directory),
+                new ControllerCommand.PushMetrics(
+                        report(),
+                        pusher,
+                        directory,
+                        new Readings(
+                                List.of(new BacklogOffer(
+                                        ECHO,
+                                        true,
+                                        true,
+                                        Optional.of(ControllerCommand.BacklogReading.failed("away")),
+                                        new ControllerCommand.WorkerHealth(2, 1, "read-only"),
+                                        Optional.empty())),
+                                List.of(),
+                                List.of(new ControllerCommand.HostMetrics(
+                                        PROCESS, 1, 0, 1, List.of(), Optional.empty())))),
                 new ControllerCommand.SayGoodbye(PROCESS, Long.MAX_VALUE),
                 new ControllerCommand.TermRefused(new Term(3, -17)),
                 new ControllerCommand.HostReport(
@@ -232,7 +246,16 @@ final class WireSamples {
                 new HostCommand.CountRequests(TERM, ECHO),
                 new HostCommand.SetSlots(TERM, ECHO, 40),
                 new HostCommand.ReportReceived(TERM, 9),
-                new PusherCommand.ReportAcknowledged(TERM, 4, Duration.ofNanos(1_000_000_001), true),
+                new PusherCommand.ReportAcknowledged(
+                        TERM,
+                        4,
+                        Duration.ofNanos(1_000_000_001),
+                        true,
+                        true,
+                        Optional.of(new BacklogChanges(
+                                Map.of("mails", new BacklogCommand.ReadBacklog(TERM, "{}", 12, true, 16)),
+                                Map.of("carts", 7L),
+                                List.of("echo")))),
                 new PusherCommand.SnapshotNeeded(Term.NONE, 5, Duration.ofDays(100)),
                 new ReplicaCommand.Execute(
                         6,

@@ -6,19 +6,21 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
+import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import io.swell.handle.reports.MetricsPusherActor;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.BacklogCommand;
 import io.swell.shared.protocol.BacklogCommand.ReadBacklog;
 import io.swell.shared.protocol.BacklogCommand.StandBy;
-import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.BacklogOffer;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
-import io.swell.shared.protocol.ControllerCommand.OfferBacklog;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
+import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.Term;
 import io.swell.worker.Backlog;
 import io.swell.worker.running.JobMeter;
@@ -36,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the queue length of one worker or scale target, if the controller chooses this process for that. In the process that the
  * controller names, it reads every second, counts the waiting jobs as queued requests, and resizes the scale target if there is one.
+ * It reaches the controller through the JVM's pusher, and ends with that.
  */
 final class BacklogActor extends AbstractBehavior<BacklogCommand> {
 
@@ -46,7 +49,7 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
             Optional<TargetResizer> target,
             JobMeter meter,
             Supplier<WorkerHealth> replicas,
-            ActorRef<ControllerCommand> controller) {}
+            ActorRef<PusherCommand> pusher) {}
 
     enum Signal implements BacklogCommand.Local {
         TICK,
@@ -67,7 +70,7 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
     /** Null while it stands by. */
     private @Nullable ReadBacklog order;
 
-    private BacklogReading reading = BacklogReading.NONE;
+    private Optional<BacklogReading> reading = Optional.empty();
     private JobArrivals arrivals = new JobArrivals(false);
     private boolean isReading;
     private boolean isLeaving;
@@ -75,6 +78,7 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
     static Behavior<BacklogCommand> create(Setup setup) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Signal.TICK, INTERVAL);
+            context.watch(setup.pusher());
             return new BacklogActor(context, setup);
         }));
     }
@@ -89,11 +93,13 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
     public Receive<BacklogCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(ReadBacklog.class, next -> !next.term().isBefore(term), this::onReadBacklog)
-                .onMessage(StandBy.class, next -> !next.term().isBefore(term), next -> standBy(next.term()))
+                .onMessage(StandBy.class, next -> !next.term().isBefore(term), this::onStandBy)
+                .onMessage(BacklogCommand.JobsBegun.class, count -> count.term().equals(term), this::onJobsBegun)
                 .onMessage(ReadEnded.class, this::onReadEnded)
                 .onMessageEquals(Signal.TICK, this::onTick)
                 .onMessageEquals(Signal.LEAVE, this::onLeave)
                 .onMessage(BacklogCommand.class, outdated -> this)
+                .onSignal(Terminated.class, pusher -> Behaviors.stopped())
                 .onSignal(PostStop.class, signal -> standBy(term))
                 .build();
     }
@@ -111,15 +117,14 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
     }
 
     private Behavior<BacklogCommand> offer() {
-        setup.controller()
-                .tell(new OfferBacklog(
-                        setup.deployment(),
-                        setup.target().isPresent(),
-                        isLeaving,
-                        reading,
-                        Optional.of(setup.replicas().get()),
-                        setup.source().listener(),
-                        getContext().getSelf()));
+        BacklogOffer offer = new BacklogOffer(
+                setup.deployment(),
+                setup.target().isPresent(),
+                isLeaving,
+                reading,
+                setup.replicas().get(),
+                setup.source().listener());
+        setup.pusher().tell(new MetricsPusherActor.NoteOffer(offer, getContext().getSelf()));
         return this;
     }
 
@@ -135,11 +140,25 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
         return this;
     }
 
+    private Behavior<BacklogCommand> onJobsBegun(BacklogCommand.JobsBegun count) {
+        if (order != null) {
+            order = order.withBegun(count.begun());
+        }
+        return this;
+    }
+
+    /** The offer causes an early report, so that the waiting jobs do not count here and at the next reader. */
+    private Behavior<BacklogCommand> onStandBy(StandBy command) {
+        boolean wasReader = order != null;
+        standBy(command.term());
+        return wasReader ? offer() : this;
+    }
+
     private Behavior<BacklogCommand> standBy(Term newest) {
         term = newest;
         if (order != null) {
             order = null;
-            reading = BacklogReading.NONE;
+            reading = Optional.empty();
             setup.meter().backlog(0, 0);
             lastCall = lastCall.thenRunAsync(setup.source()::close, blocking);
         }
@@ -194,9 +213,9 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
         if (order == null) {
             return this;
         }
-        boolean isNews = !ended.reading().equals(reading);
-        reading = ended.reading();
-        if (reading.problem().isEmpty()) {
+        boolean isNews = !reading.equals(Optional.of(ended.reading()));
+        reading = Optional.of(ended.reading());
+        if (ended.reading().problem().isEmpty()) {
             // Swell does not see a scale target begin its work, so its arrivals are not known.
             setup.meter()
                     .backlog(

@@ -158,8 +158,8 @@ public final class QueueWorkers implements Extension {
                 nanos -> connected.thenAccept(links -> links.served().accept(deployment, nanos)));
         connected.thenAccept(links -> {
             links.pusher().tell(new MetricsPusherActor.RegisterMeter(new HandleId(deployment, METER_NUMBER), load));
-            BacklogActor.Setup setup = new BacklogActor.Setup(
-                    deployment, source, target, meter, () -> health(started), links.controller());
+            BacklogActor.Setup setup =
+                    new BacklogActor.Setup(deployment, source, target, meter, () -> health(started), links.pusher());
             readers.add(system.systemActorOf(BacklogActor.create(setup), "swell-backlog-" + deployment, Props.empty()));
         });
         return meter;

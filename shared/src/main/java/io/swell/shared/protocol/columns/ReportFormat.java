@@ -73,15 +73,23 @@ public final class ReportFormat {
     }
 
     public static void writeText(String text, ByteBuffer out) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        writeBytes(text.getBytes(StandardCharsets.UTF_8), out);
+    }
+
+    public static void writeBytes(byte[] bytes, ByteBuffer out) {
         Varint.write(bytes.length, out);
         out.put(bytes);
     }
 
     public static String readText(ByteBuffer in) {
-        byte[] bytes = new byte[Varint.readCount(in, "bytes of a text")];
+        return new String(readBytes(in, "bytes of a text"), StandardCharsets.UTF_8);
+    }
+
+    /** Reads a length and so many bytes. An error calls them {@code what}. */
+    public static byte[] readBytes(ByteBuffer in, String what) {
+        byte[] bytes = new byte[Varint.readCount(in, what)];
         in.get(bytes);
-        return new String(bytes, StandardCharsets.UTF_8);
+        return bytes;
     }
 
     private static String[] readNames(ByteBuffer in) {

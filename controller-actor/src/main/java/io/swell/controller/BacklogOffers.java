@@ -1,0 +1,144 @@
+package io.swell.controller;
+
+import akka.actor.typed.ActorRef;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.BacklogChanges;
+import io.swell.shared.protocol.BacklogCommand;
+import io.swell.shared.protocol.BacklogCommand.StandBy;
+import io.swell.shared.protocol.BacklogOffer;
+import io.swell.shared.protocol.ControllerCommand.OfferBacklog;
+import io.swell.shared.protocol.MetricsReport;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ObjIntConsumer;
+
+/**
+ * Keeps the offers of each process, which hold for as long as it reports, and passes those that matter to {@link BacklogReaders}: offers
+ * that have changed, those of readers, and those for backlogs that need a reader.
+ */
+final class BacklogOffers {
+
+    /** Between two rounds of reports, so that the fifth round after a reader's last report names its successor. */
+    private static final long SILENT_MICROS = 4_500_000;
+
+    /** The node planner forgets an offer after three times as long. */
+    private static final long REMINDER_MICROS = 5_000_000;
+
+    /** A process, or one actor of a node of version 0.6. */
+    private static final class Sender {
+        final Map<DeploymentId, BacklogOffer> offers = new HashMap<>();
+        final ReaderCommands commands = new ReaderCommands();
+        long heardMicros;
+        long reminderMicros = Long.MIN_VALUE;
+        boolean isSilent;
+    }
+
+    private final ControllerState state;
+    private final BacklogReaders readers;
+    private final Map<ProcessId, Sender> processes = new HashMap<>();
+    private final Map<ActorRef<BacklogCommand>, Sender> oldActors = new HashMap<>();
+    private long dueMicros = Long.MAX_VALUE;
+
+    /** @param grant saves a target that was adopted */
+    BacklogOffers(ControllerState state, ObjIntConsumer<DeploymentId> grant) {
+        this.state = state;
+        this.readers = new BacklogReaders(state, grant);
+    }
+
+    /** Takes in the offers of a report, which may be none. */
+    void take(ProcessId process, List<BacklogOffer> changed, long nowMicros) {
+        Sender sender =
+                changed.isEmpty() ? processes.get(process) : processes.computeIfAbsent(process, first -> new Sender());
+        if (sender == null) {
+            return;
+        }
+        Set<DeploymentId> due =
+                new LinkedHashSet<>(sender.isSilent ? sender.offers.keySet() : sender.commands.beingRead());
+        for (BacklogOffer offer : changed) {
+            sender.offers.put(offer.deployment(), offer);
+            due.add(offer.deployment());
+            state.nodes().offered(offer.deployment(), process.address(), nowMicros);
+        }
+        readers.vacant().stream().filter(sender.offers::containsKey).forEach(due::add);
+        heard(sender, nowMicros);
+        for (DeploymentId id : due) {
+            BacklogOffer offer = Objects.requireNonNull(sender.offers.get(id));
+            readers.take(sender, offer, nowMicros)
+                    .ifPresentOrElse(
+                            command -> sender.commands.read(id, command),
+                            () -> sender.commands.standBy(id, offer.reading().isPresent()));
+        }
+        if (nowMicros >= sender.reminderMicros) {
+            sender.reminderMicros = nowMicros + REMINDER_MICROS;
+            sender.offers.keySet().forEach(id -> state.nodes().offered(id, process.address(), nowMicros));
+        }
+    }
+
+    /** What goes with the acknowledgement of this report. */
+    Optional<BacklogChanges> answer(MetricsReport report) {
+        Sender sender = processes.get(report.process());
+        return sender == null ? Optional.empty() : sender.commands.answer(report);
+    }
+
+    /** Takes in the offer of a node of version 0.6, and answers it. */
+    void take(OfferBacklog message, long nowMicros) {
+        ActorRef<BacklogCommand> actor = message.replyTo();
+        BacklogOffer offer = BacklogOffer.of(message);
+        Sender sender = oldActors.computeIfAbsent(actor, first -> new Sender());
+        sender.offers.put(offer.deployment(), offer);
+        heard(sender, nowMicros);
+        readers.take(sender, offer, nowMicros)
+                .ifPresentOrElse(actor::tell, () -> actor.tell(new StandBy(state.term())));
+        String address = ProcessId.of(actor.path().address().toString(), 0).address();
+        state.nodes().offered(offer.deployment(), address, nowMicros);
+    }
+
+    private void heard(Sender sender, long nowMicros) {
+        sender.isSilent = false;
+        sender.heardMicros = nowMicros;
+        dueMicros = Math.min(dueMicros, nowMicros + SILENT_MICROS);
+    }
+
+    /** The process has left. */
+    void remove(ProcessId process) {
+        Sender sender = processes.remove(process);
+        if (sender != null) {
+            withdraw(sender);
+        }
+    }
+
+    /** Withdraws the offers of silent processes. To be called before each turn. */
+    void check(long nowMicros) {
+        if (nowMicros >= dueMicros) {
+            dueMicros = Long.MAX_VALUE;
+            processes.values().forEach(sender -> check(sender, nowMicros));
+            oldActors.values().forEach(sender -> check(sender, nowMicros));
+            oldActors.values().removeIf(sender -> sender.isSilent);
+        }
+        readers.forgetAbandoned(nowMicros);
+    }
+
+    private void check(Sender sender, long nowMicros) {
+        if (nowMicros - sender.heardMicros < SILENT_MICROS) {
+            dueMicros = Math.min(dueMicros, sender.heardMicros + SILENT_MICROS);
+        } else if (!sender.isSilent) {
+            withdraw(sender);
+        }
+    }
+
+    private void withdraw(Sender sender) {
+        sender.isSilent = true;
+        sender.offers.keySet().forEach(id -> readers.withdraw(sender, id));
+    }
+
+    /** When a process may have been silent for too long; {@link Long#MAX_VALUE} for never. */
+    long dueMicros() {
+        return dueMicros;
+    }
+}

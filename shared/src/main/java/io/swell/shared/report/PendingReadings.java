@@ -1,0 +1,208 @@
+package io.swell.shared.report;
+
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.BacklogOffer;
+import io.swell.shared.protocol.ControllerCommand.BacklogReading;
+import io.swell.shared.protocol.ControllerCommand.HostMetrics;
+import io.swell.shared.protocol.ControllerCommand.ServerUse;
+import io.swell.shared.protocol.MetricsReport;
+import io.swell.shared.protocol.PusherCommand.ReportAcknowledged;
+import io.swell.shared.protocol.Readings;
+import io.swell.shared.protocol.Term;
+import io.swell.shared.protocol.columns.ReportFormat;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Keeps the {@link Readings} of a process for its next report. Offers and the host's metrics are state, and are repeated until they are
+ * acknowledged. A server's reading describes one second, and is sent once.
+ *
+ * <p>A controller of version 0.6 does not answer a report with readings. So each such report needs an acknowledgement before it that
+ * allows them. Methods that return a {@code boolean} say whether the next report is urgent.
+ */
+public final class PendingReadings {
+
+    /** The controller gives up a silent reader after 4.5 s, which leaves time for one lost report. */
+    private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(2);
+
+    /** Offers are noted every second, unless user code has stopped or blocked their actor. */
+    private static final long OFFER_NANOS = Duration.ofSeconds(4).toNanos();
+
+    /** Of Artery's frame of 256 KiB. The rest is for the envelope and for the servers, of which a process has one or two. */
+    private static final int FRAME_BYTES = 224 * 1_024;
+
+    /** Upper bound for the field names and numbers of one entry in CBOR. */
+    private static final int ENTRY_BYTES = 320;
+
+    /** Limits what piles up while no controller takes readings. */
+    private static final long SERVER_NANOS = 2 * LONGEST_INTERVAL.toNanos();
+
+    /** Share of the heap. The controller lowers measured slots before the heap is full. */
+    private static final double URGENT_HEAP_GROWTH = 0.1;
+
+    private record Noted<T>(T value, long nanos) {}
+
+    private final Map<DeploymentId, Noted<BacklogOffer>> offers = new LinkedHashMap<>();
+    private final Set<DeploymentId> changed = new LinkedHashSet<>();
+    private final List<Noted<ServerUse>> servers = new ArrayList<>();
+    private final List<HostMetrics> host = new ArrayList<>();
+
+    private Term term = Term.NONE;
+    private boolean areAllowed;
+    private boolean isControllerOld;
+    private boolean hasServers;
+    private boolean hasLeftOutOffers;
+    private double heap;
+    private Readings inFlight = Readings.NONE;
+    private long inFlightSequence;
+
+    public boolean note(BacklogOffer offer, long nowNanos) {
+        Noted<BacklogOffer> before = offers.put(offer.deployment(), new Noted<>(offer, nowNanos));
+        // A controller of version 0.6 needs every repetition.
+        if (before == null || !before.value().equals(offer) || isControllerOld) {
+            changed.add(offer.deployment());
+        }
+        return before == null
+                || before.value().leaving() != offer.leaving()
+                || !sizeRead(before.value()).equals(sizeRead(offer));
+    }
+
+    /** Empty while the process does not read the backlog, or fails to. */
+    private static Optional<Integer> sizeRead(BacklogOffer offer) {
+        return offer.reading().filter(reading -> reading.problem().isEmpty()).map(BacklogReading::size);
+    }
+
+    public boolean note(ServerUse use, long nowNanos) {
+        servers.removeIf(noted -> nowNanos - noted.nanos() > SERVER_NANOS);
+        servers.add(new Noted<>(use, nowNanos));
+        boolean isFirst = !hasServers;
+        hasServers = true;
+        return isFirst;
+    }
+
+    public boolean note(HostMetrics part) {
+        host.removeIf(earlier -> earlier.sequence() < part.sequence());
+        host.add(part);
+        double before = heap;
+        heap = part.use().map(HostUse::collectedHeap).orElse(heap);
+        return heap - before >= URGENT_HEAP_GROWTH;
+    }
+
+    /** The time until the next report, given the time that the controller asks for. */
+    public Duration limit(Duration interval) {
+        return (hasServers || !offers.isEmpty()) && interval.compareTo(LONGEST_INTERVAL) > 0
+                ? LONGEST_INTERVAL
+                : interval;
+    }
+
+    /**
+     * The readings that go with this part of a report. Offers that do not fit follow in the next report.
+     *
+     * @param tooLarge receives metrics that need messages of their own
+     */
+    public Readings collect(MetricsReport part, Consumer<HostMetrics> tooLarge, long nowNanos) {
+        if (!areAllowed) {
+            return Readings.NONE;
+        }
+        areAllowed = false;
+        withdrawStale(nowNanos);
+        int room = FRAME_BYTES - ReportFormat.bytes(part.names(), part.load());
+        List<BacklogOffer> fitting = new ArrayList<>();
+        for (DeploymentId deployment : changed) {
+            BacklogOffer offer = offerOf(deployment);
+            room -= bytes(offer);
+            if (room < 0 && !fitting.isEmpty()) {
+                break;
+            }
+            fitting.add(offer);
+        }
+        hasLeftOutOffers = fitting.size() < changed.size();
+        if (host.stream().mapToLong(PendingReadings::bytes).sum() > room) {
+            host.forEach(tooLarge);
+            host.clear();
+        }
+        inFlight = new Readings(fitting, takeServers(), List.copyOf(host));
+        inFlightSequence = part.sequence();
+        return inFlight;
+    }
+
+    /** Takes any acknowledgement, even a late one. */
+    public boolean acknowledged(ReportAcknowledged ack) {
+        if (ack.term().isBefore(term)) {
+            return false;
+        }
+        areAllowed = ack.takesReadings();
+        isControllerOld = !ack.takesReadings();
+        if (!ack.term().equals(term)) {
+            term = ack.term();
+            changed.addAll(offers.keySet());
+            return areAllowed && !(changed.isEmpty() && servers.isEmpty());
+        }
+        if (ack.sequence() != inFlightSequence) {
+            return false;
+        }
+        for (BacklogOffer sent : inFlight.offers()) {
+            if (sent.equals(offerOf(sent.deployment()))) {
+                changed.remove(sent.deployment());
+            }
+        }
+        host.removeAll(inFlight.host());
+        inFlight = Readings.NONE;
+        return hasLeftOutOffers;
+    }
+
+    /** What a controller of version 0.6 must get now, in one message each; nothing for a later controller. */
+    public Readings takeForOldController() {
+        if (!isControllerOld) {
+            return Readings.NONE;
+        }
+        Readings all = new Readings(changed.stream().map(this::offerOf).toList(), takeServers(), List.copyOf(host));
+        changed.clear();
+        host.clear();
+        return all;
+    }
+
+    private void withdrawStale(long nowNanos) {
+        offers.values().stream()
+                .filter(noted -> nowNanos - noted.nanos() > OFFER_NANOS)
+                .toList()
+                .forEach(stale -> note(stale.value().withdrawn(), nowNanos));
+    }
+
+    private BacklogOffer offerOf(DeploymentId deployment) {
+        return Objects.requireNonNull(offers.get(deployment)).value();
+    }
+
+    private List<ServerUse> takeServers() {
+        List<ServerUse> taken = servers.stream().map(Noted::value).toList();
+        servers.clear();
+        return taken;
+    }
+
+    /** A record's text has all its field names and values, and so is longer than its CBOR. */
+    private static int bytes(BacklogOffer offer) {
+        return offer.toString().getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    private static long bytes(HostMetrics part) {
+        long sums = part.metrics().stream()
+                .mapToLong(sum -> ENTRY_BYTES + sum.deployment().name().length())
+                .sum();
+        return sums
+                + part.use().stream()
+                        .flatMap(use -> use.deployments().stream())
+                        .mapToLong(
+                                share -> ENTRY_BYTES + share.deployment().name().length())
+                        .sum();
+    }
+}
