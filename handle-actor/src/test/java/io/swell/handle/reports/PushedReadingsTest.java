@@ -1,0 +1,82 @@
+package io.swell.handle.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import io.swell.shared.protocol.BacklogCommand;
+import io.swell.shared.protocol.BacklogOffer;
+import io.swell.shared.protocol.ControllerCommand.PushMetrics;
+import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
+import io.swell.shared.protocol.MetricsReport;
+import io.swell.shared.protocol.PusherCommand;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What the pusher sends beside the load, to controllers of this version and of 0.6. */
+class PushedReadingsTest {
+    private static final BacklogOffer OFFER =
+            new BacklogOffer(PusherFixture.ECHO, false, false, Optional.empty(), WorkerHealth.NONE, Optional.empty());
+
+    private final PusherFixture fixture = new PusherFixture();
+    private final TestProbe<BacklogCommand> reader = fixture.kit.createTestProbe();
+
+    @AfterEach
+    void close() {
+        fixture.close();
+    }
+
+    @Test
+    void afterALostReportOffersWaitUntilAControllerAllowsThemAgain() {
+        offer();
+        fixture.acknowledge(next(List.of()));
+        fixture.pass(100);
+        next(List.of(OFFER));
+        fixture.pass(1_500);
+        fixture.acknowledge(next(List.of()));
+        fixture.pass(1_000);
+        fixture.acknowledge(next(List.of(OFFER)));
+        offer();
+        fixture.pass(1_000);
+        next(List.of());
+    }
+
+    @Test
+    void anOldControllerGetsEachOfferAsAMessageEverySecond() {
+        for (int second = 0; second < 3; second++) {
+            offer();
+            fixture.pusher.tell(new PusherCommand.ReportAcknowledged(
+                    PusherFixture.TERM,
+                    next(List.of()).sequence(),
+                    PusherFixture.INTERVAL,
+                    true,
+                    false,
+                    Optional.empty()));
+            fixture.controller.expectMessage(OFFER.asMessage(reader.getRef()));
+            fixture.nothingSent();
+            fixture.pass(1_000);
+        }
+    }
+
+    @Test
+    void aProcessWithWorkersReportsEveryTwoSecondsAtLeast() {
+        offer();
+        fixture.acknowledge(next(List.of()));
+        fixture.pass(100);
+        fixture.acknowledge(next(List.of(OFFER)), Duration.ofMinutes(1));
+        fixture.pass(2_000);
+        next(List.of());
+    }
+
+    private void offer() {
+        fixture.pusher.tell(new MetricsPusherActor.NoteOffer(OFFER, reader.getRef()));
+    }
+
+    private MetricsReport next(List<BacklogOffer> expected) {
+        PushMetrics push = fixture.controller.expectMessageClass(PushMetrics.class);
+        assertThat(push.readings().offers()).isEqualTo(expected);
+        return push.report();
+    }
+}
