@@ -128,8 +128,13 @@ public final class LoadAccount {
                             * step.window().seconds()
                             * Math.min(capacity.stalledCalls(), step.window().ongoing()));
             long demand = countedMicros(integralMicros, now.atMicros()) - ofStalledReplicas;
-            boolean mayTakeAnyTime = hasBacklog || capacity.slowdown(replicas) == Slowdown.CPU;
-            stall.watch(step, capacity.present(), mayTakeAnyTime ? Double.POSITIVE_INFINITY : capacity.usualSeconds());
+            // Calls that compute are work, though none has ended. But the calls of a stall may fill the CPU as they
+            // leave.
+            boolean computes = step.window().answers() == 0 && capacity.slowdown(replicas) == Slowdown.CPU;
+            stall.watch(
+                    step,
+                    capacity.present(),
+                    hasBacklog || computes ? Double.POSITIVE_INFINITY : capacity.usualSeconds());
             counted.continueFrom(demand, integralMicros - cold.totalMicros(), now.atMicros());
         }
         return step;

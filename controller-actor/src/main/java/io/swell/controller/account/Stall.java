@@ -53,7 +53,7 @@ final class Stall {
         if (Double.isInfinite(usualSeconds) || now.replicas() == 0 || ongoing < Silence.LEAST_CALLS) {
             end(step, !isOn);
         } else if (window.answers() > 0) {
-            onAnswers(step, excess);
+            onAnswers(step, excess, usualSeconds);
         } else if (!isOn && (timeOutInQueue(window) || (now.queued() == 0 && excess < Silence.LEAST_CALLS))) {
             end(step, true);
         } else if (isOn || now.hasNewsSince(step.from())) { // without news, the next report may not be due yet
@@ -70,7 +70,7 @@ final class Stall {
         return window.failures() > 0 && healthy.hasLongQueue();
     }
 
-    private void onAnswers(Step step, double excess) {
+    private void onAnswers(Step step, double excess, double usualSeconds) {
         if (!isOn || excess < Silence.LEAST_CALLS + Math.sqrt(usualOngoing)) {
             end(step, !isOn);
             return;
@@ -81,7 +81,9 @@ final class Stall {
             drainedSeconds += silence.seconds() + step.window().seconds();
         }
         silence.end();
-        if (excess > pile * (1 - drainedSeconds / DRAIN_SECONDS)) {
+        // Slots and connections need a moment to return.
+        boolean hasSettled = drainedSeconds > UsualTime.OVERDUE * Math.max(1, usualSeconds);
+        if (hasSettled && excess > pile * (1 - drainedSeconds / DRAIN_SECONDS)) {
             end(step, true);
         }
     }
@@ -89,6 +91,9 @@ final class Stall {
     private void end(Step step, boolean wasWork) {
         Window window = step.window();
         if (wasWork) {
+            if (isOn) {
+                usual.forgetRecent();
+            }
             usual.add(held);
         }
         if (!isOn && window.answers() > 0) {

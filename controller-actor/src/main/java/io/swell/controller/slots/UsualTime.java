@@ -66,6 +66,11 @@ public final class UsualTime {
 
     void restartAt(double callSeconds) {
         lowest = callSeconds;
+        forgetRecent();
+    }
+
+    /** The calls have changed, and too few of them end to outweigh the earlier ones. */
+    public void forgetRecent() {
         worked = 0;
         answers = 0;
     }
