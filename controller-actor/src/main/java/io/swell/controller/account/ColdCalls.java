@@ -29,7 +29,11 @@ public final class ColdCalls {
         warming = replicas;
     }
 
-    /** @param usualCallMicros read when a warm-up begins; 0 if it is not known */
+    /**
+     * Takes in the totals before a decision.
+     *
+     * @param usualCallMicros read when a warm-up begins; 0 if it is not known
+     */
     public void watch(Totals now, LongSupplier usualCallMicros) {
         if (warming == 0) {
             start = null;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** How many calls a deployment's replicas can take, and how full they are. The configuration chooses the kind. One thread only. */
 public sealed interface Capacity permits FixedSlots, AutoSlots, ServerNodes {
 
-    /** @param before that of the previous configuration */
+    /** Chooses the kind, and continues from the capacity of the previous configuration. */
     static Capacity of(SlotConfig config, MeasuredCalls calls, @Nullable Capacity before) {
         return switch (config.kind()) {
             case FIXED -> new FixedSlots(config, calls);

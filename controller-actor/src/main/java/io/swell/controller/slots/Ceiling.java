@@ -7,7 +7,6 @@ final class Ceiling {
 
     private static final double FIRST_PAUSE_SECONDS = 15;
     private static final double LONGEST_PAUSE_SECONDS = 3_600;
-    private static final double FADE = 1.25;
 
     private final double leastFadeSeconds;
     private int slots = NONE;
@@ -63,7 +62,7 @@ final class Ceiling {
         unchangedSeconds += fades ? seconds : 0;
         if (exists() && unchangedSeconds >= Math.max(leastFadeSeconds, pauseSeconds)) {
             unchangedSeconds = 0;
-            slots = (int) Math.round(FADE * slots);
+            slots = (int) Math.round(MeasuredSlots.MARGIN * slots);
             if (slots >= bound) {
                 remove();
             }

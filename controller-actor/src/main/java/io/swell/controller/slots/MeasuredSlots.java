@@ -27,7 +27,10 @@ final class MeasuredSlots {
     static final int SAVED_BYTES = 2 * Integer.BYTES + Float.BYTES + 1;
 
     private static final double HEADROOM = 2;
-    private static final double MARGIN = 1.25;
+
+    /** Slots, times and rates that differ by less than this factor count as the same. */
+    static final double MARGIN = 1.25;
+
     private static final double SLOW = MARGIN * MARGIN;
     private static final double WORKED_HALF_LIFE_SECONDS = 600;
 

@@ -12,9 +12,6 @@ final class RemovalTrial {
     private static final double PERIOD_SECONDS = 10;
     private static final int PERIOD_ANSWERS = 100;
 
-    /** The time of calls drifts by less within a period. */
-    private static final double LEAST_CHANGE = Math.log(1.25);
-
     private Window before = Window.EMPTY;
     private Window period = Window.EMPTY;
     private int replicasBefore;
@@ -52,6 +49,6 @@ final class RemovalTrial {
         double slower = Math.log(period.work() / before.work());
         return Math.abs(slower - removed) < removed / 2
                 && lost > slower / 3
-                && slower > Math.max(LEAST_CHANGE, 2 * before.noise(period));
+                && slower > Math.max(Math.log(MeasuredSlots.MARGIN), 2 * before.noise(period));
     }
 }

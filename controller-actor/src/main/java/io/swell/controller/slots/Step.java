@@ -10,7 +10,7 @@ import io.swell.controller.load.Window;
  */
 public record Step(Totals from, Totals to, Window window) {
 
-    /** @param slots of a replica */
+    /** For replicas with so many slots. */
     public static Step between(Totals from, Totals to, int slots) {
         boolean isFull = from.queued() > 0 && to.queued() > 0 && to.working() >= 0.8 * slots * to.replicas();
         return new Step(from, to, Window.between(from, to, isFull));
