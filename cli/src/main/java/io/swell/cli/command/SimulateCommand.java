@@ -63,6 +63,7 @@ import picocli.CommandLine.Option;
             "A trace is a table (CSV) with a line that names its columns, such as",
             "  arrival_s,service_s   one request a line",
             "  second,requests       number of requests; service times follow --service",
+            "  time,requests,service_ms   number of requests and their mean time, as from a dashboard",
             "or an access log of nginx, Apache, Envoy, AWS ALB, HAProxy, Caddy or Traefik,",
             "or load that nodes recorded (swell node --record FILE): name the files of all of them.",
             "Exports of spreadsheets, logs and monitoring work as they are, also through gzip and pipes.",
@@ -100,7 +101,7 @@ final class SimulateCommand extends Subcommand {
             names = "--service",
             paramLabel = "LAW",
             description =
-                    "Service times, such as lognormal:mean=1s,cv=1. Recorded load has its own means; lognormal:cv=1 "
+                    "Service times, such as lognormal:mean=1s,cv=1. Recordings and dashboards have their own means; lognormal:cv=1 "
                             + "says how they vary (default: as recorded).")
     private @Nullable String service;
 

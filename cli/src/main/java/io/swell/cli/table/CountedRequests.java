@@ -1,10 +1,12 @@
 package io.swell.cli.table;
 
+import io.swell.simulator.trace.ServiceLaw;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.DoubleSupplier;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * Turns rows that give a number of requests into single requests with arrival times. A row is valid until the next one, but at most
@@ -62,6 +64,14 @@ final class CountedRequests {
         return Math.round(total);
     }
 
+    /** The mean over all requests. */
+    double mean(RowMeans means) {
+        return IntStream.range(0, rows.size())
+                        .mapToDouble(row -> requests(row) * means.of(rows, row))
+                        .sum()
+                / (double) total();
+    }
+
     private double requests(int row) {
         return rateUnit == 0 ? rows.number(row) : rows.number(row) * length(row) / rateUnit;
     }
@@ -86,17 +96,19 @@ final class CountedRequests {
     /**
      * Each request with its service time.
      *
-     * @param services draws service times
+     * @param means of the rows; empty for that of the law
      */
-    void spread(TimedNumbers requests, DoubleSupplier services, RandomGenerator random) {
+    void spread(TimedNumbers requests, ServiceLaw law, Optional<RowMeans> means, RandomGenerator random) {
         double owed = 0; // fractions of requests, which add up
         for (int i = 0; i < rows.size(); i++) {
             owed += requests(i);
             long count = Math.max(0, (long) Math.floor(owed + 0.5));
             owed -= count;
             double length = length(i);
+            double mean =
+                    means.isPresent() ? means.get().of(rows, i) : law.mean().orElseThrow();
             for (double offset : random.doubles(count).sorted().toArray()) {
-                requests.add(rows.nanos(i) + offset * length, services.getAsDouble());
+                requests.add(rows.nanos(i) + offset * length, law.draw(mean, random));
             }
         }
     }

@@ -13,6 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses times, durations and numbers of a table's present row. */
@@ -26,7 +28,13 @@ final class TraceCells {
     private static final double MOST_REQUESTS = 1e9;
     private static final double LARGEST_TOTAL = 1e15;
 
-    private static final Set<String> NOTHING = Set.of("", "-", "nan", "null", "na", "n/a");
+    private static final Set<String> NOTHING = Set.of("", "-", "nan", "null", "na", "n/a", "undefined", "no data");
+
+    /** A dashboard shortens 1200 to "1.2 K", also in front of a unit. */
+    private static final Pattern THOUSANDS = Pattern.compile("(?<=\\d)\\h?[kK]\\b");
+
+    /** Means without a unit are milliseconds from here on, since few servers take so many seconds. */
+    private static final double FEWEST_MILLIS = 5;
 
     private final Table table;
     private final TraceColumns columns;
@@ -76,6 +84,34 @@ final class TraceCells {
                         bounded(column, cell -> seconds(cell, column.seconds()), ServiceLaw.LONGEST_SERVICE, " s"));
     }
 
+    /** The mean service time of a row's requests in seconds, or NaN if the row has none. Empty if the table has no such column. */
+    Optional<DoubleSupplier> meanService() {
+        return columns.means().stream()
+                .filter(column -> numbersIn(column).stream().anyMatch(numbers::isNumber))
+                .findFirst()
+                .map(column -> mean(column, column.seconds() > 0 ? column.seconds() : usualUnit(column)));
+    }
+
+    /** The same for their CPU time. */
+    Optional<DoubleSupplier> meanCpu() {
+        return columns.find(Meaning.CPU)
+                .filter(column -> column.seconds() > 0)
+                .map(column -> mean(column, column.seconds()));
+    }
+
+    private DoubleSupplier mean(Column column, double unit) {
+        DoubleSupplier time = bounded(column, cell -> seconds(cell, unit), ServiceLaw.LONGEST_SERVICE, " s");
+        return () -> isEmpty(column) ? Double.NaN : time.getAsDouble();
+    }
+
+    private boolean isEmpty(Column column) {
+        return NOTHING.contains(table.cell(column.index()).toLowerCase(Locale.ROOT));
+    }
+
+    private static CellValue withoutThousands(String cell) {
+        return CellValue.of(THOUSANDS.matcher(cell).replaceFirst(""));
+    }
+
     private DoubleSupplier findService() {
         Optional<Column> service = columns.find(Meaning.SERVICE);
         if (service.isPresent()) {
@@ -100,8 +136,9 @@ final class TraceCells {
     /** The column with numbers of requests. It has rates if its name or its cells say so. */
     Column counts() {
         Column column = columns.counts().orElseThrow();
-        boolean hasRates =
-                table.examples(column.index()).stream().map(CellValue::of).anyMatch(CellValue::isRate);
+        boolean hasRates = table.examples(column.index()).stream()
+                .map(TraceCells::withoutThousands)
+                .anyMatch(CellValue::isRate);
         return hasRates ? column.asRate() : column;
     }
 
@@ -113,7 +150,7 @@ final class TraceCells {
                 column.meaning() == Meaning.TOTAL ? LARGEST_TOTAL : MOST_REQUESTS,
                 "");
         return () -> {
-            if (!NOTHING.contains(table.cell(column.index()).toLowerCase(Locale.ROOT))) {
+            if (!isEmpty(column)) {
                 return number.getAsDouble();
             }
             if (!hasNothing) {
@@ -155,6 +192,10 @@ final class TraceCells {
 
     /** A rate is converted to the unit of its column. */
     private double requests(String cell, Column column) {
+        Matcher thousands = THOUSANDS.matcher(cell);
+        if (thousands.find()) {
+            return 1_000 * requests(thousands.replaceAll(""), column);
+        }
         CellValue value = CellValue.of(cell);
         return value.isRate() && column.meaning() == Meaning.RATE
                 ? number(value.number()) * (column.seconds() > 0 ? column.seconds() : 1) / value.seconds()
@@ -181,7 +222,7 @@ final class TraceCells {
     /** The examples of a column without their units. */
     private List<String> numbersIn(Column column) {
         return table.examples(column.index()).stream()
-                .map(cell -> CellValue.of(cell).number())
+                .map(cell -> withoutThousands(cell).number())
                 .toList();
     }
 
@@ -228,15 +269,20 @@ final class TraceCells {
         if (examples.stream().anyMatch(cell -> CellValue.of(cell).seconds() > 0)) {
             return 0;
         }
-        boolean isWhole = examples.stream()
+        List<BigDecimal> values = examples.stream()
                 .filter(numbers::isNumber)
                 .map(numbers::parse)
-                .allMatch(number -> number.stripTrailingZeros().scale() <= 0);
+                .sorted()
+                .toList();
+        boolean areMillis =
+                values.stream().allMatch(number -> number.stripTrailingZeros().scale() <= 0)
+                        || (columns.areCounts() && values.get(values.size() / 2).doubleValue() >= FEWEST_MILLIS);
         String name = table.header().get(column.index());
-        if (!(isWhole && name.equals("elapsed"))) {
-            warnings.accept(name + " is read as " + (isWhole ? "milliseconds" : "seconds") + "; --column service_"
-                    + (isWhole ? "s" : "ms") + "=" + name + " takes it as " + (isWhole ? "seconds" : "milliseconds"));
+        if (!(areMillis && name.equals("elapsed"))) {
+            warnings.accept(name + " is read as " + (areMillis ? "milliseconds" : "seconds") + "; --column service_"
+                    + (areMillis ? "s" : "ms") + "=" + name + " takes it as "
+                    + (areMillis ? "seconds" : "milliseconds"));
         }
-        return isWhole ? 1e-3 : 1;
+        return areMillis ? 1e-3 : 1;
     }
 }

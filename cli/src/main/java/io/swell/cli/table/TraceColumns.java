@@ -3,32 +3,38 @@ package io.swell.cli.table;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the columns of a trace mean, by their names. Letter case, spaces and underscores do not matter, and a unit may follow
- * a name, as in {@code service_ms}, {@code Duration (s)} or {@code requests per minute}.
+ * a name, as in {@code service_ms}, {@code Duration (s)} or {@code requests per minute}. A dashboard may add words such as
+ * {@code avg} and {@code sum}.
  */
 final class TraceColumns {
 
     /** What a column holds, and names it may have. If a table has several of them, the first counts. */
     enum Meaning {
         START("arrival arrivaltime start starttime started startedat timestamp ts datetime time date"
-                + " createdat offset t"),
+                + " createdat offset t timegenerated timebucket"),
         END("end endtime endtimestamp finish finished finishedat completed completedat"),
         /** When a server wrote its log, as nginx does after the response. */
         LOGGED("msec timelocal timeiso8601"),
         SERVICE("service servicetime duration elapsed requesttime timetaken responsetime processingtime took latency"),
 
+        /** The mean service time of a row's requests. The names are what remains without the words of a dashboard. */
+        MEAN("time rt response resptime requestduration requestlatency durationtime"),
         /** Counts only with a unit of time, since monitoring has percentages under these names. */
         CPU("cpu cputime"),
 
-        REQUESTS("requests requestcount numrequests count calls hits invocations queries reqs req"),
+        REQUESTS(
+                "requests requestcount numrequests count requestscount reqcount calls hits invocations queries reqs req"),
         RATE("rate requestrate rps qps reqps throughput"),
         VALUE("value valuea"),
         /** A running total of requests. */
@@ -70,6 +76,10 @@ final class TraceColumns {
             return new Column(index, name, Meaning.RATE, unit, rank);
         }
 
+        private boolean countsRequests() {
+            return meaning == Meaning.REQUESTS || meaning == Meaning.RATE;
+        }
+
         /** Unit in seconds, or 0 where the name does not say it. */
         double seconds() {
             return secondsOf(unit);
@@ -80,6 +90,14 @@ final class TraceColumns {
     private static final int PERIOD = 100;
 
     private static final int LOGGED_RANK = 50;
+
+    /** Rank of a name that is known only without the words of a dashboard. */
+    private static final int DASHBOARD_RANK = 200;
+
+    private static final Set<String> MEAN_WORDS = Set.of("avg", "average", "mean");
+    private static final Set<String> SUM_WORDS = Set.of("sum", "total", "number", "records");
+    private static final Set<String> FILLERS =
+            Set.of("of", "in", "http", "web", "server", "target", "backend", "upstream");
 
     private final List<Column> columns;
 
@@ -96,6 +114,14 @@ final class TraceColumns {
         List<Column> columns = new ArrayList<>();
         for (int i = 0; i < header.size(); i++) {
             column(i, header.get(i)).ifPresent(columns::add);
+        }
+        boolean hasTime = columns.stream()
+                .map(Column::meaning)
+                .anyMatch(EnumSet.of(Meaning.START, Meaning.END, Meaning.LOGGED)::contains);
+        if (!hasTime
+                && header.get(0)
+                        .equals("Label")) { // CloudWatch names the row of labels, not the column of times below it
+            columns.add(new Column(0, "Label", Meaning.START, "", DASHBOARD_RANK));
         }
         Meaning logged = isListOfDurations(columns) ? Meaning.END : Meaning.START;
         columns.replaceAll(column -> column.meaning == Meaning.LOGGED ? column.as(logged) : column);
@@ -115,7 +141,43 @@ final class TraceColumns {
                         .toLowerCase(Locale.ROOT)
                         .split("[^\\p{L}\\p{N}]+"))
                 .filter(word -> !word.isEmpty() && !word.equals("utc"))
-                .collect(Collectors.toCollection(ArrayList::new));
+                .toList();
+        if (words.size() > 2 && words.get(1).equals("per") && words.get(0).equals("timestamp")) {
+            return Optional.of(
+                    new Column(index, name, Meaning.START, "", DASHBOARD_RANK)); // "@timestamp per 30 seconds"
+        }
+        Optional<Column> exact = column(index, name, words);
+        return exact.isPresent() ? exact : ofDashboard(index, name, words);
+    }
+
+    /** Reads names such as {@code avg(duration_ms)} and {@code Requests (Sum)}. A sum of durations or a percentile stays unknown. */
+    private static Optional<Column> ofDashboard(int index, String name, List<String> all) {
+        List<String> words = new ArrayList<>(all);
+        words.removeAll(FILLERS);
+        boolean isMean = words.removeAll(MEAN_WORDS);
+        boolean isSum = words.removeAll(SUM_WORDS);
+        String last = words.isEmpty() ? "" : words.get(words.size() - 1);
+        if ((last.equals("rpm") || last.equals("rps"))
+                && (words.size() == 1
+                        || column(index, name, words.subList(0, words.size() - 1))
+                                .filter(Column::countsRequests)
+                                .isPresent())) {
+            return Optional.of(new Column(index, name, Meaning.RATE, last.substring(2), DASHBOARD_RANK));
+        }
+        Optional<Column> rest = column(index, name, words);
+        String unit = secondsOf(last) > 0 ? last : "";
+        String stem = String.join("", words.subList(0, words.size() - (unit.isEmpty() ? 0 : 1)));
+        boolean isDuration = Meaning.SERVICE.rank(stem) >= 0
+                || (isMean && (Meaning.MEAN.rank(stem) >= 0 || (stem.isEmpty() && !unit.isEmpty())));
+        if (isDuration && !isSum) {
+            return Optional.of(new Column(index, name, Meaning.MEAN, unit, isMean ? 0 : DASHBOARD_RANK));
+        }
+        return rest.filter(known -> known.countsRequests() || (known.meaning == Meaning.CPU && !isSum))
+                .map(known -> new Column(index, name, known.meaning, known.unit, DASHBOARD_RANK + known.rank));
+    }
+
+    private static Optional<Column> column(int index, String name, List<String> all) {
+        List<String> words = new ArrayList<>(all);
         String last = words.isEmpty() ? "" : words.get(words.size() - 1);
         if (words.size() == 1 && secondsOf(last) > 0) {
             return Optional.of(new Column(index, name, Meaning.START, last, PERIOD)); // "second", "minute"
@@ -127,7 +189,7 @@ final class TraceColumns {
             return Optional.of(new Column(index, name, Meaning.RATE, unit, 0));
         }
         return Arrays.stream(Meaning.values())
-                .filter(meaning -> meaning.rank(joined) >= 0)
+                .filter(meaning -> meaning != Meaning.MEAN && meaning.rank(joined) >= 0)
                 .findFirst()
                 .map(meaning -> new Column(index, name, meaning, unit, meaning.rank(joined)));
     }
@@ -166,10 +228,17 @@ final class TraceColumns {
 
     /** The column with the number of requests, or their rate. */
     Optional<Column> counts() {
-        return find(Meaning.RATE)
-                .or(() -> find(Meaning.REQUESTS))
-                .or(() -> find(Meaning.VALUE))
-                .or(() -> find(Meaning.TOTAL));
+        return Stream.of(Meaning.RATE, Meaning.REQUESTS, Meaning.VALUE, Meaning.TOTAL)
+                .flatMap(meaning -> find(meaning).stream())
+                .min(Comparator.comparing(column -> column.rank >= DASHBOARD_RANK));
+    }
+
+    /** The columns that may have the mean service time of a row's requests, the likeliest first. "Service" may also have names. */
+    List<Column> means() {
+        return columns.stream()
+                .filter(each -> each.meaning == Meaning.SERVICE || each.meaning == Meaning.MEAN)
+                .sorted(Comparator.comparingInt(Column::rank).thenComparing(Column::meaning))
+                .toList();
     }
 
     /** Whether a row has a number of requests, and not a single one. */
@@ -177,7 +246,8 @@ final class TraceColumns {
         return has(Meaning.START)
                 && (has(Meaning.REQUESTS)
                         || has(Meaning.RATE)
-                        || ((has(Meaning.VALUE) || has(Meaning.TOTAL)) && !hasService()));
+                        || has(Meaning.TOTAL)
+                        || (has(Meaning.VALUE) && !hasService()));
     }
 
     /** Whether service times are given, or follow from other columns. */

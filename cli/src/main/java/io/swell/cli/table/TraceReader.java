@@ -2,11 +2,13 @@ package io.swell.cli.table;
 
 import io.swell.cli.table.TraceColumns.Column;
 import io.swell.cli.table.TraceColumns.Meaning;
+import io.swell.cli.text.Figures;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.input.InputDecoder;
 import io.swell.simulator.Trace;
 import io.swell.simulator.trace.LoadedTrace;
 import io.swell.simulator.trace.RequestLimit;
+import io.swell.simulator.trace.ServiceLaw;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * Reads a table or an access log as the requests of a simulation. Makes a trace of a table, in four steps: {@link InputDecoder} makes
@@ -37,6 +40,12 @@ final class TraceReader {
 
     private static final String HEADER_RULE = "must name the columns, such as arrival_s,service_s or second,requests;"
             + " --column NAME=HEADER reads column HEADER as NAME";
+
+    /** How times vary around a row's mean, unless {@code --service} says it. */
+    private static final ServiceLaw USUAL_SPREAD = ServiceLaw.parse("lognormal:cv=1");
+
+    /** So many equal gaps between requests are no chance. */
+    private static final int EVEN_ROWS = 10;
 
     private final String source;
     private final TraceOptions options;
@@ -78,7 +87,7 @@ final class TraceReader {
         Table table = Table.open(source, text, header -> columns(header).isTrace(), HEADER_RULE);
         requireNamedColumns(table.header());
         TraceColumns columns = columns(table.header());
-        if (!columns.hasService() || columns.areCounts()) {
+        if (!columns.hasService() && !columns.areCounts()) {
             requireLaw();
         }
         TraceCells cells = new TraceCells(table, columns, warnings);
@@ -160,6 +169,7 @@ final class TraceReader {
             cpu.ifPresent(cell -> cpuSeconds.accept(cell.getAsDouble()));
             return service.getAsDouble();
         });
+        warnOfPeriods(requests);
         double tick = requests.tick();
         if (tick > 0) {
             requests.spread(tick, random);
@@ -175,10 +185,60 @@ final class TraceReader {
                 columns.hasService());
     }
 
-    /** A row has the number of requests until the next row, or their rate. */
+    /** A dashboard's table looks like a list of requests if the name of its counts is unknown. */
+    private void warnOfPeriods(TimedNumbers rows) {
+        double step = rows.size() > EVEN_ROWS ? rows.nanos(1) - rows.nanos(0) : 0;
+        if (step > SECOND
+                && rows.hasDates()
+                && IntStream.range(1, EVEN_ROWS).allMatch(i -> rows.nanos(i + 1) - rows.nanos(i) == step)) {
+            warnings.accept("each line is read as one request, though the lines are " + seconds(step)
+                    + " apart; --column requests=HEADER names a column of counts");
+        }
+    }
+
+    /** A row has the number of requests until the next row, or their rate, and perhaps their mean times. A law with a mean replaces those. */
     private LoadedTrace counted(Table table, TraceColumns columns, TraceCells cells) {
+        ServiceLaw law = options.service().orElse(USUAL_SPREAD);
+        Optional<RowMeans> service =
+                law.mean().isPresent() ? Optional.empty() : cells.meanService().map(this::means);
+        Optional<RowMeans> cpu = service.flatMap(known -> cells.meanCpu()).map(this::means);
+        if (service.isEmpty()) {
+            if (law.mean().isEmpty() && table.header().size() > 2) {
+                warnings.accept("no column is known as a mean time; --column service_ms=HEADER names one");
+            }
+            requireLaw();
+        }
         Column column = cells.counts();
-        TimedNumbers rows = rows(table, columns, cells.time(), cells.requests(column));
+        LongSupplier time = cells.time();
+        LongSupplier timeWithMeans = () -> {
+            long nanos = time.getAsLong();
+            service.ifPresent(means -> means.read(nanos));
+            cpu.ifPresent(means -> means.read(nanos));
+            return nanos;
+        };
+        TimedNumbers rows = rows(table, columns, timeWithMeans, cells.requests(column));
+        Counts read = counts(rows, column, table.header().get(column.index()));
+        CountedRequests counts = read.requests();
+        limit.check(source, counts.total());
+        TimedNumbers requests = new TimedNumbers(limit.most());
+        counts.spread(requests, law, service, random);
+        Trace trace = requests.toTrace(counts.start()).startingAt(rows.epochMillis(counts.start()));
+        return new LoadedTrace(
+                cpu.map(means -> trace.computing(counts.mean(means))).orElse(trace),
+                read.reading()
+                        + service.map(means -> " with a mean time of " + Figures.seconds(counts.mean(means)))
+                                .orElse("") + ", spread evenly",
+                false);
+    }
+
+    private RowMeans means(DoubleSupplier cell) {
+        return new RowMeans(cell, limit.most());
+    }
+
+    /** @param reading what the numbers were taken for, in words */
+    private record Counts(CountedRequests requests, String reading) {}
+
+    private Counts counts(TimedNumbers rows, Column column, String name) {
         if (rows.hasRepeatedTimes()) {
             if (column.meaning() == Meaning.TOTAL) {
                 throw BadInput.of(source, "must have one running total at a time", "several rows with the same time");
@@ -186,13 +246,12 @@ final class TraceReader {
             warnings.accept("several rows have the same time; their requests add up");
         }
         double step = CountedRequests.step(rows);
-        String name = table.header().get(column.index());
+
         boolean isNamed = options.columns().containsValue(name);
         if (column.meaning() == Meaning.TOTAL
                 || (!isNamed && column.meaning() != Meaning.RATE && seemsTotal(rows, name))) {
-            return spread(
+            return new Counts(
                     new CountedRequests(RunningTotals.increases(rows, step, limit.most()), step, 0),
-                    rows,
                     "a running total every " + seconds(step));
         }
         boolean isOpen = column.meaning() == Meaning.VALUE
@@ -203,9 +262,8 @@ final class TraceReader {
                     + " takes it as the requests of " + seconds(step));
         }
         double unit = column.seconds() > 0 ? column.seconds() * SECOND : SECOND;
-        return spread(
+        return new Counts(
                 new CountedRequests(rows, step, isRate ? unit : 0),
-                rows,
                 (isRate ? "a rate for each " : "counts per ") + seconds(step));
     }
 
@@ -219,16 +277,6 @@ final class TraceReader {
                         ? name + " is read as a running total; --column requests=" + name + " takes it as counts"
                         : name + " keeps growing; if it is a running total, give --column requests_total=" + name);
         return rows.hasDates();
-    }
-
-    private LoadedTrace spread(CountedRequests counts, TimedNumbers rows, String reading) {
-        limit.check(source, counts.total());
-        TimedNumbers requests = new TimedNumbers(limit.most());
-        counts.spread(requests, this::drawService, random);
-        return new LoadedTrace(
-                requests.toTrace(counts.start()).startingAt(rows.epochMillis(counts.start())),
-                reading + ", spread evenly",
-                false);
     }
 
     private static String seconds(double nanos) {

@@ -82,6 +82,60 @@ class TraceReaderTest {
         return IntStream.range(0, trace.size()).mapToDouble(trace::service).toArray();
     }
 
+    /** Ways to write a minute with 1,200 requests of 0.2 s, and one with 600 of 1.5 s. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "time,requests,service_ms\n0,1200,200\n60,600,1500",
+                "Time,Request rate,Avg latency\n2025-03-14 09:00:00,20 req/s,200 ms\n2025-03-14 09:01:00,10 req/s,1.50 s",
+                "Time,Total requests,p99,mean (ms)\n1741942800000,1.20 K,900,200\n1741942860000,600,4000,1500",
+                "Id,m1,m2\nLabel,RequestCount,TargetResponseTime\n2025/03/14 09:01:00,600,1.5\n2025/03/14 09:00:00,1200,0.2",
+                "@timestamp per minute;Count of records;Average of duration_ms\n14.03.2025 09:00;1.200;200,0\n14.03.2025 09:01;600;1500,0",
+                "timestamp [UTC];count_;avg_duration\n3/14/2025, 9:00:00.000 AM;1200;200.0001\n3/14/2025, 9:01:00.000 AM;600;1500",
+                "_time,service,count,avg(response_time)\n2025-03-14T09:00:00.000+0100,shop,1200,0.2\n2025-03-14T09:01:00.000+0100,shop,600,1.5",
+                "minute,Throughput (rpm),Response time in ms\n0,1200,200\n1,600,1500\n2,0,NaN",
+                "time,Requests (Sum),Server response time (Avg)\n0,600,\n30,600,200\n60,300,1500\n90,300,",
+                "time,requests_total,latency_s\n0,5000,0.2\n60,6200,1.5\n120,6800,9"
+            })
+    void readsTheCountAndTheMeanTimeOfEachMinute(String table) throws IOException {
+        Trace trace = load(table, "lognormal:cv=0", Map.of()).trace();
+
+        assertThat(trace.size()).isEqualTo(1_800);
+        for (int i = 0; i < trace.size(); i++) {
+            assertThat((int) trace.arrival(i) / 60).isEqualTo(i / 1_200);
+            assertThat(trace.service(i)).isCloseTo(i < 1_200 ? 0.2 : 1.5, within(1e-6));
+        }
+    }
+
+    @Test
+    void timesVaryAroundTheMeanOfTheirRowUnlessALawReplacesIt() throws IOException {
+        String table = "time,requests,service_ms,cpu_ms\n0,9000,100,2\n0,1000,1100,12\n60,0,,";
+        Trace trace = read(table);
+
+        assertThat(trace.work()).isCloseTo(2_000, within(150.0));
+        assertThat(trace.cpuWork()).isCloseTo(30, within(1e-6));
+        assertThat(services(trace)).doesNotHaveDuplicates();
+        assertThat(load(table, "lognormal:mean=1s,cv=0", Map.of()).trace().work())
+                .isEqualTo(10_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"p95 latency (ms)", "sum(duration_ms)", "Max response time", "Total Average Response Time"})
+    void takesNoOtherStatisticForTheMean(String name) {
+        assertThatThrownBy(() -> read("time,requests," + name + "\n0,10,200\n60,10,200"))
+                .hasMessageContaining("--service");
+        assertThat(warnings).singleElement().asString().contains("--column service_ms=HEADER");
+    }
+
+    @Test
+    void warnsIfTheRowsOfADashboardAreReadAsSingleRequests() throws IOException {
+        read(IntStream.range(10, 30)
+                .mapToObj(minute -> "2025-03-14 09:" + minute + ",500,80\n")
+                .collect(Collectors.joining("", "time,orders,latency_ms\n", "")));
+
+        assertThat(warnings).singleElement().asString().contains("60 s apart; --column requests=HEADER");
+    }
+
     /** Ways to write requests at 0, 1.5 and 61.5 s that take 0.25, 2 and 1.234 s. */
     static Stream<Arguments> forms() {
         return Stream.of(

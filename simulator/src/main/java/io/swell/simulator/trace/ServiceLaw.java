@@ -70,7 +70,7 @@ public final class ServiceLaw {
     }
 
     /** Draws a service time with that mean, both in seconds. */
-    double draw(double meanSeconds, RandomGenerator random) {
+    public double draw(double meanSeconds, RandomGenerator random) {
         double mu = Math.log(meanSeconds) - variance / 2;
         return Math.min(LONGEST_SERVICE, Math.exp(mu + Math.sqrt(variance) * random.nextGaussian()));
     }
