@@ -1,6 +1,7 @@
 package io.swell.bench;
 
 import io.swell.bench.cost.Costs;
+import io.swell.bench.cost.FirstHour;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.nodes.ColdNodes;
 import io.swell.bench.nodes.NodeKills;
@@ -138,6 +139,7 @@ public final class BenchMain {
         benches.put("drawn-loads", new DrawnLoads());
         benches.put("bottlenecks", new Bottlenecks());
         benches.put("kinds-of-code", new KindsOfCode());
+        benches.put("first-hour", new FirstHour());
         benches.put("cost", new Costs());
         benches.put("node-planning", new NodePlanning());
         benches.put("simulation-speed", new SimulationSpeed());

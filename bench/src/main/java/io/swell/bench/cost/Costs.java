@@ -99,8 +99,8 @@ public final class Costs implements Bench {
             new Code("short", 0.1, 0.4, 4),
             new Code("computing", 0.4, 0, 1));
 
-    private static final Duration REPLICA_START = Duration.ofSeconds(2);
-    private static final Duration WARM_UP = Duration.ofSeconds(30);
+    static final Duration REPLICA_START = Duration.ofSeconds(2);
+    static final Duration WARM_UP = Duration.ofSeconds(30);
 
     /** Of log-normal times whose standard deviation is 0.7 of their mean. */
     private static final double SIGMA = Math.sqrt(Math.log(1.49));
@@ -119,10 +119,7 @@ public final class Costs implements Bench {
         BenchFailure.unless(days >= 1, "--days must be at least 1, was: " + days);
         int callers = call.number("--callers", ClusterSimulation.USUAL_CALLERS);
         BenchFailure.unless(callers >= 1 && callers <= 1_000, "--callers must be from 1 to 1000, was: " + callers);
-        List<String> unknown =
-                new ArrayList<>(Optional.ofNullable(call.options().get("--only"))
-                        .map(names -> List.of(names.split(",", -1)))
-                        .orElse(List.of()));
+        List<String> unknown = names(call);
         List<Code> codes = chosen(CODES, Code::name, unknown);
         List<Load> loads = chosen(LOADS, Load::name, unknown);
         List<Fleet> fleets = chosen(List.of(Fleet.values()), fleet -> fleet.key, unknown);
@@ -145,8 +142,14 @@ public final class Costs implements Bench {
         return report(rows, fleets);
     }
 
+    /** Those of {@code --only}, in a list that may be changed. */
+    static List<String> names(BenchMain.Call call) {
+        String only = call.options().get("--only");
+        return new ArrayList<>(only == null ? List.of() : List.of(only.split(",", -1)));
+    }
+
     /** Those whose names it removes from the list, or all if the list names none. */
-    private static <T> List<T> chosen(List<T> all, Function<T, String> name, List<String> names) {
+    static <T> List<T> chosen(List<T> all, Function<T, String> name, List<String> names) {
         List<T> named =
                 all.stream().filter(each -> names.contains(name.apply(each))).toList();
         names.removeAll(named.stream().map(name).toList());
