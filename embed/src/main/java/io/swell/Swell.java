@@ -8,8 +8,10 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.swell.handle.ActorHandle;
 import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
+import io.swell.handle.SpawnedHandle;
 import io.swell.node.Libraries;
 import io.swell.node.ProcessParts;
 import io.swell.node.Rejoining;
@@ -259,7 +261,25 @@ public final class Swell implements Extension, AutoCloseable {
     }
 
     /**
-     * A handle as an actor that the program spawns itself. It reports load like any other handle, until it stops.
+     * A handle that an actor spawns as its child. When it stops, its open calls are cancelled and no longer count as load. The behavior
+     * can be spawned any number of times.
+     *
+     * @param deployment its name; it may be deployed later
+     */
+    public <Req, Res> Behavior<ActorHandle<Req, Res>> handleBehavior(
+            String deployment, Class<Req> requestType, Class<Res> responseType) {
+        return handleBehavior(deployment, TypeRef.of(requestType), TypeRef.of(responseType));
+    }
+
+    /** The same with generic types. */
+    public <Req, Res> Behavior<ActorHandle<Req, Res>> handleBehavior(
+            String deployment, TypeRef<Req> requestType, TypeRef<Res> responseType) {
+        DeploymentId checked = new DeploymentId(deployment);
+        return SpawnedHandle.create(() -> handle(checked.name(), requestType, responseType));
+    }
+
+    /**
+     * The same without types, options or interceptors. It reports load like any other handle, until it stops.
      *
      * @hidden its messages are internal
      */

@@ -10,12 +10,14 @@ import org.jspecify.annotations.Nullable;
 final class Answer<T> extends CompletableFuture<T> {
 
     private final String requestId;
+    private final Runnable givenUp;
     private volatile boolean arrived;
     private volatile @Nullable InterceptedCall intercepted;
 
-    /** @param givenUp runs at most once, when the caller completes the future before an answer has arrived */
+    /** @param givenUp cancels the call; runs when the caller completes the future before an answer has arrived */
     Answer(String requestId, Runnable givenUp) {
         this.requestId = requestId;
+        this.givenUp = givenUp;
         CompletionStage<T> completed = this;
         completed.whenComplete((response, error) -> {
             if (!arrived) {
@@ -26,6 +28,11 @@ final class Answer<T> extends CompletableFuture<T> {
 
     String requestId() {
         return requestId;
+    }
+
+    /** Cancels the call, but leaves the answer to the handle, which knows whether the request has begun. */
+    void cancelAtHandle() {
+        givenUp.run();
     }
 
     void belongsTo(InterceptedCall call) {

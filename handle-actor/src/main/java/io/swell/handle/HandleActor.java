@@ -308,6 +308,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         timer.cancel();
         dispatcher.stop(
                 begun -> new NotRunning(id.deployment(), "the handle has stopped", begun), nanoTime.getAsLong());
+        reportIfAllAreAnswered();
         return this;
     }
 

@@ -2,6 +2,7 @@ package com.example.shop;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.typed.ClusterSingleton;
@@ -28,19 +29,22 @@ public final class Shop {
         }
     }
 
+    /** Starts a checkout for each invoice number. */
+    private static Behavior<Integer> checkouts() {
+        return Behaviors.receive((context, invoice) -> {
+            context.spawnAnonymous(Checkout.create(invoice, new Price(1000)));
+            return Behaviors.same();
+        });
+    }
+
     public static void main(String[] args) {
-        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "shop");
+        ActorSystem<Integer> system = ActorSystem.create(checkouts(), "shop");
         ActorRef<Invoices.NextNumber> invoices =
                 ClusterSingleton.get(system).init(SingletonActor.of(Invoices.from(1), "invoices"));
-        Swell swell = Swell.node(system).handler("tax", replica -> new Tax()).start();
+        Swell.node(system).handler("tax", replica -> new Tax()).start();
 
         CompletionStage<Integer> number =
                 AskPattern.ask(invoices, Invoices.NextNumber::new, TIMEOUT, system.scheduler());
-        CompletionStage<Price> gross =
-                swell.handle("tax", Price.class, Price.class).call(new Price(1000), TIMEOUT);
-        System.out.println(
-                number.thenCombine(gross, (invoice, price) -> "invoice " + invoice + ": " + price.cents() + " cents")
-                        .toCompletableFuture()
-                        .join());
+        system.tell(number.toCompletableFuture().join());
     }
 }

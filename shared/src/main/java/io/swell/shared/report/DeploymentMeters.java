@@ -18,11 +18,15 @@ public final class DeploymentMeters {
 
     private static final long OTHER_HANDLES = Long.MIN_VALUE;
 
+    /** The meters that are read for each urgent call, on average. */
+    private static final int READS_PER_URGENCY = 64;
+
     private final DeploymentId id;
     private final Map<HandleId, LoadMeter> meters = new LinkedHashMap<>();
     private LoadSnapshot retired = LoadSnapshot.ZERO;
     private int number = UNNUMBERED;
     private boolean isSampled = true;
+    private int unreadUrgencies;
     /** Sum of the meters' versions at the last {@link #takeChanged}. */
     private long versions = OTHER_HANDLES;
 
@@ -86,6 +90,12 @@ public final class DeploymentMeters {
             versions += meter.version();
         }
         return versions != before;
+    }
+
+    /** Notes an urgent call, and returns whether to read the load for it. Thousands of handles may each have one. */
+    boolean isWorthReading() {
+        unreadUrgencies = (unreadUrgencies + 1) % (1 + meters.size() / READS_PER_URGENCY);
+        return unreadUrgencies == 0;
     }
 
     /** The sum of all counts, including those of handles that have ended. */

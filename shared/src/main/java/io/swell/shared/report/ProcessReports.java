@@ -65,6 +65,9 @@ public final class ProcessReports {
             return false;
         }
         int known = session.lastSentOngoing(of);
+        if (schedule.isUrgent() || (known > 0 && !of.isWorthReading())) {
+            return false;
+        }
         int ongoing = of.read(nowNanos).ongoing();
         boolean isNews = known == 0 ? ongoing > 0 : ongoing > settings.urgentGrowthFactor() * known;
         return isNews && hurry();

@@ -1,0 +1,176 @@
+package io.swell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.pattern.StatusReply;
+import com.typesafe.config.ConfigFactory;
+import io.swell.handle.ActorHandle;
+import io.swell.handle.CallOptions;
+import io.swell.handle.RequestFailure;
+import io.swell.replica.RequestContext;
+import io.swell.replica.RequestHandler;
+import io.swell.shared.protocol.ClusterStatus;
+import io.swell.testsupport.EventLog;
+import io.swell.testsupport.FreePorts;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** Handles that actors spawn. They call a deployment on another node. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ActorHandleTest {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final int NEVER_ANSWERED = -1;
+
+    private final int seed = FreePorts.one();
+    private final EventLog<RequestContext> held = new EventLog<>("held requests");
+    private final Swell server = node(seed, "controller, replica")
+            .handler("twice", replica -> new Twice())
+            .start();
+    private final Swell swell = node(0, "handle").start();
+    private final ActorTestKit kit =
+            ActorTestKit.create(ConfigFactory.parseString("akka.actor.testkit.typed.single-expect-default = 1m"));
+
+    private final class Twice implements RequestHandler<Integer, Integer> {
+        @Override
+        public CompletionStage<Integer> handle(Integer number, RequestContext request) {
+            if (number != NEVER_ANSWERED) {
+                return CompletableFuture.completedFuture(2 * number);
+            }
+            CompletableFuture<Integer> answer = new CompletableFuture<>();
+            request.onAbandoned(() -> answer.complete(0));
+            held.add(request);
+            return answer;
+        }
+    }
+
+    private NodeBuilder node(int port, String roles) {
+        return Swell.node(ConfigFactory.parseString(
+                """
+                akka.remote.artery.canonical.port = %d
+                akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s] }
+                swell { cluster.state-folder = null, deployments.twice {} }
+                """
+                        .formatted(port, seed, roles)));
+    }
+
+    @AfterAll
+    void stop() {
+        kit.shutdownTestKit();
+        swell.close();
+        server.close();
+    }
+
+    private Behavior<ActorHandle<Integer, Integer>> behavior() {
+        return swell.handleBehavior("twice", Integer.class, Integer.class);
+    }
+
+    @Test
+    void answersATell() {
+        var twice = kit.spawn(swell.handleBehavior("twice", Integer.class, Integer.class));
+        TestProbe<StatusReply<Integer>> probe = kit.createTestProbe();
+        twice.tell(new ActorHandle.Call<>(21, probe.getRef()));
+        probe.expectMessage(StatusReply.success(42));
+
+        kit.stop(twice, PATIENCE);
+    }
+
+    @Test
+    @SuppressWarnings("rawtypes") // a class literal has no type arguments
+    void answersAnAskOfItsParent() {
+        TestProbe<Object> probe = kit.createTestProbe();
+        kit.spawn(Behaviors.<Object>setup(context -> {
+            context.ask(
+                    StatusReply.class,
+                    context.spawnAnonymous(behavior()),
+                    PATIENCE,
+                    replyTo -> new ActorHandle.Call<>(4, replyTo),
+                    (reply, failure) -> failure == null ? reply.getValue() : failure);
+            return Behaviors.receiveMessage(answer -> {
+                probe.getRef().tell(answer);
+                return Behaviors.stopped();
+            });
+        }));
+        probe.expectMessage(8);
+    }
+
+    @Test
+    void aCancelAndAStopReachTheHandlerButWrongOptionsEndNoOtherCall() {
+        var twice = kit.spawn(behavior());
+        TestProbe<StatusReply<Integer>> probe = kit.createTestProbe();
+        RequestContext first = hold(twice, "first", probe);
+        RequestContext second = hold(twice, "second", probe);
+
+        twice.tell(new ActorHandle.Call<>(1, CallOptions.defaults().withTimeout(Duration.ZERO), probe.getRef()));
+        assertThat(probe.receiveMessage().getError()).hasMessageContaining("timeout must be positive");
+
+        twice.tell(new ActorHandle.Cancel<>("first"));
+        expectCancelled(first, probe);
+        assertThat(second.isAbandoned()).isFalse();
+
+        kit.stop(twice, PATIENCE);
+        expectCancelled(second, probe);
+    }
+
+    private RequestContext hold(
+            ActorRef<ActorHandle<Integer, Integer>> handle, String id, TestProbe<StatusReply<Integer>> probe) {
+        handle.tell(
+                new ActorHandle.Call<>(NEVER_ANSWERED, CallOptions.defaults().withRequestId(id), probe.getRef()));
+        return held.await(id, PATIENCE, request -> request.requestId().equals(id));
+    }
+
+    private static void expectCancelled(RequestContext request, TestProbe<StatusReply<Integer>> probe) {
+        assertThat(probe.receiveMessage().getError()).isInstanceOfSatisfying(RequestFailure.class, failure -> {
+            assertThat(failure.kind()).isEqualTo(RequestFailure.Kind.CANCELLED);
+            assertThat(failure.requestId()).isEqualTo(request.requestId());
+            assertThat(failure.isRetryable()).isFalse();
+        });
+        await().atMost(PATIENCE).until(request::isAbandoned);
+    }
+
+    @Test
+    void handlesThatStopAnswerEveryCallAndLeaveTheReport() {
+        int handles = 300;
+        TestProbe<StatusReply<Integer>> probe = kit.createTestProbe();
+        var call = new ActorHandle.Call<Integer, Integer>(NEVER_ANSWERED, probe.getRef());
+        var shared = behavior();
+        ActorRef<String> parent = kit.spawn(Behaviors.setup(context -> {
+            var children = Stream.generate(() -> context.spawnAnonymous(shared))
+                    .limit(handles)
+                    .toList();
+            children.forEach(child -> child.tell(call));
+            return Behaviors.receiveMessage(stop -> {
+                children.forEach(context::stop);
+                children.forEach(child -> child.tell(call));
+                return Behaviors.stopped();
+            });
+        }));
+        awaitHandlesWithOneCall(handles);
+
+        parent.tell("stop");
+        assertThat(probe.receiveSeveralMessages(2 * handles, PATIENCE))
+                .map(reply -> ((RequestFailure) reply.getError()).kind())
+                .containsOnly(RequestFailure.Kind.CANCELLED, RequestFailure.Kind.NOT_RUNNING);
+        awaitHandlesWithOneCall(0);
+    }
+
+    private void awaitHandlesWithOneCall(int count) {
+        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+            ClusterStatus status =
+                    swell.status(Duration.ofSeconds(2)).toCompletableFuture().join();
+            assertThat(status.deployments().get(0).ongoing()).isEqualTo(count);
+            assertThat(status.processes().stream().mapToInt(it -> it.handles()).sum())
+                    .isEqualTo(count);
+        });
+    }
+}

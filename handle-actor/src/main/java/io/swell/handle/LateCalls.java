@@ -1,0 +1,70 @@
+package io.swell.handle;
+
+import akka.Done;
+import akka.actor.DeadLetter;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Extension;
+import akka.actor.typed.ExtensionId;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.pattern.StatusReply;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.RequestOutcome;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.WeakHashMap;
+
+/**
+ * Answers the messages that a handle no longer receives. An actor that is stopped leaves its mailbox unread, so a call that was sent just
+ * before would get no answer, and a node that leaves would wait for that handle until its time is over.
+ */
+final class LateCalls implements Extension {
+
+    private static final ExtensionId<LateCalls> ID = new ExtensionId<>() {
+        @Override
+        public LateCalls createExtension(ActorSystem<?> system) {
+            return new LateCalls(system);
+        }
+    };
+
+    /** An entry lasts as long as somebody can send to its actor. */
+    private final Map<akka.actor.ActorRef, DeploymentId> spawned = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private LateCalls(ActorSystem<?> system) {
+        ActorRef<DeadLetter> listener =
+                system.systemActorOf(Behaviors.receiveMessage(this::onDeadLetter), "swell-late-calls", Props.empty());
+        // The typed event stream subscribes later, on another thread.
+        Adapter.toClassic(system).eventStream().subscribe(Adapter.toClassic(listener), DeadLetter.class);
+    }
+
+    static LateCalls get(ActorSystem<?> system) {
+        return system.registerExtension(ID);
+    }
+
+    void answerFor(ActorRef<?> handle, DeploymentId deployment) {
+        spawned.put(Adapter.toClassic(handle), deployment);
+    }
+
+    private Behavior<DeadLetter> onDeadLetter(DeadLetter letter) {
+        if (letter.message() instanceof ActorHandle.Call<?, ?> call) {
+            Optional.ofNullable(spawned.get(letter.recipient())).ifPresent(deployment -> refuse(call, deployment));
+        } else if (letter.message() instanceof HandleActor.StopAccepting stop) {
+            stop.replyTo().tell(Done.getInstance());
+        } else if (letter.message() instanceof HandleActor.CountOpen count) {
+            count.replyTo().tell(0);
+        }
+        return Behaviors.same();
+    }
+
+    private static <Res> void refuse(ActorHandle.Call<?, Res> call, DeploymentId deployment) {
+        call.replyTo()
+                .tell(StatusReply.<Res>error(new RequestFailure(
+                        new RequestOutcome.NotRunning(deployment, "the handle has stopped"),
+                        Objects.requireNonNullElse(call.options().requestId, ""))));
+    }
+}
