@@ -2,6 +2,7 @@ package io.swell.controller.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.controller.nodes.machines.Times;
 import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
@@ -77,6 +78,25 @@ class MeasuredHeapsTest {
 
         assertThat(cluster.orders).hasSize(60);
         assertThat(cluster.platform().orders).isOne();
+    }
+
+    @Test
+    void slowStartsOverlapOnlyAfterOneHasTakenNoMemory() {
+        assertThat(mostConcurrentStarts(0)).isGreaterThanOrEqualTo(4);
+        assertThat(mostConcurrentStarts(20)).isOne();
+    }
+
+    private int mostConcurrentStarts(int mib) {
+        sizes.clear();
+        PooledCluster cluster = start(1, Collections.nCopies(8, mib));
+        int most = 0;
+        while (running(cluster) < sizes.size()) {
+            assertThat(cluster.now).isLessThan(120 * Times.SECOND);
+            cluster.step();
+            cluster.hosts().forEach(host -> host.startMicros = 5 * Times.SECOND / 2);
+            most = Math.max(most, cluster.orders.size() - running(cluster));
+        }
+        return most;
     }
 
     @Test

@@ -79,6 +79,10 @@ final class HostMemory {
         if (starting.isEmpty()) {
             allocations.sinceLastReading();
             gauge.news().ifPresent(book::observe);
+        } else if (starting.size() < FEW_STARTS) {
+            boolean wasLoading = isLoading;
+            readStarts(); // the report of this start tells the controller whether more may overlap
+            isLoading |= wasLoading;
         }
         starting.add(replica);
         allocated.computeIfAbsent(replica.deployment(), dispatchers::allocatedBytes);

@@ -270,6 +270,11 @@ public final class Replica {
         return place;
     }
 
+    /** Whether a report of its host has shown it. */
+    public boolean isKnownToHost() {
+        return shownInSequence > 0;
+    }
+
     public boolean wasShownIn(long sequence) {
         return shownInSequence == sequence;
     }

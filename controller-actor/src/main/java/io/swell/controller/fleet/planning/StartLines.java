@@ -21,6 +21,9 @@ import java.util.function.Function;
 /**
  * Lets some starts on a host take turns: those of unknown size, which together could overflow its heap, and those of suspects, so
  * that a crash points to one. A replica in a line has its host, but no command is sent for it yet. All other replicas start immediately.
+ *
+ * <p>Starts that mostly wait, as for a connection, overlap once one of them has ended without taking memory. They still begin one by one,
+ * so that the host can report a start that fills the heap before many have followed it.
  */
 public final class StartLines {
 
@@ -30,7 +33,14 @@ public final class StartLines {
     /** The same while it fills the heap. */
     private static final long LOADING_MICROS = 30_000_000;
 
-    private static final long CHECK_MICROS = 500_000;
+    /** Also the time between two starts that overlap. */
+    private static final long CHECK_MICROS = 100_000;
+
+    /** Quicker starts need not overlap. */
+    private static final long SLOW_MICROS = 300_000;
+
+    /** For each slow start that took no memory, so many more may overlap. */
+    private static final int OVERLAPS_PER_SMALL_START = 3;
 
     /** After each so many starts, one more may run at a time. */
     private static final int STARTS_PER_LANE = 8;
@@ -76,7 +86,12 @@ public final class StartLines {
         final boolean ofSuspects;
         final Queue<Replica> waiting = new ArrayDeque<>();
         final List<Replica> underWay = new ArrayList<>();
+
+        /** Starts that have begun and not ended, including those that no longer hold up others. */
+        final List<Replica> unfinished = new ArrayList<>();
+
         int passed;
+        int overlaps = 1;
         double largestBytes;
 
         Line(Key key) {
@@ -93,14 +108,38 @@ public final class StartLines {
                     passed++;
                 }
             }
+            if (!host.isMeasuring()) {
+                unfinished.removeIf(replica -> learnIfEnded(replica, now));
+            }
             double expected = expectedBytes();
-            while (!waiting.isEmpty() && underWay.size() < lanes(expected)) {
+            while (!waiting.isEmpty() && (underWay.size() < lanes(expected) || mayOverlap(expected, now))) {
                 Replica next = waiting.remove();
                 if (isStarting(next)) {
                     begin(next, expected, now);
                 }
             }
             return waiting.isEmpty() && underWay.isEmpty();
+        }
+
+        private boolean learnIfEnded(Replica replica, long now) {
+            if (isStarting(replica)) {
+                return false;
+            }
+            double bytes = host.heapOf(replica.id().deployment());
+            largestBytes = Math.max(largestBytes, bytes);
+            if (replica.isRunning() && bytes == 0 && now - replica.knownSinceMicros() >= SLOW_MICROS) {
+                overlaps += OVERLAPS_PER_SMALL_START;
+            }
+            return true;
+        }
+
+        private boolean mayOverlap(double expectedBytes, long now) {
+            return !ofSuspects
+                    && !host.isMeasuring()
+                    && unfinished.size() < Math.min(overlaps, fitting(expectedBytes))
+                    && unfinished.stream()
+                            .allMatch(replica ->
+                                    replica.isKnownToHost() && now - replica.knownSinceMicros() >= CHECK_MICROS);
         }
 
         private void begin(Replica replica, double expectedBytes, long now) {
@@ -112,6 +151,7 @@ public final class StartLines {
             } else {
                 replica.release(now);
                 underWay.add(replica);
+                unfinished.add(replica);
             }
             attention.touch(deployment.id());
         }
@@ -138,9 +178,12 @@ public final class StartLines {
             return Math.max(largestBytes, Math.min(secondLargest * HostHeap.MIB, Packing.memory(host.resources())));
         }
 
+        private int fitting(double expectedBytes) {
+            return (int) (host.spareHeap() / Math.max(1, expectedBytes));
+        }
+
         private int lanes(double expectedBytes) {
-            int fitting = (int) (host.spareHeap() / Math.max(1, expectedBytes));
-            return ofSuspects ? 1 : Math.max(1, Math.min(1 + passed / STARTS_PER_LANE, fitting));
+            return ofSuspects ? 1 : Math.max(1, Math.min(1 + passed / STARTS_PER_LANE, fitting(expectedBytes)));
         }
     }
 }
