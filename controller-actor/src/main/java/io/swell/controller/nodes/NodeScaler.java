@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
@@ -251,19 +252,15 @@ public final class NodeScaler {
     }
 
     /** The number for an outside scaler of a cluster without pools. It is not 0 while load could go unseen without a node. */
-    public NodeDemand nodeDemand(long nowMicros) {
+    public Supplier<NodeDemand> nodeDemand(long nowMicros) {
         if (planner.hasPools()) {
-            return new NodeDemand(fleet.stayingHosts(), fleet.stayingHosts()); // each pool has a number of its own
+            return NodeDemand.known(fleet.stayingHosts(), fleet.stayingHosts()); // each pool has a number of its own
         }
-        NodeDemand demand = NodeDemand.of(fleet, servers.snapshot(fleet::target, id -> true), nowMicros);
-        if (demand.wanted() > 0) {
-            return demand;
-        }
+        FleetSnapshot needs = servers.snapshot(fleet::target, id -> true);
         Reporters reporters = autoscaler.load().reporters();
         boolean isBlind = reporters.fresh() < reporters.known()
-                || !unread(fleet.snapshot(id -> 0, id -> false), pool -> true, nowMicros)
-                        .isEmpty();
-        return new NodeDemand(demand.present(), isBlind ? 1 : 0);
+                || !unread(needs, pool -> true, nowMicros).isEmpty();
+        return NodeDemand.prepare(fleet, needs, isBlind ? 1 : 0, nowMicros);
     }
 
     /**

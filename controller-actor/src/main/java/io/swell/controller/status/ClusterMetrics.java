@@ -14,22 +14,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Supplier;
 
 /**
  * The controller's numbers of the whole cluster, for metrics. Cheaper than a status, and without words.
  *
  * @param lagMicros how long the last message waited for the controller
+ * @param nodes plans them on the caller's thread, which must not be the controller's
  * @param decisions changes of a target so far in this term
  * @param pools empty if none is configured; otherwise they say how many nodes are wanted
  */
 public record ClusterMetrics(
         Term term,
         long lagMicros,
-        NodeDemand nodes,
+        Supplier<NodeDemand> nodes,
         List<OfDeployment> deployments,
         List<ProcessView> processes,
         Map<Cause, Long> decisions,
         Optional<NodesStatus> pools) {
+
+    /** Plans the nodes on this thread, and keeps the result. */
+    public ClusterMetrics planned() {
+        NodeDemand demand = nodes.get();
+        return new ClusterMetrics(term, lagMicros, () -> demand, deployments, processes, decisions, pools);
+    }
 
     /** Asks for them. Only the controller's own process may. */
     public record GetMetrics(ActorRef<ClusterMetrics> replyTo) implements ControllerCommand.Local {}

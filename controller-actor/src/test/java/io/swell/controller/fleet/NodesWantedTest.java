@@ -127,6 +127,7 @@ class NodesWantedTest {
     }
 
     private static NodeDemand demandOf(Scene scene) {
-        return NodeDemand.of(scene.fleet, scene.fleet.snapshot(scene.fleet::target, id -> true), scene.now);
+        return NodeDemand.prepare(scene.fleet, scene.fleet.snapshot(scene.fleet::target, id -> true), 0, scene.now)
+                .get();
     }
 }

@@ -215,7 +215,7 @@ class CpuReservationsTest {
 
         assertAllRun();
         assertThat(starts()).isEqualTo(2);
-        assertThat(cluster.scaler.nodeDemand(cluster.now).wanted()).isEqualTo(2);
+        assertThat(cluster.scaler.nodeDemand(cluster.now).get().wanted()).isEqualTo(2);
 
         play(120, deployment -> 0);
         assertThat(cluster.fleet.unplaced()).isEmpty();

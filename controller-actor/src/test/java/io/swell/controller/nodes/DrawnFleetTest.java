@@ -337,7 +337,7 @@ class DrawnFleetTest {
                 pool.nodes().forEach(node -> tell(node.id(), node.state() + " " + node.why()));
             }));
             if (cluster.platforms.isEmpty()) {
-                tell("nodes", cluster.scaler.nodeDemand(cluster.now));
+                tell("nodes", cluster.scaler.nodeDemand(cluster.now).get());
             }
         }
 

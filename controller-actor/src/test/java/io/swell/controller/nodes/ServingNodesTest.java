@@ -52,7 +52,7 @@ class ServingNodesTest {
                     new SimulatedHost("", name, 1, new ResourceAmounts(Map.of(ResourceAmounts.SERVER, 1.0))));
         }
 
-        assertThat(cluster.run(60).scaler.nodeDemand(cluster.now)).isEqualTo(new NodeDemand(3, recommended));
+        assertThat(cluster.run(60).scaler.nodeDemand(cluster.now).get()).isEqualTo(new NodeDemand(3, recommended));
     }
 
     @Test

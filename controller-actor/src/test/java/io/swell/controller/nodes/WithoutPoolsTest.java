@@ -41,14 +41,14 @@ class WithoutPoolsTest {
         PooledCluster cluster = new PooledCluster(
                         "deployments.queue.autoscaling { min-replicas = 0, backlog.drain-within = 1m }")
                 .run(5);
-        assertThat(cluster.scaler.nodeDemand(cluster.now).wanted()).isEqualTo(1);
+        assertThat(cluster.scaler.nodeDemand(cluster.now).get().wanted()).isEqualTo(1);
 
         cluster.scaler.offered(
                 new DeploymentId("queue"), cluster.addOutside("node", 1).process.address(), cluster.now);
-        assertThat(cluster.run(1).scaler.nodeDemand(cluster.now).wanted()).isEqualTo(1);
+        assertThat(cluster.run(1).scaler.nodeDemand(cluster.now).get().wanted()).isEqualTo(1);
 
         cluster.scaler.offered(new DeploymentId("queue"), "controller:2551", cluster.now);
-        assertThat(cluster.scaler.nodeDemand(cluster.now).wanted()).isZero();
+        assertThat(cluster.scaler.nodeDemand(cluster.now).get().wanted()).isZero();
     }
 
     @Test

@@ -46,11 +46,12 @@ final class ClusterMeters {
                     "swell.nodes",
                     "",
                     "Nodes that can run replicas, without those that are leaving.",
-                    metrics -> metrics.nodes().present()));
+                    metrics -> metrics.nodes().get().present()));
 
     /** Without pools; with them, {@link PoolMeters} has a row for each. */
     private static final Figure NODES_WANTED = new Figure(
             "swell.nodes.wanted", "", "Nodes that all replicas need, by their resources.", metrics -> metrics.nodes()
+                    .get()
                     .wanted());
 
     /** A gauge of each deployment for which it is a number. */

@@ -169,6 +169,7 @@ public final class NodeMetrics implements Extension {
                 .map(controller -> AskPattern.<ControllerCommand, ClusterMetrics>ask(
                         controller, GetMetrics::new, ANSWER_LIMIT, system.scheduler()))
                 .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("it runs elsewhere")))
+                .thenApplyAsync(ClusterMetrics::planned, system.executionContext())
                 .handle((metrics, absence) -> {
                     if (metrics == null) {
                         cluster.hide();

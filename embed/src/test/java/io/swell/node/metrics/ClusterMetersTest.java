@@ -120,7 +120,7 @@ class ClusterMetersTest {
         return new ClusterMetrics(
                 new Term(term, 1),
                 10,
-                new NodeDemand(2, 3),
+                NodeDemand.known(2, 3),
                 Stream.of(deployments)
                         .map(name -> new OfDeployment(
                                 new DeploymentId(name),

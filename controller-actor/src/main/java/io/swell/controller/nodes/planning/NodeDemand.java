@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * How many nodes a cluster without pools needs, for another autoscaler that reads it as a metric. The planner's own steps compute it, as if
@@ -24,14 +25,25 @@ import java.util.function.Predicate;
  */
 public record NodeDemand(int present, int wanted) {
 
-    /** Until all hosts have reported, all members are wanted: the other autoscaler would act on a lower number. */
-    public static NodeDemand of(ReplicaFleet fleet, FleetSnapshot needs, long nowMicros) {
-
+    /**
+     * Reads the fleet now, and returns the planning, which takes long and may run on any thread. Until all hosts have reported, all members
+     * are wanted: the other autoscaler would act on a lower number.
+     *
+     * @param least nodes that are wanted even without replicas
+     */
+    public static Supplier<NodeDemand> prepare(ReplicaFleet fleet, FleetSnapshot needs, int least, long nowMicros) {
+        int present = fleet.stayingHosts();
         if (!fleet.isComplete() || !fleet.hasAllTargets()) {
-            return new NodeDemand(fleet.stayingHosts(), Math.max(1, fleet.members()));
+            return known(present, Math.max(1, fleet.members()));
         }
-        int wanted = wanted(needs, fleet.isSpreading(), nowMicros);
-        return new NodeDemand(fleet.stayingHosts(), Math.max(fleet.unplaced().isEmpty() ? 0 : 1, wanted));
+        int floor = Math.max(least, fleet.unplaced().isEmpty() ? 0 : 1);
+        boolean isSpreading = fleet.isSpreading();
+        return () -> new NodeDemand(present, Math.max(floor, wanted(needs, isSpreading, nowMicros)));
+    }
+
+    /** Needs no planning. */
+    public static Supplier<NodeDemand> known(int present, int wanted) {
+        return () -> new NodeDemand(present, wanted);
     }
 
     /** While the fleet is spreading, replicas beyond the targets are only being moved, and so need no room. */
