@@ -23,7 +23,7 @@ final class Stall {
     /** The latest step with answers, outside of a stall. */
     private Window healthy = Window.EMPTY;
 
-    /** The time since then. */
+    /** The time since then, or since answers have returned. */
     private Window held = Window.EMPTY;
 
     private double usualOngoing;
@@ -33,8 +33,6 @@ final class Stall {
 
     /** The calls beyond the usual ones when answers returned; 0 until then. */
     private double pile;
-
-    private double drainedSeconds;
 
     Stall(UsualTime usual) {
         this.usual = usual;
@@ -53,7 +51,7 @@ final class Stall {
         if (Double.isInfinite(usualSeconds) || now.replicas() == 0 || ongoing < Silence.LEAST_CALLS) {
             end(step, !isOn);
         } else if (window.answers() > 0) {
-            onAnswers(step, excess, usualSeconds);
+            onAnswers(step, excess, slots, usualSeconds);
         } else if (!isOn && (timeOutInQueue(window) || (now.queued() == 0 && excess < Silence.LEAST_CALLS))) {
             end(step, true);
         } else if (isOn || now.hasNewsSince(step.from())) { // without news, the next report may not be due yet
@@ -70,20 +68,20 @@ final class Stall {
         return window.failures() > 0 && healthy.hasLongQueue();
     }
 
-    private void onAnswers(Step step, double excess, double usualSeconds) {
+    private void onAnswers(Step step, double excess, int slots, double usualSeconds) {
         if (!isOn || excess < Silence.LEAST_CALLS + Math.sqrt(usualOngoing)) {
             end(step, !isOn);
             return;
         }
         if (pile == 0) {
             pile = excess;
-        } else {
-            drainedSeconds += silence.seconds() + step.window().seconds();
+            held = Window.EMPTY;
         }
         silence.end();
-        // Slots and connections need a moment to return.
-        boolean hasSettled = drainedSeconds > UsualTime.OVERDUE * Math.max(1, usualSeconds);
-        if (hasSettled && excess > pile * (1 - drainedSeconds / DRAIN_SECONDS)) {
+        // Slots and connections need a moment to return. A new replica that leaks too answers once with each
+        // connection.
+        boolean hasSettled = held.seconds() > UsualTime.OVERDUE * Math.max(1, usualSeconds) && held.answers() > slots;
+        if (hasSettled && excess > pile * (1 - held.seconds() / DRAIN_SECONDS)) {
             end(step, true);
         }
     }
@@ -106,7 +104,6 @@ final class Stall {
         isOn = false;
         hasLastedWithQueue = false;
         pile = 0;
-        drainedSeconds = 0;
     }
 
     boolean isOn() {
@@ -115,7 +112,7 @@ final class Stall {
 
     /** Whether the latest step is, or may turn out to be, part of a stall. */
     boolean isPossible() {
-        return held.seconds() > 0;
+        return isOn || held.seconds() > 0;
     }
 
     boolean hasLastedWithQueue() {

@@ -2,15 +2,11 @@ package io.swell.controller.slots;
 
 import io.swell.controller.load.Window;
 import io.swell.shared.load.Part;
+import io.swell.shared.load.ServerCpu;
+import io.swell.shared.load.ServerGauge;
 
 /** What has been measured of one deployment's calls. It outlasts a change of the {@link Capacity}. One thread only. */
 public final class MeasuredCalls {
-
-    /** Share of its CPU, or of another part, at which a replica is full. */
-    static final double FULL = 0.9;
-
-    /** CPU use beyond this for each running call is a replica's own work, which more replicas would only multiply. */
-    private static final double MOST_CPU_PER_CALL = 4;
 
     /** Calls that wait for a CPU for this share of their time would look contended in a trial. They need replicas, not a ceiling. */
     private static final double MISLEADING_CPU_WAIT = 0.15;
@@ -78,11 +74,13 @@ public final class MeasuredCalls {
         return new Fullness(Math.max(bySlots, byCpu), byCpu > bySlots ? Part.CPU : Part.LIMIT, slots, 1);
     }
 
-    /** The replicas whose CPU so many running calls fill. */
+    /** The replicas whose CPU so many running calls fill. Use far beyond them is a replica's own work, which more replicas would only multiply. */
     public double busyByCpu(double running, double cpuOfReplica) {
         return cpuOfReplica == 0
                 ? 0
-                : Math.min((1 - coldShare) * use.cpu(), MOST_CPU_PER_CALL * Math.max(1, cpuOfReplica) * running)
-                        / (FULL * cpuOfReplica);
+                : Math.min(
+                                (1 - coldShare) * use.cpu(),
+                                ServerCpu.MOST_PER_REQUEST * Math.max(1, cpuOfReplica) * running)
+                        / (ServerGauge.FULL * cpuOfReplica);
     }
 }

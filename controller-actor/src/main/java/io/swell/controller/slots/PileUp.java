@@ -1,6 +1,7 @@
 package io.swell.controller.slots;
 
 import io.swell.controller.load.Window;
+import io.swell.shared.load.ServerGauge;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,6 +91,6 @@ final class PileUp {
 
     /** The nodes that the arrivals need at the limit that was found; 0 without one. */
     int leastNodes() {
-        return found == null ? 0 : (int) Math.min(mostNodes, Math.ceil(arrivalRate / ratePerNode / MeasuredCalls.FULL));
+        return found == null ? 0 : (int) Math.min(mostNodes, Math.ceil(arrivalRate / ratePerNode / ServerGauge.FULL));
     }
 }

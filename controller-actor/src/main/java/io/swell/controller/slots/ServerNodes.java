@@ -2,6 +2,7 @@ package io.swell.controller.slots;
 
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.Part;
+import io.swell.shared.load.ServerGauge;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -50,7 +51,7 @@ public final class ServerNodes implements Capacity {
             boolean hasAnswered =
                     use.progress().map(known -> known.answeredPerSecond() > 0).orElse(use.running() > 0);
             double open = use.running() + use.queued();
-            boolean computes = use.part() == Part.CPU && use.utilization() >= MeasuredCalls.FULL;
+            boolean computes = use.part() == Part.CPU && use.utilization() >= ServerGauge.FULL;
             if (hasAnswered || computes || open < Silence.LEAST_CALLS) {
                 silence.end();
             } else {
@@ -65,7 +66,7 @@ public final class ServerNodes implements Capacity {
             }
             queued += WEIGHT * (use.queued() - queued);
             queuesSinceMicros =
-                    queued >= 1 && utilization >= MeasuredCalls.FULL ? Math.min(queuesSinceMicros, now) : NEVER;
+                    queued >= 1 && utilization >= ServerGauge.FULL ? Math.min(queuesSinceMicros, now) : NEVER;
             // A node without a replica may be one that the balancer is not meant to use, such as a controller's.
             idleSinceMicros = use.hasReplica() && utilization < IDLE ? Math.min(idleSinceMicros, now) : NEVER;
         }
@@ -199,7 +200,7 @@ public final class ServerNodes implements Capacity {
 
     @Override
     public Slowdown slowdown(int replicas) {
-        if (summary().busy() >= MeasuredCalls.FULL * Math.max(1, replicas)) {
+        if (summary().busy() >= ServerGauge.FULL * Math.max(1, replicas)) {
             return summary().fullest() == Part.CPU ? Slowdown.CPU : Slowdown.FULL_IN_JVM;
         }
         return pileUp.isGrowing() ? Slowdown.UNEXPLAINED : Slowdown.NONE;

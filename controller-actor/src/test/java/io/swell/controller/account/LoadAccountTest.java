@@ -62,6 +62,15 @@ class LoadAccountTest {
     }
 
     @Test
+    void theFewAnswersOfANewReplicaThatLeaksTooEndNoStall() {
+        play(50, 40, 40, 0);
+        play(30, 40, 0, 0);
+        play(5, 40, 1, 0);
+
+        assertThat(account.isStalled()).isTrue();
+    }
+
+    @Test
     void callsThatComputeAreNoStall() {
         play(50, 40, 40, 0);
         account.take(new CallUse(2, 10, 8, 0, 0));

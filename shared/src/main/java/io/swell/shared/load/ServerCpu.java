@@ -6,10 +6,10 @@ import java.util.Arrays;
  * Decides how much of an application's CPU use is load. What open requests can have used counts immediately. The rest, such as
  * {@code @Async} jobs, counts once it has lasted, so that a start, a short batch and an idle JVM's own work buy no node.
  */
-final class ServerCpu {
+public final class ServerCpu {
 
     /** In processors. A request may compute in parallel, and causes garbage collections. */
-    private static final double MOST_PER_REQUEST = 4;
+    public static final double MOST_PER_REQUEST = 4;
 
     /** Of about a second each. */
     private static final int READINGS = 30;

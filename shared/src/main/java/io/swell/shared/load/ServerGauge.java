@@ -45,7 +45,7 @@ public final class ServerGauge {
             Part awaited) {}
 
     /** The share of a part, or of a second, that counts as all of it. */
-    static final double FULL = 0.9;
+    public static final double FULL = 0.9;
 
     /** Sums over the samples of one pool of connections. */
     private static final class Pool {
