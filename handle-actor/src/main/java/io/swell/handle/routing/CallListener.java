@@ -13,7 +13,7 @@ public interface CallListener {
      *
      * @param context went along with the request
      * @param queuedNanos until its first replica was chosen, or all of its time if it had none
-     * @param atReplicaNanos that it waited there, for a thread and for a CPU
+     * @param atReplicaNanos that it waited there, for a thread, a CPU and connections
      * @param tookNanos since its arrival
      */
     void answered(CallContext context, RequestOutcome outcome, long queuedNanos, long atReplicaNanos, long tookNanos);

@@ -119,7 +119,7 @@ final class HostGauges {
 
     private void checkUse(HostProcessors processors, HostReports reports) {
         HostUse use = processors
-                .check()
+                .check(cpu -> context.getSystem().eventStream().tell(new EventStream.Publish<>(cpu)))
                 .withCollectedHeap(memory.map(HostMemory::fill).orElse(0.0));
         context.getSystem().eventStream().tell(new EventStream.Publish<>(use)); // for a recording
         tell(metrics.used(use));

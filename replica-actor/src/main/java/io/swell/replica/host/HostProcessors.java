@@ -1,5 +1,6 @@
 package io.swell.replica.host;
 
+import io.swell.replica.processors.ApplicationCpu;
 import io.swell.replica.processors.ChildProcesses;
 import io.swell.replica.processors.JvmThreads;
 import io.swell.replica.processors.PoolWaits;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +70,7 @@ final class HostProcessors {
 
     private Map<DeploymentId, Double> poolWaits = Map.of();
     private long readNanos = System.nanoTime();
+    private long compiledMillis = JvmThreads.compiledMillis();
     private int turn;
 
     HostProcessors(
@@ -84,8 +87,8 @@ final class HostProcessors {
         this.offeredCpu = settings.resources().amounts().getOrDefault("cpu", 0.0);
     }
 
-    /** Measures, sets the limits, and returns the use. */
-    HostUse check() {
+    /** Measures, sets the limits, and returns the use of the replicas. The rest goes to {@code application}. */
+    HostUse check(Consumer<ApplicationCpu> application) {
         long now = System.nanoTime();
         double seconds = Math.max(1e-3, (now - readNanos) / 1e9);
         readNanos = now;
@@ -93,10 +96,17 @@ final class HostProcessors {
         Map<DeploymentId, List<HostedEntry>> replicas = inventory.running();
         Map<DeploymentId, Use> active = readActive(seconds, ProcessorGuard.isBusy(whole));
         replicas.keySet().retainAll(active.keySet());
-        HostUse use = guard.observe(whole, replicas.isEmpty() ? List.of() : tenants(replicas, active, whole));
+        List<Tenant> tenants = replicas.isEmpty() ? List.of() : tenants(replicas, active, whole);
+        HostUse use = guard.observe(whole, tenants);
         turn = (turn + 1) % Short.MAX_VALUE;
         replicas.forEach(this::limit);
         tellWaits(use);
+        long compiledBefore = compiledMillis;
+        compiledMillis = JvmThreads.compiledMillis();
+        double rest = whole.cpu()
+                - tenants.stream().mapToDouble(each -> each.threads().cpu()).sum()
+                - (compiledMillis - compiledBefore) / 1e3 / seconds;
+        application.accept(new ApplicationCpu(whole.processors(), Math.max(0, rest), ProcessorGuard.isBusy(whole)));
         return withPoolWaits(use, replicas)
                 .plusCpu(children.read(seconds, !use.deployments().isEmpty()));
     }
@@ -106,9 +116,7 @@ final class HostProcessors {
         use.deployments().forEach(share -> shares.put(share.deployment(), share));
         for (HostedEntry entry : inventory.all()) {
             HostUse.Share share = shares.get(entry.replica().deployment());
-            entry.gauge()
-                    .cpuWaits()
-                    .lately(share == null ? 0 : share.calls(), share == null ? 0 : share.waitingForCpu());
+            entry.gauge().waits().lately(share == null ? 0 : share.calls(), share == null ? 0 : share.waitingForCpu());
         }
     }
 

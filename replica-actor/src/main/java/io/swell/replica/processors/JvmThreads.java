@@ -82,10 +82,15 @@ public final class JvmThreads {
 
     private long newCompilerMillis() {
         long before = compilerMillis;
-        if (COMPILER != null && COMPILER.isCompilationTimeMonitoringSupported()) {
-            compilerMillis = COMPILER.getTotalCompilationTime();
-        }
+        compilerMillis = compiledMillis();
         return compilerMillis - before;
+    }
+
+    /** All the time that the JIT compiler has taken. */
+    public static long compiledMillis() {
+        return COMPILER != null && COMPILER.isCompilationTimeMonitoringSupported()
+                ? COMPILER.getTotalCompilationTime()
+                : 0;
     }
 
     /** Unlike {@link Thread#getAllStackTraces}, this stops no thread. */

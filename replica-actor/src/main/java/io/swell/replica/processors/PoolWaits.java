@@ -3,11 +3,10 @@ package io.swell.replica.processors;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 
@@ -18,10 +17,11 @@ import java.util.concurrent.Semaphore;
 public final class PoolWaits {
 
     /**
-     * The methods in which a thread waits: of any {@code DataSource}, of Commons Pool (Jedis, DBCP), and of Apache HttpClient 4 and 5.
+     * The methods in which a thread waits: of any {@code DataSource}, of Commons Pool (Jedis, DBCP), of Apache HttpClient 4 and 5, and
+     * of the concurrency limit of Spring's executor for virtual threads.
      */
     private static final Set<String> METHODS =
-            Set.of("getConnection", "borrowObject", "getPoolEntryBlocking", "acquireEndpoint");
+            Set.of("getConnection", "borrowObject", "getPoolEntryBlocking", "acquireEndpoint", "beforeAccess");
 
     private static final int FRAMES = 16;
 
@@ -30,28 +30,47 @@ public final class PoolWaits {
 
     private PoolWaits() {}
 
+    /**
+     * Some threads at an instant.
+     *
+     * @param unread parked threads whose stacks were not read
+     * @param weight how many threads each one that was read stands for
+     */
+    record Sample(Set<Thread> inPool, Set<Thread> unread, double weight) {}
+
     /** At this instant. */
-    @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
     public static double among(Collection<Thread> threads) {
+        Sample sample = sample(threads);
+        return sample.inPool().size() * sample.weight();
+    }
+
+    @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
+    static Sample sample(Collection<Thread> threads) {
         List<Thread> parked = new ArrayList<>(threads);
         parked.removeIf(
                 each -> each.getState() != Thread.State.WAITING && each.getState() != Thread.State.TIMED_WAITING);
         if (parked.isEmpty()) {
-            return 0;
+            return new Sample(Set.of(), Set.of(), 1);
         }
         Collections.shuffle(parked);
-        List<Thread> sample = parked.subList(0, Math.min(MOST_THREADS, parked.size()));
-        List<StackTraceElement[]> stacks = new ArrayList<>();
-        sample.stream().filter(VirtualThreads::isVirtual).forEach(each -> stacks.add(each.getStackTrace()));
-        long[] ids = sample.stream()
-                .filter(each -> !VirtualThreads.isVirtual(each))
-                .mapToLong(Thread::getId)
-                .toArray();
-        Arrays.stream(ManagementFactory.getThreadMXBean().getThreadInfo(ids, FRAMES))
-                .filter(Objects::nonNull)
-                .map(ThreadInfo::getStackTrace)
-                .forEach(stacks::add);
-        return (double) stacks.stream().filter(PoolWaits::isInPool).count() * parked.size() / sample.size();
+        int read = Math.min(MOST_THREADS, parked.size());
+        Set<Thread> inPool = new HashSet<>();
+        List<Thread> platform = new ArrayList<>();
+        for (Thread thread : parked.subList(0, read)) {
+            if (!VirtualThreads.isVirtual(thread)) {
+                platform.add(thread);
+            } else if (isInPool(thread.getStackTrace())) {
+                inPool.add(thread);
+            }
+        }
+        ThreadInfo[] stacks = ManagementFactory.getThreadMXBean()
+                .getThreadInfo(platform.stream().mapToLong(Thread::getId).toArray(), FRAMES);
+        for (int i = 0; i < stacks.length; i++) {
+            if (stacks[i] != null && isInPool(stacks[i].getStackTrace())) {
+                inPool.add(platform.get(i));
+            }
+        }
+        return new Sample(inPool, new HashSet<>(parked.subList(read, parked.size())), (double) parked.size() / read);
     }
 
     private static boolean isInPool(StackTraceElement[] stack) {

@@ -1,7 +1,8 @@
 package io.swell.replica.running;
 
 import io.swell.replica.RequestInterceptor;
-import io.swell.replica.processors.CpuWaits;
+import io.swell.replica.processors.CallWaits;
+import io.swell.replica.processors.WaitGauge;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
@@ -21,7 +22,7 @@ final class ActiveRequest extends WorkContext {
     private final Execute execute;
     private final CallGraph graph;
     private final LongSupplier nanoTime;
-    private final CpuWaits.OfCall cpuWait;
+    private final CallWaits waits;
     private @Nullable InterceptedRequest intercepted;
     private boolean hasStreamFailed;
 
@@ -32,17 +33,17 @@ final class ActiveRequest extends WorkContext {
             CallGraph graph,
             LongSupplier nanoTime,
             long arrivedNanos,
-            CpuWaits waits) {
+            WaitGauge gauge) {
         super(replica, TRACING.run(replica, execute.context()), nanoTime, arrivedNanos, execute.remaining());
         this.execute = execute;
         this.graph = graph;
         this.nanoTime = nanoTime;
-        this.cpuWait = waits.begin(arrivedNanos, begunNanos());
+        this.waits = gauge.begin(arrivedNanos, begunNanos());
     }
 
     @Override
-    public CpuWaits.OfCall cpuWait() {
-        return cpuWait;
+    public CallWaits waits() {
+        return waits;
     }
 
     Execute execute() {

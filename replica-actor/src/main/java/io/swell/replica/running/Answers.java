@@ -42,7 +42,7 @@ public final class Answers {
      *
      * @param inLine whether the handle's process must not send requests until it is offered a slot
      * @param streaming whether the request keeps its slot for the streams in its response
-     * @param waitedMicros for the replica's thread and for a CPU
+     * @param waitedMicros for the replica's thread, a CPU and connections
      */
     record Notes(boolean inLine, boolean streaming, long waitedMicros) {}
 

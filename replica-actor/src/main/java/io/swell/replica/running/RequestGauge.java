@@ -1,8 +1,8 @@
 package io.swell.replica.running;
 
 import io.swell.replica.processors.BorrowedThreads;
-import io.swell.replica.processors.CpuWaits;
 import io.swell.replica.processors.ThreadGauge;
+import io.swell.replica.processors.WaitGauge;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -27,7 +27,7 @@ public final class RequestGauge {
     private final CallingThread thread = new CallingThread();
     private final AtomicLong ended = new AtomicLong();
     private final BorrowedThreads borrowed = new BorrowedThreads();
-    private final CpuWaits cpuWaits = new CpuWaits();
+    private final WaitGauge waits = new WaitGauge();
     private final ThreadGauge jobThreads = new ThreadGauge();
     private volatile int ongoing;
     private volatile int allowed = Integer.MAX_VALUE;
@@ -86,8 +86,8 @@ public final class RequestGauge {
         return seconds;
     }
 
-    public CpuWaits cpuWaits() {
-        return cpuWaits;
+    public WaitGauge waits() {
+        return waits;
     }
 
     public BorrowedThreads borrowed() {

@@ -7,7 +7,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.swell.replica.RequestInterceptor;
 import io.swell.replica.processors.BorrowedThreads;
-import io.swell.replica.processors.CpuWaits;
 import io.swell.replica.running.GuardedHandler.Outcome;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ReplicaCommand;
@@ -225,18 +224,18 @@ final class ServedCalls implements Work {
                 graph,
                 System::nanoTime,
                 mailbox.arrivedNanos(nowNanos),
-                site.gauge().cpuWaits());
+                site.gauge().waits());
         if (!interceptors.isEmpty()) {
             request.interceptWith(interceptors);
         }
         requests.begin(request);
         boolean isChecked = localChecks.begins(execute, nowNanos);
         blockingCalls.begins(isChecked ? System.nanoTime() : request.begunNanos());
-        CpuWaits.Span span = request.cpuWait().enter(nowNanos);
+        request.waits().enter(nowNanos);
         CompletableFuture<Outcome> outcome = handler.handle(() -> read(execute), request);
         long returnedNanos = System.nanoTime();
         blockingCalls.returned(returnedNanos);
-        request.cpuWait().leave(span, outcome.isDone(), returnedNanos);
+        request.waits().leave(outcome.isDone(), returnedNanos);
         if (outcome.isDone()) {
             end(request, outcome.join()); // a message to itself would cost as much as the rest
         } else {
@@ -272,7 +271,7 @@ final class ServedCalls implements Work {
         }
         request.answered();
         boolean inLine = !isDraining && line.stands(request.execute());
-        long waitedMicros = request.cpuWait().end(System.nanoTime()) / 1_000;
+        long waitedMicros = request.waits().end(System.nanoTime()) / 1_000;
         if (!answers.answer(request.execute(), outcome, new Answers.Notes(inLine, streaming, waitedMicros))) {
             requests.answerWaits();
         }

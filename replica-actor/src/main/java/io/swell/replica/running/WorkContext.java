@@ -1,7 +1,7 @@
 package io.swell.replica.running;
 
 import io.swell.replica.RequestContext;
-import io.swell.replica.processors.CpuWaits;
+import io.swell.replica.processors.CallWaits;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.trace.ParentRequest;
 import io.swell.shared.trace.Tracing;
@@ -158,7 +158,7 @@ public abstract class WorkContext extends ParentRequest implements RequestContex
     }
 
     /** Null for a job, whose waits no caller counts. */
-    public CpuWaits.@Nullable OfCall cpuWait() {
+    public @Nullable CallWaits waits() {
         return null;
     }
 

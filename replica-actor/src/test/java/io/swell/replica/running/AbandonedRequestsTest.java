@@ -8,7 +8,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import com.typesafe.config.ConfigFactory;
 import io.swell.replica.TestSystems;
-import io.swell.replica.processors.CpuWaits;
+import io.swell.replica.processors.WaitGauge;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HostCommand;
@@ -70,7 +70,7 @@ final class AbandonedRequestsTest {
                 new CallGraph(),
                 () -> now,
                 now,
-                new CpuWaits());
+                new WaitGauge());
         requests.begun(request);
         return request;
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.swell.replica.TestSystems;
-import io.swell.replica.processors.CpuWaits;
+import io.swell.replica.processors.WaitGauge;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.payload.Payload;
@@ -24,7 +24,7 @@ final class ActiveRequestTest {
         Execute execute =
                 new Execute(1, Payload.of("text"), remaining, handle.getRef(), 0, 0, CallContext.NONE, CallChain.NONE);
         return new ActiveRequest(
-                execute, TestSystems.replica("a"), new CallGraph(), nanos::get, nanos.get(), new CpuWaits());
+                execute, TestSystems.replica("a"), new CallGraph(), nanos::get, nanos.get(), new WaitGauge());
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.swell.service.running;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.TryAgain;
-import io.swell.replica.processors.CpuWaits;
+import io.swell.replica.processors.CallWaits;
 import io.swell.replica.running.InterceptedRequest;
 import io.swell.replica.running.MethodHandler;
 import io.swell.replica.running.WorkContext;
@@ -178,7 +178,7 @@ final class ServiceHandler implements MethodHandler {
         private final RequestContext request;
 
         /** Null unless the method has a thread of its own. */
-        private CpuWaits.@Nullable OfCall cpuWait;
+        private @Nullable CallWaits waits;
 
         Invocation(MethodFormat method, @Nullable Object[] arguments, Responses responses, RequestContext request) {
             this.request = request;
@@ -189,10 +189,10 @@ final class ServiceHandler implements MethodHandler {
 
         void gotThreadAfter(long nanos) {
             if (request instanceof WorkContext work) {
-                CpuWaits.OfCall wait = work.cpuWait();
+                CallWaits wait = work.waits();
                 if (wait != null) {
                     wait.handedOver(nanos);
-                    cpuWait = wait;
+                    waits = wait;
                 }
             }
         }
@@ -222,14 +222,16 @@ final class ServiceHandler implements MethodHandler {
 
         private Invocation invoke() throws ReflectiveOperationException {
             ServiceMethod called = method.method();
-            CpuWaits.OfCall wait = cpuWait;
-            CpuWaits.Span span = wait == null ? null : wait.enter(System.nanoTime());
+            CallWaits wait = waits;
+            if (wait != null) {
+                wait.enter(System.nanoTime());
+            }
             Object result;
             try {
                 result = called.method().invoke(service, arguments);
             } finally {
-                if (wait != null && span != null) {
-                    wait.leave(span, true, System.nanoTime());
+                if (wait != null) {
+                    wait.leave(true, System.nanoTime());
                 }
             }
             called.returns().atReplica().answer(this, result);

@@ -94,7 +94,7 @@ public sealed interface HandleCommand {
      * @param inLine whether the replica's next slots are reserved: this process must not send it requests until it
      *     receives a {@link SlotOffered}
      * @param streaming whether the response contains streams: the request keeps its slot until {@link RequestUnknown}
-     * @param waitedMicros how long the request waited for the replica's thread and for a CPU
+     * @param waitedMicros how long the request waited for the replica's thread, a CPU and connections
      */
     record RequestCompleted(
             long requestId,

@@ -13,17 +13,21 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class CpuWaitsTest {
+class CallWaitsTest {
 
     private static final long MILLI = 1_000_000;
 
     private final AtomicLong kernel = new AtomicLong();
     private final AtomicLong readings = new AtomicLong();
-    private final CpuWaits waits = new CpuWaits(
+    private final WaitGauge waits = new WaitGauge(
             () -> {
                 readings.incrementAndGet();
                 return kernel.get();
@@ -34,11 +38,11 @@ class CpuWaitsTest {
 
     /** Returns the wait that its answer carries. */
     private long call(long tookNanos, long waitedNanos, boolean hasAnswer) {
-        CpuWaits.OfCall call = waits.begin(now, now);
-        CpuWaits.Span span = call.enter(now);
+        CallWaits call = waits.begin(now, now);
+        call.enter(now);
         kernel.addAndGet(waitedNanos);
         now += tookNanos;
-        call.leave(span, hasAnswer, now);
+        call.leave(hasAnswer, now);
         return call.end(now);
     }
 
@@ -82,7 +86,7 @@ class CpuWaitsTest {
 
     @Test
     void waitsInTheMailboxAndForAThreadCountOnAnySystem() {
-        CpuWaits.OfCall call = new CpuWaits(() -> -1, new AtomicLong()).begin(now - 30 * MILLI, now);
+        CallWaits call = new WaitGauge(() -> -1, new AtomicLong()).begin(now - 30 * MILLI, now);
         call.handedOver(50 * MILLI);
 
         assertThat(call.end(now + 200 * MILLI)).isEqualTo(80 * MILLI);
@@ -91,7 +95,7 @@ class CpuWaitsTest {
     @Test
     void callsThatShareTheCpusWaitForMostOfTheirTime() throws Exception {
         assumeTrue(Files.exists(Path.of("/proc/thread-self/schedstat")), "only Linux counts the wait");
-        CpuWaits real = new CpuWaits();
+        WaitGauge real = new WaitGauge();
         real.begin(now - 100 * MILLI, now - 100 * MILLI).end(now);
         int calls = Math.min(100, 6 * Runtime.getRuntime().availableProcessors());
         assumeTrue(calls >= 6 * Runtime.getRuntime().availableProcessors());
@@ -100,13 +104,13 @@ class CpuWaitsTest {
         Callable<Long> computing = () -> {
             together.await();
             long began = System.nanoTime();
-            CpuWaits.OfCall call = real.begin(began, began);
-            CpuWaits.Span span = call.enter(began);
+            CallWaits call = real.begin(began, began);
+            call.enter(began);
             long until = threads.getCurrentThreadCpuTime() + 50 * MILLI;
             while (threads.getCurrentThreadCpuTime() < until) {
                 Thread.onSpinWait();
             }
-            call.leave(span, true, System.nanoTime());
+            call.leave(true, System.nanoTime());
             return call.end(System.nanoTime());
         };
         ExecutorService pool = Executors.newFixedThreadPool(calls);
@@ -122,5 +126,40 @@ class CpuWaitsTest {
         } finally {
             pool.shutdownNow();
         }
+    }
+
+    /** A call of 900 ms that is seen waiting for a permit after 200 and 400 ms. Returns its wait. */
+    private long waitAtPool(Runnable afterWait) throws Exception {
+        Semaphore pool = new Semaphore(0);
+        now += TimeUnit.HOURS.toNanos(1); // so that the looks of the JVM's own watch come too early to count
+        CallWaits call = waits.begin(now, now);
+        FutureTask<Boolean> code = new FutureTask<>(() -> {
+            call.enter(now);
+            pool.acquire();
+            afterWait.run();
+            return call.leave(true, now + 900 * MILLI);
+        });
+        Thread thread = new Thread(code);
+        thread.start();
+        while (thread.getState() != Thread.State.WAITING) {
+            LockSupport.parkNanos(MILLI);
+        }
+        PoolWatch.look(now + 200 * MILLI);
+        PoolWatch.look(now + 400 * MILLI);
+        assertThat(waits.atOtherPools(0, now)).isOne();
+        pool.release();
+        code.get();
+        assertThat(waits.atOtherPools(0, now)).isZero();
+        return call.end(now + 900 * MILLI);
+    }
+
+    @Test
+    void aWaitForAConnectionIsTimedByStacks() throws Exception {
+        assertThat(waitAtPool(() -> {})).isBetween(400 * MILLI, 425 * MILLI);
+    }
+
+    @Test
+    void aPoolsOwnTimeReplacesWhatTheStacksShowed() throws Exception {
+        assertThat(waitAtPool(() -> CallWaits.gotConnectionAfter(470 * MILLI))).isEqualTo(470 * MILLI);
     }
 }
