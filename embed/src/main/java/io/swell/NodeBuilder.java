@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -82,6 +83,7 @@ public final class NodeBuilder {
     private final List<ExceptionPolicy> exceptionPolicies = new ArrayList<>();
     private final List<Class<?>> checkedServices = new ArrayList<>();
     private final List<Supplier<Optional<String>>> readinessChecks = new ArrayList<>();
+    private final List<NodeHealth.ProbeChecks> probeChecks = new ArrayList<>();
     private final List<Consumer<ObjectMapper>> jsonCustomizers = new ArrayList<>();
     private final List<OwnWork.Part> ownWork = new ArrayList<>();
     private boolean endsGivenSystem;
@@ -222,6 +224,22 @@ public final class NodeBuilder {
     }
 
     /**
+     * Adds checks that take time, such as a query, to the probes {@code /alive} and {@code /ready}. They run for each probe that the node
+     * itself would pass, and not for {@link Swell#condition}. Neither may block.
+     *
+     * @param whyNotAlive completes with the reason for a restart, or empty
+     * @param whyNotReady completes with the reason to get no calls, or empty
+     */
+    public NodeBuilder onProbes(
+            Supplier<? extends CompletionStage<Optional<String>>> whyNotAlive,
+            Supplier<? extends CompletionStage<Optional<String>>> whyNotReady) {
+        probeChecks.add(new NodeHealth.ProbeChecks(
+                Objects.requireNonNull(whyNotAlive, "a check must not be null"),
+                Objects.requireNonNull(whyNotReady, "a check must not be null")));
+        return this;
+    }
+
+    /**
      * Makes a pool wait for work that the program does outside of replicas, before it removes this node. If the node is told to stop,
      * the work has as long as the jobs of replicas. Does nothing outside pools.
      *
@@ -318,6 +336,7 @@ public final class NodeBuilder {
         ServiceFormat.requireServices(services, system);
         ownWork.forEach(OwnWork.get(system)::add);
         readinessChecks.forEach(NodeHealth.get(system)::addCondition);
+        probeChecks.forEach(NodeHealth.get(system)::addProbeChecks);
         Interceptors.get(system).set(ExceptionPolicy.class, exceptionPolicies);
         Interceptors.get(system).set(CallInterceptor.class, callInterceptors);
         Interceptors.get(system).set(RequestInterceptor.class, requestInterceptors);

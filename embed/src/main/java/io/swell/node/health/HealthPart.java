@@ -7,7 +7,7 @@ import io.swell.node.management.ControllerClient;
 import io.swell.node.management.ManagementPart;
 import io.swell.shared.config.SwellSettings;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Serves the probes {@code /alive} and {@code /ready}: 200, or 503 with the reason. */
 public final class HealthPart implements ManagementPart {
@@ -16,14 +16,16 @@ public final class HealthPart implements ManagementPart {
     public Answers start(ActorSystem<?> system, SwellSettings settings, ControllerClient controller) {
         NodeHealth health = NodeHealth.get(system);
         return (request, path) -> {
-            Optional<HttpResponse> answer =
+            Optional<CompletionStage<HttpResponse>> answer =
                     switch (String.join("/", path)) {
-                        case "alive" -> Optional.of(answer(health.whyNotAlive(), "this node works"));
-                        case "ready" -> Optional.of(answer(health.whyNotReady(), "this node is ready"));
+                        case "alive" ->
+                            Optional.of(health.probeAlive().thenApply(why -> answer(why, "this node works")));
+                        case "ready" ->
+                            Optional.of(health.probeReady().thenApply(why -> answer(why, "this node is ready")));
                         default -> Optional.empty();
                     };
             answer.ifPresent(present -> request.discardEntityBytes(system));
-            return answer.map(CompletableFuture::completedFuture);
+            return answer;
         };
     }
 

@@ -13,12 +13,16 @@ import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import io.swell.node.Rejoining;
 import io.swell.replica.host.ReplicaHostActor.Sealed;
+import io.swell.shared.input.Failures;
 import io.swell.shared.lasting.LastingNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -26,6 +30,11 @@ import java.util.function.Supplier;
  * one, requests continue, and a restart would only do harm.
  */
 public final class NodeHealth implements Extension {
+
+    /** Checks of the program that only probes wait for. */
+    public record ProbeChecks(
+            Supplier<? extends CompletionStage<Optional<String>>> whyNotAlive,
+            Supplier<? extends CompletionStage<Optional<String>>> whyNotReady) {}
 
     private static final ExtensionId<NodeHealth> ID = new ExtensionId<>() {
         @Override
@@ -37,6 +46,9 @@ public final class NodeHealth implements Extension {
     private final LastingNode node;
     private final Rejoining rejoining;
     private final List<Supplier<Optional<String>>> conditions = new CopyOnWriteArrayList<>();
+    private final List<Supplier<Optional<String>>> vitalConditions = new CopyOnWriteArrayList<>();
+    private final List<ProbeChecks> probeChecks = new CopyOnWriteArrayList<>();
+
     /** Name of a watched actor that has ended; empty for none. */
     private volatile String ended = "";
 
@@ -86,6 +98,41 @@ public final class NodeHealth implements Extension {
         conditions.add(whyNotReady);
     }
 
+    /** Adds a condition that returns why the node must be restarted. */
+    public void addVitalCondition(Supplier<Optional<String>> whyNotAlive) {
+        vitalConditions.add(whyNotAlive);
+    }
+
+    public void addProbeChecks(ProbeChecks checks) {
+        probeChecks.add(checks);
+    }
+
+    /** {@link #whyNotAlive}, or else the reason that the program's checks give. */
+    public CompletionStage<Optional<String>> probeAlive() {
+        return probe(whyNotAlive(), checks -> checks.whyNotAlive().get());
+    }
+
+    /** The same for {@link #whyNotReady}. */
+    public CompletionStage<Optional<String>> probeReady() {
+        return probe(whyNotReady(), checks -> checks.whyNotReady().get());
+    }
+
+    private CompletionStage<Optional<String>> probe(
+            Optional<String> own, Function<ProbeChecks, CompletionStage<Optional<String>>> ask) {
+        CompletionStage<Optional<String>> first = CompletableFuture.completedFuture(own);
+        for (ProbeChecks checks : probeChecks) {
+            first = first.thenCompose(
+                    why -> why.isPresent() ? CompletableFuture.completedFuture(why) : ask.apply(checks));
+        }
+        // Anyone may read a probe's answer, so it has no message.
+        return first.exceptionally(e -> Optional.of("a check of the program has thrown "
+                + Failures.unwrap(e).getClass().getName()));
+    }
+
+    private static Optional<String> firstOf(List<Supplier<Optional<String>>> reasons) {
+        return reasons.stream().flatMap(reason -> reason.get().stream()).findFirst();
+    }
+
     /** The node has a server of its own, which needs no cluster. So its readiness does not wait for one. */
     public void servesAlone() {
         servesAlone = true;
@@ -113,9 +160,12 @@ public final class NodeHealth implements Extension {
 
     /** Why the node must be restarted; empty if it works. */
     public Optional<String> whyNotAlive() {
+        if (isLeaving()) {
+            return Optional.empty();
+        }
         String missing = ended;
-        return missing.isEmpty() || isLeaving()
-                ? Optional.empty()
+        return missing.isEmpty()
+                ? firstOf(vitalConditions)
                 : Optional.of("the " + missing + " of this node has ended; restart the node");
     }
 
@@ -132,9 +182,7 @@ public final class NodeHealth implements Extension {
         if (sealed) {
             return Optional.of("this node is empty, and its pool removes it");
         }
-        return whyNotAlive().or(this::whyNotInCluster).or(() -> conditions.stream()
-                .flatMap(condition -> condition.get().stream())
-                .findFirst());
+        return whyNotAlive().or(this::whyNotInCluster).or(() -> firstOf(conditions));
     }
 
     private Optional<String> whyNotInCluster() {

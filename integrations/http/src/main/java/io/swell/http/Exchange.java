@@ -164,9 +164,9 @@ final class Exchange {
     }
 
     private void answerReady() {
-        shared.health()
-                .whyNotReady()
-                .ifPresentOrElse(why -> fail(Problem.refusal(503, why)), () -> sendJson("\"ready\""));
+        await(
+                shared.health().probeReady().toCompletableFuture(),
+                whyNot -> whyNot.ifPresentOrElse(why -> fail(Problem.refusal(503, why)), () -> sendJson("\"ready\"")));
     }
 
     private void answerPreflight() {

@@ -2,6 +2,7 @@ package io.swell.spring.boot;
 
 import io.swell.NodeCondition;
 import io.swell.spring.beans.DeploymentBeans;
+import io.swell.spring.health.ApplicationHealth;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -67,7 +68,8 @@ final class ActuatorHealth implements BeanDefinitionRegistryPostProcessor {
     }
 
     private static Report ofNode(NodeCondition node) {
-        Optional<String> reason = node.whyNotAlive().or(node::whyNotReady);
+        Optional<String> reason =
+                node.whyNotAlive().or(node::whyNotReady).filter(why -> !why.equals(ApplicationHealth.REFUSES));
         return new Report(
                 reason.isEmpty() ? "UP" : node.whyNotAlive().isPresent() ? "DOWN" : "OUT_OF_SERVICE",
                 reason.map(text -> Map.of("reason", text)).orElse(Map.of()));

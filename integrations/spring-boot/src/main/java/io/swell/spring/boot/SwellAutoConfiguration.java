@@ -2,10 +2,13 @@ package io.swell.spring.boot;
 
 import akka.actor.ClassicActorSystemProvider;
 import io.swell.Swell;
+import io.swell.node.NodeMain;
 import io.swell.spring.beans.DeploymentBean;
 import io.swell.spring.beans.DeploymentBeans;
 import io.swell.spring.beans.InstanceEvents;
 import io.swell.spring.checks.ClassInjections;
+import io.swell.spring.health.ApplicationHealth;
+import io.swell.spring.health.ProbesWithoutNode;
 import io.swell.spring.listeners.ListenersConfiguration;
 import io.swell.spring.listeners.ScaledListeners;
 import io.swell.spring.servers.ServersConfiguration;
@@ -67,6 +70,11 @@ public class SwellAutoConfiguration {
         }
 
         @Bean
+        ApplicationHealth swellApplicationHealth(ConfigurableApplicationContext context) {
+            return new ApplicationHealth(context);
+        }
+
+        @Bean
         InstanceEvents swellInstanceEvents(ConfigurableApplicationContext context) {
             return new InstanceEvents(context);
         }
@@ -93,4 +101,10 @@ public class SwellAutoConfiguration {
             return new NodeAvailability();
         }
     }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty(name = DeploymentBeans.ENABLED, havingValue = "false")
+    @ConditionalOnProperty(NodeMain.PLATFORM_CONFIG)
+    @Import({ApplicationHealth.class, ProbesWithoutNode.class})
+    static class SwitchedOffOnPlatform {}
 }
