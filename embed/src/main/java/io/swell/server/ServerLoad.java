@@ -2,7 +2,9 @@ package io.swell.server;
 
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,8 @@ public interface ServerLoad {
      * A request has arrived. Leave out probes of health.
      *
      * @param name what the live page calls it, such as {@code GET /books/{id}}; read at its end, and must hold no secret
-     * @param executor the one whose queue the request has just left; null if there is none. Swell times empty tasks in it
+     * @param executor the one whose queue the request has just left; null if there is none. Swell reads a {@link ThreadPoolExecutor},
+     *     and times empty tasks in an event loop, a {@code ForkJoinPool} and an executor of virtual threads. Others need {@link #watchThreads}
      */
     ServerRequest begin(Supplier<String> name, @Nullable Executor executor);
 
@@ -33,11 +36,29 @@ public interface ServerLoad {
     ServerRequest beginStream();
 
     /**
-     * Says how full an executor is. Not needed for a {@link java.util.concurrent.ThreadPoolExecutor}.
+     * Says how full an executor is. Not needed for a {@link ThreadPoolExecutor}.
      *
      * @param usage called 20 times a second, and must not block
      */
     void watchThreads(Executor executor, Supplier<Usage> usage);
+
+    /**
+     * The same for an executor that also runs other tasks than one for each request.
+     *
+     * @param completed the number of all tasks that it has finished
+     */
+    default void watchThreads(Executor executor, Supplier<Usage> usage, LongSupplier completed) {
+        watchThreads(executor, usage);
+    }
+
+    /**
+     * Adds an executor to which requests hand tasks, so that waits in its queue count.
+     *
+     * @return to be called on each thread that submits a task
+     */
+    default Runnable watchTasks(ThreadPoolExecutor executor) {
+        return () -> {};
+    }
 
     /**
      * Adds a pool of connections that belongs to this JVM alone.

@@ -7,10 +7,21 @@ import org.jspecify.annotations.Nullable;
 public interface ServerRequest {
 
     /**
-     * Completes with true when the request may run, or with false if it is refused because {@code max-queued-requests} wait already. It
-     * is complete from the start unless the deployment has a number for {@code max-ongoing-requests}.
+     * Completes with true when the request may run, or with false if it is refused because {@code max-queued-requests} wait already, or
+     * because it has waited for {@code swell.handle.request-timeout}. It is complete from the start unless the deployment has a number
+     * for {@code max-ongoing-requests}. Do not block a thread of the server on it; use {@link #awaitTurn} for that.
      */
     CompletionStage<Boolean> turn();
+
+    /**
+     * Waits for the {@link #turn} on a thread of the server. Waiting requests leave enough threads for the running ones, which may need one
+     * again to end. If they would not, the oldest runs beyond the limit.
+     *
+     * @param threads that the server has for requests; {@link Integer#MAX_VALUE} if they are unlimited
+     */
+    default boolean awaitTurn(int threads) {
+        return turn().toCompletableFuture().join();
+    }
 
     /** This thread works on the request until {@link #leave} or {@link #ended}, so that its waits for a CPU or a connection count. */
     void enter();

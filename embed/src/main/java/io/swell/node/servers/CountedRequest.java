@@ -1,14 +1,13 @@
 package io.swell.node.servers;
 
+import io.swell.replica.processors.CallWaits;
 import io.swell.server.ServerRequest;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One request of a {@link CountedServer}. It adds up its waits: in the server's queue, for its turn, for connections and for a CPU. */
+/** One request of a {@link CountedServer}. */
 final class CountedRequest implements ServerRequest {
 
     private enum State {
@@ -17,34 +16,25 @@ final class CountedRequest implements ServerRequest {
         ENDED
     }
 
-    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
-    private static final ThreadLocal<@Nullable CountedRequest> CURRENT = new ThreadLocal<>();
-
     final Supplier<String> name;
     final long begunNanos;
 
     /** In the server's queue, before it began. */
     final long queuedNanos;
 
+    final CallWaits waits;
+
     private final CountedServer server;
     private final CompletableFuture<Boolean> turn = new CompletableFuture<>();
     private State state = State.OPEN;
-    private long waitedNanos;
     private boolean hasLeftItsThread;
-    private long enteredNanos;
-    private long waitedAtEntry;
-    private long cpuAtEntry;
 
     CountedRequest(CountedServer server, Supplier<String> name, long begunNanos, long queuedNanos) {
         this.server = server;
         this.name = name;
         this.begunNanos = begunNanos;
         this.queuedNanos = queuedNanos;
-    }
-
-    /** The request that this thread works on. */
-    static @Nullable CountedRequest current() {
-        return CURRENT.get();
+        this.waits = server.waits().begin(begunNanos - queuedNanos, begunNanos);
     }
 
     @Override
@@ -52,9 +42,27 @@ final class CountedRequest implements ServerRequest {
         return turn;
     }
 
+    @Override
+    public boolean awaitTurn(int threads) {
+        return turn.isDone() ? turn.join() : server.awaitTurn(this, threads);
+    }
+
+    boolean hasHadItsTurn() {
+        return turn.getNow(false);
+    }
+
     void admit(long afterNanos) {
-        waited(afterNanos);
+        if (afterNanos > 0) {
+            waits.waitedForSlot(afterNanos);
+        }
         turn.complete(true);
+    }
+
+    /** Ends its wait for a turn, unless that has just come. */
+    void giveUp() {
+        if (turn.complete(false)) {
+            ended(null);
+        }
     }
 
     synchronized void refuse() {
@@ -67,45 +75,25 @@ final class CountedRequest implements ServerRequest {
         turn.complete(true);
     }
 
-    synchronized void waited(long nanos) {
-        waitedNanos += nanos;
-    }
-
     @Override
     public synchronized void enter() {
-        if (state == State.OPEN && server.measureThisThread()) {
-            CURRENT.set(this);
-            enteredNanos = System.nanoTime();
-            waitedAtEntry = waitedNanos;
-            cpuAtEntry = server.hasSlowRequests(enteredNanos) ? threadCpuNanos() : -1;
+        if (state == State.OPEN) {
+            server.measureThisThread();
+            waits.enter(System.nanoTime());
         }
-    }
-
-    /** Negative for a virtual thread. */
-    private static long threadCpuNanos() {
-        return THREADS.isCurrentThreadCpuTimeSupported() ? THREADS.getCurrentThreadCpuTime() : -1;
     }
 
     @Override
     public synchronized void leave() {
-        if (leaveThisThread() && state == State.OPEN) {
+        if (leaveThisThread(System.nanoTime()) && state == State.OPEN) {
             hasLeftItsThread = true;
-            server.requestsLeaveThreads();
+            server.sampler().expectOtherThreads();
         }
     }
 
-    /** Linux tells the wait for a CPU only by thread, and slowly. So it is divided among the requests by their CPU time. */
-    private boolean leaveThisThread() {
-        if (CURRENT.get() != this) {
-            return false;
-        }
-        CURRENT.set(null);
-        long spent = System.nanoTime() - enteredNanos - (waitedNanos - waitedAtEntry);
-        if (cpuAtEntry >= 0 && spent > 1_000_000) { // saves a system call where no wait could matter
-            long cpu = threadCpuNanos() - cpuAtEntry;
-            waitedNanos += Math.max(0, Math.min(spent - cpu, (long) (cpu * server.waitPerCpuTime())));
-        }
-        return true;
+    /** No wait for a CPU is estimated for its time without a thread, which may be that of a long poll. */
+    private boolean leaveThisThread(long nowNanos) {
+        return waits.leave(true, nowNanos);
     }
 
     @Override
@@ -120,21 +108,23 @@ final class CountedRequest implements ServerRequest {
 
     private void change(State next, @Nullable String failure) {
         State before;
-        long waited;
+        long nowNanos = System.nanoTime();
         synchronized (this) {
-            leaveThisThread();
+            leaveThisThread(nowNanos);
             before = state;
             if (before == State.ENDED || before == next) {
                 return;
             }
             state = next;
-            waited = turn.isDone() ? waitedNanos : Long.MAX_VALUE;
             if (next == State.STREAM) {
                 server.requests().beginStream(this); // under this lock, or its end could come first
             }
         }
         if (before == State.OPEN) {
-            server.answered(this, waited, hasLeftItsThread, failure);
+            if (hasLeftItsThread) {
+                waits.waitedForConnection(server.sampler().takeWaitOfOtherThread());
+            }
+            server.answered(this, turn.getNow(true) ? failure : "no turn within request-timeout", nowNanos);
         } else {
             server.requests().endStream(this);
         }

@@ -2,6 +2,7 @@ package io.swell.node.servers;
 
 import io.swell.handle.AnsweredRequest;
 import io.swell.handle.HandleRegistry;
+import io.swell.replica.processors.WaitGauge;
 import io.swell.replica.running.RequestGauge;
 import io.swell.server.ServerLoad;
 import io.swell.server.ServerRequest;
@@ -15,10 +16,13 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +42,14 @@ final class CountedServer implements ServerLoad {
      */
     record Reporting(DeploymentId deployment, HandleRegistry registry, Supplier<@Nullable RequestGauge> replica) {}
 
+    static final RoutingLimits NO_LIMITS = new RoutingLimits(Integer.MAX_VALUE, -1, Optional.empty());
+
     private static final Logger LOG = LoggerFactory.getLogger(CountedServer.class);
     private static final RequestOutcome COMPLETED = new RequestOutcome.Completed("");
     private static final long POLL_MILLIS = 100;
-    private static final long SLOW_MEMORY_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /** Fewer requests at a lock may wait for a batch, on a server that would answer all others. */
+    private static final int PILE_AT_LOCK = 10;
 
     /** Null if the server is only drained. */
     private final @Nullable Reporting reporting;
@@ -49,10 +57,12 @@ final class CountedServer implements ServerLoad {
     private final ObjIntConsumer<InetSocketAddress> sharedPorts;
 
     private final OpenRequests<CountedRequest> requests;
+    private final WaitGauge waits = new WaitGauge();
+    private final WaitingThreads waitingThreads = new WaitingThreads();
     private final ServerSampler sampler;
-    private volatile RoutingLimits limits = new RoutingLimits(Integer.MAX_VALUE, -1, Optional.empty());
+    private volatile RoutingLimits limits = NO_LIMITS;
     private volatile long lateAfterNanos = Long.MAX_VALUE;
-    private volatile long slowEndedNanos = System.nanoTime() - SLOW_MEMORY_NANOS;
+    private volatile boolean hasAnswered;
     private volatile boolean isDraining;
     private volatile String awaited = "its server";
 
@@ -64,11 +74,16 @@ final class CountedServer implements ServerLoad {
                 reporting.registry().urgent(reporting.deployment());
             }
         });
-        this.sampler = new ServerSampler(requests);
+        this.sampler = new ServerSampler(requests, waits);
+        waits.lateAfter(lateAfterNanos);
     }
 
     OpenRequests<CountedRequest> requests() {
         return requests;
+    }
+
+    WaitGauge waits() {
+        return waits;
     }
 
     ServerSampler sampler() {
@@ -79,15 +94,14 @@ final class CountedServer implements ServerLoad {
     void follow(RoutingLimits changed) {
         limits = changed;
         lateAfterNanos = changed.sloWait().map(TimeUnit.NANOSECONDS::convert).orElse(Long.MAX_VALUE);
+        waits.lateAfter(lateAfterNanos);
         admit(requests.limitTo(changed.maxOngoingRequests(), changed.maxQueuedRequests()), System.nanoTime());
     }
 
     @Override
     public ServerRequest begin(Supplier<String> name, @Nullable Executor executor) {
         long nowNanos = System.nanoTime();
-        long queued = executor == null || reporting == null
-                ? 0
-                : sampler.queueOf(executor).left(nowNanos);
+        long queued = executor == null ? 0 : sampler.queueOf(executor).left(nowNanos);
         CountedRequest request = new CountedRequest(this, name, nowNanos, queued);
         OpenRequests.Admission admission = requests.begin(request, nowNanos);
         if (admission == OpenRequests.Admission.RUNS) {
@@ -112,15 +126,49 @@ final class CountedServer implements ServerLoad {
         return stream;
     }
 
-    /** @param waitedNanos since it began, as far as it knows; any larger number if it never had its turn */
-    void answered(CountedRequest request, long waitedNanos, boolean hasLeftItsThread, @Nullable String failure) {
-        long nowNanos = System.nanoTime();
-        long inside = nowNanos - request.begunNanos;
-        long elsewhere = hasLeftItsThread ? sampler.takeWaitOfOtherThread() : 0;
-        long served = Math.max(0, Math.max(0, inside - waitedNanos) - elsewhere);
-        long took = request.queuedNanos + inside;
-        if (took > lateAfterNanos / 2) {
-            slowEndedNanos = nowNanos;
+    boolean awaitTurn(CountedRequest request, int threads) {
+        // Requests that keep their threads need no others.
+        int shared = sampler.expectsOtherThreads() ? threads : Integer.MAX_VALUE;
+        List<CountedRequest> surplus = waitingThreads.add(request, shared, requests.limit());
+        admit(surplus.stream().filter(requests::admitBeyondLimit).toList(), System.nanoTime());
+        try {
+            return request.turn().toCompletableFuture().get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the server stops
+            request.giveUp();
+            return request.hasHadItsTurn();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a turn cannot fail", e);
+        } finally {
+            waitingThreads.remove(request);
+        }
+    }
+
+    /** Refuses the requests that have waited this long for their turn. */
+    void endWaits(Duration longest) {
+        requests.waitingSince(System.nanoTime() - longest.toNanos()).forEach(CountedRequest::giveUp);
+    }
+
+    /** What its requests have done since the previous call. */
+    ServerStall.Flow takeFlow() {
+        if (hasAnswered) {
+            hasAnswered = false;
+            return ServerStall.Flow.MOVES;
+        }
+        if (requests.areHeldBack()
+                || waits.threads().stream().filter(Deadlocks::waitsForLock).count() >= PILE_AT_LOCK) {
+            return ServerStall.Flow.PILES_UP;
+        }
+        return sampler.hasRequests() ? ServerStall.Flow.RUNS : ServerStall.Flow.MOVES;
+    }
+
+    void answered(CountedRequest request, @Nullable String failure, long nowNanos) {
+        long took = request.queuedNanos + nowNanos - request.begunNanos;
+        long waited = request.waits.end(nowNanos);
+        boolean hasRun = request.hasHadItsTurn();
+        long served = hasRun ? took - waited : 0;
+        if (hasRun && !hasAnswered) { // written seldom, since many threads read it
+            hasAnswered = true;
         }
         admit(requests.end(request, failure != null, took - served > lateAfterNanos, nowNanos), nowNanos);
         if (reporting == null) {
@@ -150,30 +198,25 @@ final class CountedServer implements ServerLoad {
         }
     }
 
-    /** Returns false if nothing is measured. */
-    boolean measureThisThread() {
+    void measureThisThread() {
         if (reporting != null) {
             sampler.measureThisThread();
         }
-        return reporting != null;
-    }
-
-    /** Otherwise no wait for a CPU makes a request late, and the system calls that would measure it are saved. */
-    boolean hasSlowRequests(long nowNanos) {
-        return nowNanos - slowEndedNanos < SLOW_MEMORY_NANOS;
-    }
-
-    double waitPerCpuTime() {
-        return sampler.waitPerCpuTime();
-    }
-
-    void requestsLeaveThreads() {
-        sampler.expectOtherThreads();
     }
 
     @Override
     public void watchThreads(Executor executor, Supplier<Usage> usage) {
-        sampler.queueOf(executor).readWith(usage);
+        sampler.watchThreads(executor, new CountedQueue(usage, null));
+    }
+
+    @Override
+    public void watchThreads(Executor executor, Supplier<Usage> usage, LongSupplier completed) {
+        sampler.watchThreads(executor, new CountedQueue(usage, completed));
+    }
+
+    @Override
+    public Runnable watchTasks(ThreadPoolExecutor executor) {
+        return reporting == null ? () -> {} : sampler.watchTasks(executor);
     }
 
     @Override

@@ -1,13 +1,13 @@
 package io.swell.node.servers;
 
-import io.swell.replica.processors.ProcessGauge;
+import io.swell.replica.processors.ApplicationCpu;
+import io.swell.replica.processors.CallWaits;
 import io.swell.replica.processors.ThreadGauge;
+import io.swell.replica.processors.WaitGauge;
 import io.swell.server.ServerLoad.Usage;
 import io.swell.shared.load.OpenRequests;
 import io.swell.shared.load.PoolUse;
 import io.swell.shared.load.ServerGauge;
-import java.lang.management.CompilationMXBean;
-import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -15,19 +15,19 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Reads a server's executors, connection pools and CPU for its {@link ServerGauge}. One thread samples; requests may call the rest. */
+/** Reads a server's executors, connection pools and threads for its {@link ServerGauge}. One thread samples; requests may call the rest. */
 final class ServerSampler {
 
-    private static final @Nullable CompilationMXBean COMPILER = ManagementFactory.getCompilationMXBean();
+    private static final Logger LOG = LoggerFactory.getLogger(ServerSampler.class);
 
     /** A pool from which no request has borrowed for this long belongs to other work. */
     private static final long USED_NANOS = 60_000_000_000L;
-
-    private static final long NOTABLE_WAIT_NANOS = 1_000_000;
 
     private static final class Pool {
         final Supplier<Usage> usage;
@@ -36,49 +36,83 @@ final class ServerSampler {
         Pool(Supplier<Usage> usage) {
             this.usage = usage;
         }
+
+        PoolUse sample(long nowNanos) {
+            Usage now = usage.get();
+            return new PoolUse(
+                    now.size(), now.waiting() > 0 || nowNanos - usedNanos < USED_NANOS ? now.busy() : 0, now.waiting());
+        }
     }
 
     private final OpenRequests<?> requests;
+    private final WaitGauge waits;
     private final ServerGauge gauge = new ServerGauge();
     private final ThreadGauge threads = new ThreadGauge();
-    private final ProcessGauge process = new ProcessGauge();
     private final Map<Executor, ServerQueue> queues = new ConcurrentHashMap<>();
     private final List<Pool> pools = new CopyOnWriteArrayList<>();
+    private final List<HandedTasks> executors = new CopyOnWriteArrayList<>();
 
     /** Waits for a connection on threads that have no request, such as WebFlux's. The next asynchronous requests that end take them. */
     private final Queue<Long> waitsOfOtherThreads = new ArrayBlockingQueue<>(1_024);
 
     private volatile boolean expectsOtherThreads;
-    private volatile double waitPerCpuTime;
-    private volatile double cpuOfDeployments;
+
+    /** On a node without a replica host, only the threads of requests count. */
+    private volatile ApplicationCpu cpu =
+            new ApplicationCpu(Runtime.getRuntime().availableProcessors(), 0, false);
+
     private long sampledNanos = System.nanoTime();
     private long readNanos = System.nanoTime();
-    private long compiledMillis = compiledMillis();
 
-    ServerSampler(OpenRequests<?> requests) {
+    ServerSampler(OpenRequests<?> requests, WaitGauge waits) {
         this.requests = requests;
+        this.waits = waits;
     }
 
     ServerQueue queueOf(Executor executor) {
         ServerQueue known = queues.get(executor);
-        return known != null
-                ? known
-                : queues.computeIfAbsent(executor, first -> new ServerQueue(first, System::nanoTime));
+        return known != null ? known : queues.computeIfAbsent(executor, ServerSampler::measure);
+    }
+
+    private static ServerQueue measure(Executor executor) {
+        if (executor instanceof ThreadPoolExecutor pool) {
+            return CountedQueue.of(pool);
+        }
+        if (TimedQueue.suits(executor)) {
+            return new TimedQueue(executor, System::nanoTime);
+        }
+        LOG.info(
+                "Swell cannot read the queue of a server's executor, so waits in it do not count. Give Swell the ThreadPoolExecutor behind it, or call ServerLoad.watchThreads. executor={}",
+                executor.getClass().getName());
+        return new CountedQueue(() -> new Usage(0, 0, 0), null);
+    }
+
+    void watchThreads(Executor executor, CountedQueue queue) {
+        queues.put(executor, queue);
+    }
+
+    Runnable watchTasks(ThreadPoolExecutor executor) {
+        HandedTasks tasks = new HandedTasks(CountedQueue.of(executor));
+        executors.add(tasks);
+        return () -> {
+            CallWaits request = CallWaits.current();
+            if (request != null && request.belongsTo(waits)) {
+                tasks.handedBy(request, System.nanoTime());
+            }
+        };
     }
 
     LongConsumer watchConnections(Supplier<Usage> usage) {
         Pool pool = new Pool(usage);
         pools.add(pool);
         return nanos -> {
-            CountedRequest request = CountedRequest.current();
-            if (request != null) {
-                request.waited(nanos);
-            } else if (!expectsOtherThreads || requests.inside() == 0) {
-                return;
-            } else if (nanos >= NOTABLE_WAIT_NANOS) {
-                waitsOfOtherThreads.offer(nanos);
+            CallWaits call = CallWaits.gotConnectionAfter(nanos);
+            if (call == null ? expectsOtherThreads && hasRequests() : call.belongsTo(waits)) {
+                pool.usedNanos = System.nanoTime();
+                if (call == null && nanos >= CallWaits.NOTABLE_NANOS) {
+                    waitsOfOtherThreads.offer(nanos);
+                }
             }
-            pool.usedNanos = System.nanoTime();
         };
     }
 
@@ -86,6 +120,11 @@ final class ServerSampler {
         if (!expectsOtherThreads) { // written seldom, since many threads read it
             expectsOtherThreads = true;
         }
+    }
+
+    /** Whether any request has gone on without its thread. */
+    boolean expectsOtherThreads() {
+        return expectsOtherThreads;
     }
 
     long takeWaitOfOtherThread() {
@@ -97,14 +136,8 @@ final class ServerSampler {
         threads.adoptThisThread();
     }
 
-    /** How long the requests' threads have lately waited for a processor, for each second on one. */
-    double waitPerCpuTime() {
-        return waitPerCpuTime;
-    }
-
-    /** Sets the processors that the replicas of other deployments use. */
-    void othersUse(double cpu) {
-        cpuOfDeployments = cpu;
+    void take(ApplicationCpu measured) {
+        cpu = measured;
     }
 
     boolean hasRequests() {
@@ -115,18 +148,16 @@ final class ServerSampler {
         long now = System.nanoTime();
         double seconds = Math.max(1e-3, (now - sampledNanos) / 1e9);
         sampledNanos = now;
-        List<PoolUse> executors = queues.values().stream()
-                .map(queue -> queue.sample(now, seconds))
-                .map(ServerSampler::useOf)
-                .toList();
-        List<PoolUse> connections = pools.stream()
-                .map(pool -> {
-                    Usage usage = pool.usage.get();
-                    return usage.waiting() > 0 || now - pool.usedNanos < USED_NANOS ? usage : new Usage(1, 0, 0);
-                })
-                .map(ServerSampler::useOf)
-                .toList();
-        requests.estimate(gauge.sample(executors, connections, requests.inside(), requests.limit()));
+        List<PoolUse> connections = pools.stream().map(pool -> pool.sample(now)).toList();
+        ServerGauge.Parts parts = new ServerGauge.Parts(
+                queues.values().stream()
+                        .map(queue -> queue.sample(now, seconds))
+                        .toList(),
+                connections,
+                executors.stream().map(tasks -> tasks.sample(now, seconds)).toList(),
+                waits.atOtherPools(
+                        connections.stream().mapToInt(PoolUse::waiting).sum(), now));
+        requests.estimate(gauge.sample(parts, requests.inside(), requests.limit()));
     }
 
     /** @param offered processors that the node offers, which may be fewer than the JVM sees */
@@ -134,29 +165,17 @@ final class ServerSampler {
         long now = System.nanoTime();
         double seconds = Math.max(1e-3, (now - readNanos) / 1e9);
         readNanos = now;
-        ProcessGauge.Reading whole = process.read(seconds);
-        ThreadGauge.Reading own = threads.read(seconds, whole.cpu() >= 0.9 * whole.processors());
-        waitPerCpuTime = own.cpu() > 0 ? own.waiting() / own.cpu() : 0;
-        long compiledBefore = compiledMillis;
-        compiledMillis = compiledMillis();
-        double used = whole.cpu() - cpuOfDeployments - (compiledMillis - compiledBefore) / 1e3 / seconds;
+        ApplicationCpu whole = cpu;
+        ThreadGauge.Reading own = threads.read(seconds, whole.isProcessBusy());
         OpenRequests.Totals totals = requests.takeTotals();
+        // The server's threads also work outside of requests.
+        waits.lately(Math.max(totals.insideSeconds() / seconds, own.cpu() + own.waiting()), own.waiting());
         if (totals.queuedSeconds() == 0) {
             waitsOfOtherThreads.clear();
         }
         return gauge.read(
                 totals,
-                new ServerGauge.Cpu(Math.min(offered, whole.processors()), used, own.cpu(), own.waiting()),
+                new ServerGauge.Cpu(Math.min(offered, whole.processors()), whole.used(), own.cpu(), own.waiting()),
                 seconds);
-    }
-
-    private static PoolUse useOf(Usage usage) {
-        return new PoolUse(usage.size(), usage.busy(), usage.waiting());
-    }
-
-    private static long compiledMillis() {
-        return COMPILER != null && COMPILER.isCompilationTimeMonitoringSupported()
-                ? COMPILER.getTotalCompilationTime()
-                : 0;
     }
 }

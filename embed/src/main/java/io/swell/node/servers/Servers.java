@@ -14,6 +14,7 @@ import io.swell.handle.reports.MetricsPusherActor;
 import io.swell.node.health.NodeHealth;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.host.OwnWork;
+import io.swell.replica.processors.ApplicationCpu;
 import io.swell.replica.running.RequestGauge;
 import io.swell.server.ServerLoad;
 import io.swell.shared.config.DeploymentConfig;
@@ -32,7 +33,7 @@ import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.PusherCommand;
-import io.swell.shared.protocol.hosts.HostUse;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,10 +41,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Connects the program's servers to the actors of its process, in each actor system that it has. Thread-safe. */
 public final class Servers {
@@ -57,14 +57,9 @@ public final class Servers {
             ActorRef<DirectoryCommand> directory,
             HandleRegistry registry) {}
 
-    private static final Logger LOG = LoggerFactory.getLogger(Servers.class);
-
     /** Handles are numbered from 1 upwards. */
     private static final long METER_NUMBER = Long.MAX_VALUE;
 
-    private static final long SAMPLE_MILLIS = 50;
-    private static final long IDLE_SAMPLE_MILLIS = 250;
-    private static final long READING_NANOS = Duration.ofSeconds(1).toNanos();
     private static final int READINGS_PER_IDLE_REPORT = 5;
 
     private final LastingNode node;
@@ -110,7 +105,11 @@ public final class Servers {
 
     /** A server that is drained, but is no load. */
     public synchronized ServerLoad withoutDeployment() {
-        return servers.computeIfAbsent("", first -> drained(null));
+        return servers.computeIfAbsent("", first -> {
+            CountedServer server = drained(null);
+            watch("swell-server", server, () -> false);
+            return server;
+        });
     }
 
     /**
@@ -133,11 +132,7 @@ public final class Servers {
             }
             followFile(deployment, server);
             inEachSystem(links -> register(deployment, server, links));
-            Thread sampler =
-                    new Thread(() -> sample(deployment, server.sampler(), replica), "swell-server-" + deployment);
-            sampler.setDaemon(true);
-            sampler.start();
-            node.ended().thenRun(sampler::interrupt);
+            watch("swell-server-" + deployment, server, new Reports(deployment, server.sampler(), replica)::send);
             return server;
         });
     }
@@ -175,49 +170,68 @@ public final class Servers {
                     if (message instanceof RoutesChanged changed
                             && changed.routes().replicas().isOfDeployment()) {
                         server.follow(changed.routes().replicas().limits());
-                    } else if (message instanceof HostUse use) {
-                        server.sampler()
-                                .othersUse(use.deployments().stream()
-                                        .mapToDouble(HostUse.Share::cpu)
-                                        .sum());
+                    } else if (message instanceof ApplicationCpu cpu) {
+                        server.sampler().take(cpu);
                     }
                     return Behaviors.same();
                 }),
                 "swell-server-" + deployment,
                 Props.empty());
         links.directory().tell(new SubscribeHandle(deployment, follower.narrow()));
-        system.eventStream().tell(new EventStream.Subscribe<>(HostUse.class, follower.narrow()));
+        system.eventStream().tell(new EventStream.Subscribe<>(ApplicationCpu.class, follower.narrow()));
     }
 
-    /** Runs on a thread of its own, since Akka's timer is too coarse, and the pools' methods are not Swell's code. */
-    private void sample(
-            DeploymentId deployment, ServerSampler sampler, AtomicReference<@Nullable RequestGauge> replica) {
-        double offered = settings.replicaHost().resources().amounts().getOrDefault("cpu", Double.MAX_VALUE);
-        long readNanos = System.nanoTime();
-        int idleReadings = 0;
-        boolean hasFailed = false;
-        while (true) {
-            try {
-                Thread.sleep(idleReadings == 0 || sampler.hasRequests() ? SAMPLE_MILLIS : IDLE_SAMPLE_MILLIS);
-                sampler.sample();
-            } catch (InterruptedException e) {
-                return;
-            } catch (RuntimeException e) {
-                if (!hasFailed) {
-                    LOG.warn(
-                            "Cannot read a server's threads or connections. Logged once. deployment={}", deployment, e);
-                }
-                hasFailed = true;
+    private void watch(String threadName, CountedServer server, BooleanSupplier report) {
+        Duration longestJob = node.system().settings().config().getDuration("swell.longest-job");
+        ServerStall stall =
+                new ServerStall(longestJob, () -> Deadlocks.among(server.waits().threads()));
+        NodeHealth health = NodeHealth.get(node.system());
+        health.addCondition(stall::whyNotReady);
+        health.addVitalCondition(stall::whyNotAlive);
+        Thread thread =
+                new Thread(new ServerWatch(server, stall, settings.handle().requestTimeout(), report), threadName);
+        thread.setDaemon(true);
+        thread.start();
+        node.ended().thenRun(thread::interrupt);
+    }
+
+    /** Tells the controller how full this node is. */
+    private final class Reports {
+        private final DeploymentId deployment;
+        private final ServerSampler sampler;
+        private final AtomicReference<@Nullable RequestGauge> replica;
+        private final NodeHealth health = NodeHealth.get(node.system());
+        private int idleReadings;
+        private double startSeconds;
+
+        Reports(DeploymentId deployment, ServerSampler sampler, AtomicReference<@Nullable RequestGauge> replica) {
+            this.deployment = deployment;
+            this.sampler = sampler;
+            this.replica = replica;
+        }
+
+        /** Returns whether the node has load. */
+        boolean send() {
+            if (startSeconds == 0 && isReady()) {
+                startSeconds = ManagementFactory.getRuntimeMXBean().getUptime() / 1e3;
             }
-            if (System.nanoTime() - readNanos >= READING_NANOS) {
-                readNanos = System.nanoTime();
-                ServerGauge.Reading now = sampler.read(offered);
-                idleReadings = now.utilization() + now.running() + now.queued() > 0 ? 0 : idleReadings + 1;
-                if (idleReadings == 0 || idleReadings % READINGS_PER_IDLE_REPORT == 1) {
-                    Links links = links();
-                    ServerUse use = ServerUse.of(deployment, links.process(), replica.get() != null, now);
-                    links.system().classicSystem().eventStream().publish(use); // for the pusher, and for a recording
-                }
+            ServerGauge.Reading now =
+                    sampler.read(settings.replicaHost().resources().amounts().getOrDefault("cpu", Double.MAX_VALUE));
+            idleReadings = now.utilization() + now.running() + now.queued() > 0 ? 0 : idleReadings + 1;
+            if (idleReadings == 0 || idleReadings % READINGS_PER_IDLE_REPORT == 1) {
+                Links links = links();
+                ServerUse use = ServerUse.of(deployment, links.process(), replica.get() != null, now)
+                        .startedIn(startSeconds);
+                links.system().classicSystem().eventStream().publish(use); // for the pusher, and for a recording
+            }
+            return idleReadings == 0;
+        }
+
+        private boolean isReady() {
+            try {
+                return health.whyNotReady().isEmpty();
+            } catch (RuntimeException e) {
+                return false; // a condition of the program has failed, which the probe reports
             }
         }
     }

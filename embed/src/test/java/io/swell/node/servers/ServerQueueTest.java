@@ -2,9 +2,21 @@ package io.swell.node.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.replica.processors.CallWaits;
+import io.swell.replica.processors.WaitGauge;
 import io.swell.server.ServerLoad.Usage;
+import io.swell.shared.load.PoolUse;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ServerQueueTest {
@@ -13,10 +25,12 @@ class ServerQueueTest {
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private long now;
-    private final ServerQueue queue = new ServerQueue(tasks::add, () -> now);
+    private long completed;
+    private int waiting;
+    private ServerQueue queue = new TimedQueue(tasks::add, () -> now);
 
-    private Usage sampleFor(long millis) {
-        Usage latest = new Usage(0, 0, 0);
+    private PoolUse sampleFor(long millis) {
+        PoolUse latest = new PoolUse(0, 0, 0);
         for (long end = now + millis * MILLIS; now < end; now += 50 * MILLIS) {
             latest = queue.sample(now, 0.05);
         }
@@ -24,37 +38,70 @@ class ServerQueueTest {
     }
 
     @Test
-    void aRequestHasWaitedAboutAsLongAsTheTasksBeforeAndBehindIt() {
-        queue.readWith(() -> new Usage(10, 10, 30 + tasks.size()));
+    void aRequestHasWaitedSinceItsPlaceInTheQueueWasTaken() {
+        queue = new CountedQueue(() -> new Usage(10, 10, waiting), () -> completed);
+        waiting = 4;
+        sampleFor(500);
+        waiting = 5;
+        sampleFor(200);
+        completed = 3; // tasks that were no requests
+        waiting = 2;
+        sampleFor(100);
 
-        assertThat(sampleFor(800).waiting()).isEqualTo(30);
-        tasks.remove().run();
-
-        assertThat(queue.left(now)).isEqualTo(775 * MILLIS);
+        assertThat(List.of(queue.left(now), queue.left(now), queue.left(now)))
+                .containsExactly(825 * MILLIS, 325 * MILLIS, 0L);
     }
 
     @Test
-    void anExecutorWithoutAQueueGetsNoTaskAndCausesNoWait() {
-        queue.readWith(() -> new Usage(10, 9, 0));
+    void aBoundedQueueGetsNoTaskEvenBehindAWrapper() {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(3));
+        try {
+            Semaphore never = new Semaphore(0);
+            for (int i = 0; i < 2; i++) {
+                pool.execute(new FutureTask<>(() -> never.tryAcquire(1, TimeUnit.HOURS)));
+            }
+            ServerSampler sampler = new CountedServer(null, (shared, own) -> {}).sampler();
+            for (Executor executor : List.of(pool, Executors.unconfigurableExecutorService(pool))) {
+                queue = sampler.queueOf(executor);
+                queue.left(now);
+                sampleFor(1_000);
+            }
 
-        sampleFor(1_000);
-
-        assertThat(tasks).isEmpty();
-        assertThat(queue.left(now)).isZero();
+            assertThat(pool.getQueue()).hasSize(1);
+            assertThat(sampler.queueOf(ForkJoinPool.commonPool())).isInstanceOf(TimedQueue.class);
+        } finally {
+            pool.shutdownNow();
+        }
     }
 
     @Test
-    void aStalledExecutorGetsFewTasks() {
-        queue.readWith(() -> new Usage(10, 10, 1_000));
+    void onlyARequestThatAwaitsItsTaskWaitsForAnExecutor() {
+        HandedTasks executor = new HandedTasks(new CountedQueue(() -> new Usage(2, 2, 5), () -> 0));
+        CallWaits awaits = new WaitGauge().begin(0, 0);
+        CallWaits goesOn = new WaitGauge().begin(0, 0);
+        assertThat(executor.sample(0, 1).busy()).as("no request has used it").isZero();
+        goesOn.enter(0);
+        executor.handedBy(awaits, 0);
+        executor.handedBy(goesOn, 0);
 
-        sampleFor(3_600_000);
+        now = 1_000 * MILLIS;
+        assertThat(executor.sample(now, 1)).isEqualTo(new PoolUse(2, 2, 1));
+        goesOn.leave(true, now);
+        assertThat(List.of(awaits.end(now), goesOn.end(now))).containsExactly(now, 0L);
+    }
+
+    @Test
+    void aStalledExecutorGetsFewTasksAndKeepsAQueue() {
+        queue.left(now);
+
+        assertThat(sampleFor(3_600_000).waiting()).isOne();
 
         assertThat(tasks).hasSizeLessThan(200);
     }
 
     @Test
     void theLengthOfAQueueThatCannotBeReadFollowsFromItsWait() {
-        Usage latest = new Usage(0, 0, 0);
+        PoolUse latest = new PoolUse(0, 0, 0);
         for (int tick = 0; tick < 100; tick++) {
             if (tasks.size() == 8) { // after 0.4 s
                 tasks.remove().run();
