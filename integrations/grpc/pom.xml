@@ -40,6 +40,28 @@
       <version>${grpc.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Without its parts for Google's cloud and for other transports. -->
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-interop-testing</artifactId>
+      <version>${grpc.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion><groupId>io.grpc</groupId><artifactId>grpc-alts</artifactId></exclusion>
+        <exclusion><groupId>io.grpc</groupId><artifactId>grpc-auth</artifactId></exclusion>
+        <exclusion><groupId>io.grpc</groupId><artifactId>grpc-gcp-csm-observability</artifactId></exclusion>
+        <exclusion><groupId>io.grpc</groupId><artifactId>grpc-googleapis</artifactId></exclusion>
+        <exclusion><groupId>io.grpc</groupId><artifactId>grpc-grpclb</artifactId></exclusion>
+        <exclusion><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></exclusion>
+        <exclusion><groupId>io.grpc</groupId><artifactId>grpc-okhttp</artifactId></exclusion>
+        <exclusion><groupId>io.grpc</groupId><artifactId>grpc-opentelemetry</artifactId></exclusion>
+        <exclusion><groupId>io.grpc</groupId><artifactId>grpc-rls</artifactId></exclusion>
+        <exclusion><groupId>io.grpc</groupId><artifactId>grpc-xds</artifactId></exclusion>
+        <exclusion><groupId>com.google.auth</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>io.opentelemetry</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>

@@ -45,7 +45,7 @@ public final class SwellInterceptor implements ServerInterceptor {
         this.executor = null;
     }
 
-    /** @param executor that of the server, so that waits in its queue count */
+    /** @param executor that of the server, so that waits in its queue count; or the {@code ThreadPoolExecutor} that it wraps */
     public SwellInterceptor(ServerLoad load, Executor executor) {
         this.load = load;
         this.executor = executor;
@@ -70,7 +70,17 @@ public final class SwellInterceptor implements ServerInterceptor {
         CountedCall<Q, R> counted = new CountedCall<>(call, request);
         try {
             request.enter();
-            return new CountedListener<>(next.startCall(counted, headers), counted);
+            ServerCall.Listener<Q> listener = next.startCall(counted, headers);
+            request.turn().thenAccept(mayRun -> {
+                if (!mayRun) {
+                    // The service has got no message, so it does not use the call.
+                    call.close(
+                            Status.RESOURCE_EXHAUSTED.withDescription(
+                                    "the call got no turn within swell.handle.request-timeout"),
+                            new Metadata());
+                }
+            });
+            return new CountedListener<>(listener, counted);
         } catch (RuntimeException | Error e) {
             request.ended(e.getClass().getSimpleName());
             throw e;
@@ -99,10 +109,14 @@ public final class SwellInterceptor implements ServerInterceptor {
         /** A call that waits for its turn gets no message, so it needs no thread meanwhile. */
         @Override
         public void request(int messages) {
-            if (counted.turn().toCompletableFuture().isDone()) {
+            if (counted.turn().toCompletableFuture().getNow(false)) {
                 delegate().request(messages);
             } else {
-                counted.turn().thenRun(() -> delegate().request(messages));
+                counted.turn().thenAccept(mayRun -> {
+                    if (mayRun) {
+                        delegate().request(messages);
+                    }
+                });
             }
         }
 

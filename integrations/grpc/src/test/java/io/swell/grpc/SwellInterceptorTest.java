@@ -211,4 +211,38 @@ class SwellInterceptorTest {
 
         await().atMost(Duration.ofMinutes(1)).until(() -> counted("handler_failed") == failed + 2);
     }
+
+    @Test
+    void aCallWithoutADeadlineDoesNotWaitForEver() throws Exception {
+        try (Swell impatient = Swell.node(
+                        ConfigFactory.parseString(
+                                """
+                akka.remote.artery.canonical.port = 0
+                swell { handle.request-timeout = 100ms, deployments.shop { server = true, max-ongoing-requests = 1 } }
+                """))
+                .start()) {
+            Server server = ShopServer.start(
+                    impatient,
+                    NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
+                    () -> ServerServiceDefinition.builder("shop.Shop")
+                            .addMethod(ORDER, ServerCalls.asyncUnaryCall(this::order))
+                            .build());
+            ManagedChannel own = Grpc.newChannelBuilderForAddress(
+                            "127.0.0.1", server.getPort(), InsecureChannelCredentials.create())
+                    .build();
+            try {
+                Future<String> running = ClientCalls.futureUnaryCall(own.newCall(ORDER, CallOptions.DEFAULT), "tea");
+                StreamObserver<String> response = open.take();
+
+                assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(own, ORDER, CallOptions.DEFAULT, "milk"))
+                        .hasMessageContaining("RESOURCE_EXHAUSTED: the call got no turn");
+
+                answer(response);
+                assertThat(running.get()).isEqualTo("done");
+                assertThat(open).isEmpty();
+            } finally {
+                own.shutdownNow();
+            }
+        }
+    }
 }
