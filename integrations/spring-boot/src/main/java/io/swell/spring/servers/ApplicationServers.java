@@ -3,6 +3,7 @@ package io.swell.spring.servers;
 import com.typesafe.config.Config;
 import io.swell.Swell;
 import io.swell.server.ServerLoad;
+import io.swell.spring.beans.DeploymentBeans;
 import io.swell.spring.settings.NodeNeed;
 import io.swell.spring.settings.NodeSettings;
 import io.swell.spring.settings.SpringSettings;
@@ -79,6 +80,10 @@ final class ApplicationServers implements ApplicationListener<ApplicationEvent>,
                 : grpc.filter(any -> settings.grpc().isPresent());
     }
 
+    boolean hasDeploymentBeans() {
+        return !beans.getBean(DeploymentBeans.class).all().isEmpty();
+    }
+
     /** The node starts before the servers listen, and before the application's runners have warmed it up. */
     Optional<String> whyNotReady() {
         return hasStarted || settings.deployment().isEmpty()
@@ -93,7 +98,9 @@ final class ApplicationServers implements ApplicationListener<ApplicationEvent>,
             hasStarted = true;
         } else if (event instanceof ContextRefreshedEvent refreshed
                 && beans.equals(refreshed.getApplicationContext().getAutowireCapableBeanFactory())
-                && (web.isPresent() || grpc.isPresent())
+                && (web.isPresent()
+                        || grpc.isPresent()
+                        || (hasDeploymentBeans() && beans.containsBean("swellHikariPools")))
                 && NodeNeed.exists(
                         refreshed.getApplicationContext(),
                         beans.getBean(NodeSettings.class).get())) {
@@ -123,7 +130,9 @@ final class ApplicationServers implements ApplicationListener<ApplicationEvent>,
             adapter.everySecond();
         } catch (RuntimeException | LinkageError e) {
             if (failed.add(adapter)) {
-                LOG.warn("Swell cannot look into a server or connection pool, and may miss its waits. Logged once.", e);
+                LOG.warn(
+                        "Swell cannot look into a server, executor or connection pool. It leaves that alone, and may miss its waits. Logged once.",
+                        e);
             }
         }
     }

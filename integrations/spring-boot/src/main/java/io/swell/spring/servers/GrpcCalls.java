@@ -12,6 +12,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.grpc.server.ServerBuilderCustomizer;
 import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.util.ClassUtils;
 
 /** Adds the {@link SwellInterceptor} to the servers of Spring gRPC. */
@@ -62,7 +63,8 @@ final class GrpcCalls<T extends ServerBuilder<T>> implements ServerBuilderCustom
                 .map(name -> ClassUtils.resolveClassName(name, loader))
                 .flatMap(type -> beans.getBeanProvider(type).stream())
                 .findFirst()
-                .map(provider -> (Executor) new BeanWrapperImpl(provider).getPropertyValue("executor"));
+                .map(provider -> (Executor) new BeanWrapperImpl(provider).getPropertyValue("executor"))
+                .map(own -> own instanceof ThreadPoolTaskExecutor springs ? springs.getThreadPoolExecutor() : own);
     }
 
     @Override

@@ -3,22 +3,22 @@ package io.swell.spring.servers;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.metrics.IMetricsTracker;
 import com.zaxxer.hikari.pool.HikariPool;
-import io.swell.server.ServerLoad;
+import io.swell.replica.processors.CallWaits;
 import io.swell.server.ServerLoad.Usage;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
-import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
-/** Shows a server's load the application's pools of HikariCP: how full they are, and how long each request waits for a connection. */
+/** Times the waits of requests and calls at the application's pools of HikariCP, and shows a server's load how full these are. */
 final class HikariPools implements Adapter {
 
     private final ApplicationServers servers;
@@ -35,12 +35,12 @@ final class HikariPools implements Adapter {
 
     @Override
     public void everySecond() {
-        servers.counted().ifPresent(load -> {
+        if (servers.counted().isPresent() || servers.hasDeploymentBeans()) {
             for (String name : beans.getBeanNamesForType(DataSource.class, false, false)) {
                 examine(beans.getSingleton(name));
             }
-            found.entrySet().forEach(each -> watch(each, load.get()));
-        });
+            found.entrySet().forEach(this::watch);
+        }
     }
 
     /** Looks behind proxies, and behind Spring's data sources that delegate or route. */
@@ -65,14 +65,17 @@ final class HikariPools implements Adapter {
         }
     }
 
-    private static void watch(Map.Entry<HikariDataSource, @Nullable LongConsumer> entry, ServerLoad load) {
+    private void watch(Map.Entry<HikariDataSource, @Nullable LongConsumer> entry) {
         HikariDataSource source = entry.getKey();
         if (!(source.getHikariPoolMXBean() instanceof HikariPool pool)) {
             return;
         }
         LongConsumer known = entry.getValue();
-        LongConsumer waits =
-                known != null ? known : load.watchConnections(() -> usageOf(pool, source.getMaximumPoolSize()));
+        LongConsumer waits = known != null
+                ? known
+                : servers.counted()
+                        .map(load -> load.get().watchConnections(() -> usageOf(pool, source.getMaximumPoolSize())))
+                        .orElse(CallWaits::gotConnectionAfter);
         entry.setValue(waits);
         IMetricsTracker present = trackerOf(pool);
         if (!(present instanceof Waits)) {
@@ -86,14 +89,18 @@ final class HikariPools implements Adapter {
         return new Usage(size, waiting > 0 ? pool.getTotalConnections() : pool.getActiveConnections(), waiting);
     }
 
-    /** A pool has only one tracker, and no getter for it. Creating Micrometer's again would leave its gauges without values. */
-    private static IMetricsTracker trackerOf(HikariPool pool) {
-        Object delegate = new DirectFieldAccessor(pool).getPropertyValue("metricsTracker");
-        DirectFieldAccessor fields = new DirectFieldAccessor(delegate == null ? pool : delegate);
-        return fields.isReadableProperty("tracker")
-                        && fields.getPropertyValue("tracker") instanceof IMetricsTracker tracker
-                ? tracker
-                : new IMetricsTracker() {};
+    /**
+     * A pool has only one tracker, and no getter for it. Creating Micrometer's again would leave its gauges without values.
+     *
+     * @throws IllegalStateException if it cannot be found, so that it is not replaced
+     */
+    static IMetricsTracker trackerOf(Object pool) {
+        Object delegate = Objects.requireNonNull(
+                PrivateField.of(pool.getClass(), "metricsTracker").get(pool));
+        return delegate.getClass().getSimpleName().equals("NopMetricsTrackerDelegate")
+                ? new IMetricsTracker() {}
+                : (IMetricsTracker) Objects.requireNonNull(
+                        PrivateField.of(delegate.getClass(), "tracker").get(delegate));
     }
 
     /** Passes all on to the application's own tracker. */

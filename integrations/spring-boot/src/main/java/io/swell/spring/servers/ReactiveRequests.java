@@ -65,9 +65,7 @@ final class ReactiveRequests implements HttpHandlerDecoratorFactory, Adapter, Or
         Mono<Void> handle(HttpHandler next) {
             CompletableFuture<Boolean> turn = counted.turn().toCompletableFuture();
             if (!turn.getNow(true)) {
-                response.setStatusCode(HttpStatus.SERVICE_UNAVAILABLE);
-                response.getHeaders().set("Retry-After", "1");
-                return response.setComplete();
+                return refuse();
             }
             response.beforeCommit(() -> {
                 commits();
@@ -82,14 +80,20 @@ final class ReactiveRequests implements HttpHandlerDecoratorFactory, Adapter, Or
                 }
             });
             // The thread that passes the turn on has just ended another request.
-            return (turn.isDone()
+            return (turn.getNow(false)
                             ? handled
                             : Mono.fromFuture(turn, true)
                                     .publishOn(Schedulers.parallel())
-                                    .then(handled))
+                                    .flatMap(mayRun -> mayRun ? handled : refuse()))
                     .doOnSuccess(nothing -> completed())
                     .doOnError(e -> counted.ended(e.getClass().getSimpleName()))
                     .doOnCancel(this::cancelled);
+        }
+
+        private Mono<Void> refuse() {
+            response.setStatusCode(HttpStatus.SERVICE_UNAVAILABLE);
+            response.getHeaders().set("Retry-After", "1");
+            return response.setComplete();
         }
 
         private boolean upgrades() {
@@ -102,6 +106,7 @@ final class ReactiveRequests implements HttpHandlerDecoratorFactory, Adapter, Or
             }
             if (connection != null
                     && !upgrades()
+                    && status() != HttpStatus.SWITCHING_PROTOCOLS.value()
                     && connection.isHttp1()
                     && (load.isDraining()
                             || servers.settings()

@@ -24,6 +24,11 @@ public class ServersConfiguration {
     }
 
     @Bean
+    TaskExecutors swellTaskExecutors(ApplicationServers servers, ConfigurableListableBeanFactory beans) {
+        return new TaskExecutors(servers, beans);
+    }
+
+    @Bean
     NodeCustomizer swellServersReadiness(ApplicationServers servers) {
         return node -> node.readiness(servers::whyNotReady);
     }

@@ -39,6 +39,7 @@ final class ServletRequests implements Filter, Adapter {
 
     private @Nullable ServerRequest earlierUpgrade;
     private volatile @Nullable TomcatConnectors tomcat;
+    private volatile int configuredThreads = Integer.MAX_VALUE;
 
     ServletRequests(ApplicationServers servers, Environment environment) {
         this.servers = servers;
@@ -50,6 +51,7 @@ final class ServletRequests implements Filter, Adapter {
 
     @Override
     public void init(FilterConfig config) {
+        configuredThreads = readThreads(config.getServletContext().getServerInfo());
         Object resources = config.getServletContext().getAttribute("org.apache.catalina.resources");
         if (resources != null) {
             tomcat = new TomcatConnectors(resources, servers.settings().maxConnectionAge());
@@ -72,7 +74,12 @@ final class ServletRequests implements Filter, Adapter {
             return;
         }
         Exchange exchange = new Exchange(request, response);
-        if (!exchange.counted.turn().toCompletableFuture().join()) {
+        TomcatConnectors connectors = tomcat;
+        if (connectors != null) {
+            connectors.closeIfDue(request, load().isDraining());
+        }
+        if (!exchange.counted.turn().toCompletableFuture().getNow(false)
+                && !exchange.counted.awaitTurn(threadsOf(request))) {
             response.setHeader("Retry-After", "1");
             response.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
             return;
@@ -90,6 +97,32 @@ final class ServletRequests implements Filter, Adapter {
         } finally {
             exchange.returned(thrown);
         }
+    }
+
+    private int threadsOf(ServletRequest request) {
+        TomcatConnectors connectors = tomcat;
+        return connectors == null
+                ? configuredThreads
+                : connectors.threadsOf(request).orElse(configuredThreads);
+    }
+
+    /** By Spring Boot's properties and their defaults. Jetty also takes acceptors, selectors and a reserve from its pool. */
+    private int readThreads(String serverInfo) {
+        if (Runtime.version().feature() >= 21
+                && environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)
+                && serverInfo.contains("Tomcat")) {
+            return Integer.MAX_VALUE;
+        }
+        if (serverInfo.contains("Undertow")) {
+            int io = environment.getProperty(
+                    "server.undertow.threads.io",
+                    Integer.class,
+                    Math.max(2, Runtime.getRuntime().availableProcessors()));
+            return environment.getProperty("server.undertow.threads.worker", Integer.class, 8 * io);
+        }
+        return serverInfo.startsWith("jetty")
+                ? environment.getProperty("server.jetty.threads.max", Integer.class, 200) / 2
+                : environment.getProperty("server.tomcat.threads.max", Integer.class, 200);
     }
 
     /** Calls of gRPC over servlets have their own interceptor. */

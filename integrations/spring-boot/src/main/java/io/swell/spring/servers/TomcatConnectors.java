@@ -3,11 +3,13 @@ package io.swell.spring.servers;
 import io.swell.server.ServerLoad;
 import io.swell.server.ServerLoad.Usage;
 import jakarta.servlet.ServletRequest;
+import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.apache.catalina.Container;
@@ -15,33 +17,63 @@ import org.apache.catalina.Service;
 import org.apache.catalina.WebResourceRoot;
 import org.apache.catalina.connector.Connector;
 import org.apache.coyote.http11.AbstractHttp11Protocol;
-import org.apache.tomcat.util.net.AbstractEndpoint;
 import org.apache.tomcat.util.threads.ThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.DirectFieldAccessor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * Reads Tomcat's threads, and has it close old connections. It uses Tomcat's own count of requests per connection for that: a header
- * {@code Connection: close} from a filter would turn chunking off, and a client could not tell a cut response from a whole one.
- */
+/** Reads Tomcat's threads, and has it close old connections. */
 final class TomcatConnectors {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TomcatConnectors.class);
 
     /** The client's port in this thread's previous request. */
     private static final ThreadLocal<int[]> PREVIOUS_PORT = ThreadLocal.withInitial(() -> new int[] {-1});
 
     private final WebResourceRoot resources;
     private final Optional<Duration> maxConnectionAge;
+    private final @Nullable TomcatKeepAlive keepAlive = findKeepAlive();
 
     /** By port. */
     private volatile Map<Integer, Executor> executors = Map.of();
 
     private volatile @Nullable Executor onlyExecutor;
-    private long seconds;
+    private volatile boolean closesByAge;
 
     /** @param resources leads to the connectors in the same way with Spring Boot 3 and 4, whose own classes differ */
     TomcatConnectors(Object resources, Optional<Duration> maxConnectionAge) {
         this.resources = (WebResourceRoot) resources;
         this.maxConnectionAge = maxConnectionAge;
+    }
+
+    private static @Nullable TomcatKeepAlive findKeepAlive() {
+        try {
+            return new TomcatKeepAlive();
+        } catch (IllegalStateException | LinkageError e) {
+            LOG.warn(
+                    "Swell leaves Tomcat's connections alone, so callers move to other nodes only when they reconnect: {}",
+                    e.getMessage());
+            return null;
+        }
+    }
+
+    /** Makes this request the last of its connection, if that is old or the node is about to be removed. */
+    void closeIfDue(HttpServletRequest request, boolean isDraining) {
+        if (keepAlive != null
+                && (isDraining || (closesByAge && keepAlive.isOlderThan(maxConnectionAge.orElseThrow(), request)))) {
+            keepAlive.closeAfter(request);
+        }
+    }
+
+    /** The size of the request's pool of threads; empty if that is of another kind. */
+    OptionalInt threadsOf(ServletRequest request) {
+        Executor executor = executors.get(request.getLocalPort());
+        if (executor instanceof ThreadPoolExecutor pool) {
+            return OptionalInt.of(pool.getMaximumPoolSize());
+        }
+        return executor instanceof java.util.concurrent.ThreadPoolExecutor pool
+                ? OptionalInt.of(pool.getPoolSize())
+                : OptionalInt.empty();
     }
 
     /** The executor in whose queue the request was. A thread takes its connection's next request directly if that has arrived. */
@@ -78,32 +110,19 @@ final class TomcatConnectors {
                 found.put(connector.getLocalPort(), executor);
             }
             if (executor instanceof ThreadPoolExecutor pool && !executors.containsValue(pool)) {
-                load.watchThreads(pool, () -> usageOf(pool));
+                load.watchThreads(pool, () -> usageOf(pool), pool::getCompletedTaskCount);
             }
         }
         executors = found;
         onlyExecutor = found.size() == 1 ? found.values().iterator().next() : null;
-        seconds++;
-        if (load.isDraining()) {
-            protocols().forEach(protocol -> protocol.setMaxKeepAliveRequests(1));
-        } else {
-            maxConnectionAge.ifPresent(age -> protocols().forEach(protocol -> retire(protocol, age.toSeconds())));
-        }
+        closesByAge = maxConnectionAge.isPresent()
+                && protocols().anyMatch(protocol -> protocol.getMaxKeepAliveRequests() > 0);
     }
 
     private static Usage usageOf(ThreadPoolExecutor pool) {
         int size = pool.getMaximumPoolSize();
         int tasks = pool.getSubmittedCount();
         return new Usage(size, Math.min(size, tasks), Math.max(0, tasks - size));
-    }
-
-    /** Makes the next request of some connections their last. Each has its own second, so that they do not all reconnect together. */
-    private void retire(AbstractHttp11Protocol<?> protocol, long period) {
-        if (new DirectFieldAccessor(protocol).getPropertyValue("endpoint") instanceof AbstractEndpoint<?, ?> endpoint) {
-            endpoint.getConnections().stream()
-                    .filter(connection -> (System.identityHashCode(connection) + seconds) % period == 0)
-                    .forEach(connection -> connection.setKeepAliveLeft(1));
-        }
     }
 
     /** Tomcat counts them together with asynchronous requests and connections of HTTP/2. */

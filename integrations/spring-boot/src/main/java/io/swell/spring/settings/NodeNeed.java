@@ -22,6 +22,7 @@ public final class NodeNeed {
         if (servers.deployment().isEmpty()) {
             return !settings.deployments().isEmpty()
                     || !settings.nodePools().isEmpty()
+                    || (!config.getString("swell.replica-host.pool").isEmpty() && isWeb(context))
                     || settings.management().enabled()
                     || config.getBoolean("swell.http.enabled")
                     || !Joining.isToJoinItself(config);

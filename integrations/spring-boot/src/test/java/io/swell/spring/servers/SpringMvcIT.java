@@ -14,11 +14,16 @@ import jakarta.websocket.server.ServerEndpoint;
 import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.web.embedded.EmbeddedWebServerFactoryCustomizerAutoConfiguration;
@@ -30,6 +35,7 @@ import org.springframework.boot.web.servlet.context.ServletWebServerInitializedE
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -67,6 +73,16 @@ class SpringMvcIT extends WebServerChecks {
             return database;
         }
 
+        @Bean
+        ThreadPoolTaskExecutor jobs() {
+            ThreadPoolTaskExecutor jobs = new ThreadPoolTaskExecutor();
+            jobs.setTaskDecorator(task -> () -> {
+                Thread.currentThread().setName("decorated");
+                task.run();
+            });
+            return jobs;
+        }
+
         @EventListener
         void addChat(ServletWebServerInitializedEvent started) throws DeploymentException {
             if (started.getApplicationContext().getServletContext().getAttribute(ServerContainer.class.getName())
@@ -78,18 +94,45 @@ class SpringMvcIT extends WebServerChecks {
 
     @RestController
     static class Stock {
-        final Semaphore answers = new Semaphore(0);
+        final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+        private final Semaphore partner = new Semaphore(1);
+        private final ThreadPoolTaskExecutor jobs;
         private final HikariDataSource database;
 
-        Stock(HikariDataSource database) {
+        Stock(HikariDataSource database, ThreadPoolTaskExecutor jobs) {
+            this.jobs = jobs;
             this.database = database;
+        }
+
+        void answer(int requests) {
+            answers.addAll(Collections.nCopies(requests, ""));
+        }
+
+        @GetMapping("/job")
+        CompletableFuture<String> job() {
+            return jobs.submitCompletable(
+                    () -> answers.take() + Thread.currentThread().getName());
+        }
+
+        @GetMapping("/joined")
+        String joined() {
+            return job().join();
+        }
+
+        @GetMapping("/partner")
+        String partner() throws InterruptedException {
+            partner.acquire();
+            try {
+                return answers.take();
+            } finally {
+                partner.release();
+            }
         }
 
         @GetMapping("/stock")
         String stock() throws SQLException, InterruptedException {
             try (Connection connection = database.getConnection()) {
-                answers.acquire();
-                return connection.getCatalog();
+                return answers.take() + connection.getCatalog();
             }
         }
     }
@@ -112,12 +155,40 @@ class SpringMvcIT extends WebServerChecks {
                 Stream.generate(() -> shop.get("/stock")).limit(7).toList();
 
         shop.awaitLoad(7, 6);
-        shop.context.getBean(Stock.class).answers.release(7);
+        shop.context.getBean(Stock.class).answer(7);
 
         assertThat(responses).allMatch(response -> response.join().statusCode() == 200);
         await().atMost(PATIENCE).until(() -> shop.counted("swell.requests.late") >= late + 6);
         MeterRegistry meters = shop.context.getBean(MeterRegistry.class);
         assertThat(meters.get("hikaricp.connections.acquire").timer().count()).isGreaterThanOrEqualTo(7);
         assertThat(meters.get("hikaricp.connections.max").gauge().value()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/job, decorated", "/joined, decorated", "/partner, ''"})
+    void requestsWaitForSpringsExecutorAndAtOtherPools(String path, String body) {
+        double late = shop.counted("swell.requests.late");
+        List<CompletableFuture<HttpResponse<String>>> responses =
+                Stream.generate(() -> shop.get(path)).limit(3).toList();
+
+        shop.awaitLoad(3, 2);
+        shop.context.getBean(Stock.class).answer(3);
+
+        assertThat(responses).allMatch(response -> response.join().body().equals(body));
+        await().atMost(PATIENCE).until(() -> shop.counted("swell.requests.late") >= late + 2);
+    }
+
+    @Test
+    void requestsThatWaitForTheirTurnLeaveAThreadForThoseThatRun() {
+        try (RunningShop limited =
+                start("--spring.profiles.active=shop", "--swell.deployments.shop.max-ongoing-requests=1")) {
+            List<CompletableFuture<HttpResponse<String>>> responses =
+                    Stream.generate(() -> limited.get("/job")).limit(9).toList();
+
+            limited.awaitLoad(9, 8);
+            limited.context.getBean(Stock.class).answer(9);
+
+            assertThat(responses).allMatch(response -> response.join().statusCode() == 200);
+        }
     }
 }

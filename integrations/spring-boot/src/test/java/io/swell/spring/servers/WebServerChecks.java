@@ -158,6 +158,7 @@ abstract class WebServerChecks {
 
             CompletableFuture<Void> closed = CompletableFuture.runAsync(plain::close, task -> new Thread(task).start());
             await().atMost(PATIENCE).until(() -> closes(plain.get("/lines").join()));
+            plain.webSocket("/chat", new WebSocket.Listener() {}).abort(); // a handshake is not told to close
             // Longer than a node waits for further requests.
             await().atMost(PATIENCE)
                     .during(Duration.ofSeconds(6))
@@ -165,6 +166,23 @@ abstract class WebServerChecks {
             socket.abort();
 
             assertThat(closed).succeedsWithin(PATIENCE);
+        }
+    }
+
+    @Test
+    void aWaitForATurnHasAnEnd() throws InterruptedException {
+        try (RunningShop limited = start(
+                "--spring.profiles.active=shop",
+                "--swell.deployments.shop.max-ongoing-requests=1",
+                "--swell.handle.request-timeout=100ms")) {
+            CompletableFuture<HttpResponse<String>> running = limited.get("/held");
+            CompletableFuture<String> answer = nextHeld(limited);
+
+            assertThat(limited.get("/held").join().statusCode()).isEqualTo(503);
+
+            answer.complete("tea");
+            assertThat(running.join().body()).isEqualTo("tea");
+            assertThat(limited.context.getBean(Books.class).held).isEmpty();
         }
     }
 }
