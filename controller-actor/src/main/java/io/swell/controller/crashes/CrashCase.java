@@ -127,6 +127,17 @@ final class CrashCase {
         return strikes.stream().anyMatch(strike -> strike.process().equals(process));
     }
 
+    /** Takes back a loss that was no crash, and a suspicion that rested on it. Returns whether that closes the case. */
+    boolean withdraw(ProcessId process) {
+        if (!strikes.removeIf(strike -> strike.process().equals(process))) {
+            return false;
+        }
+        if (!mayDelay() && strikes.size() < SUSPICIOUS_LOSSES) {
+            suspects.clear();
+        }
+        return strikes.isEmpty();
+    }
+
     /** Takes in later evidence of a loss that it has counted. */
     void explain(NodeLoss loss) {
         strikes.replaceAll(strike ->

@@ -64,6 +64,12 @@ public final class CrashSearch {
         judge(known == null ? loss : known.with(loss.evidence()));
     }
 
+    /** The JVM of this host has rejoined, so its loss was only a removal. The cluster may tell that loss before or after. */
+    public void outlived(ProcessId process, long now) {
+        losses.put(process, new NodeLoss(process, "", true, "", List.of(), now));
+        cases.removeIf(each -> each.withdraw(process));
+    }
+
     /** A provider has reported the crash of a node's process. */
     public void crashed(String node, String evidence, long now) {
         forgetOld(now);

@@ -50,6 +50,10 @@ public final class Quarantine {
 
     /** @param isAlone whether it is the only host, which a developer may well kill again and again */
     void joined(Host host, boolean isAlone, long now) {
+        host.node().rejoinedFrom().ifPresent(former -> {
+            search.outlived(former, now);
+            dueMicros = now;
+        });
         host.node()
                 .predecessor()
                 .filter(end -> !isAlone

@@ -69,6 +69,7 @@ final class SimulatedHost {
     long warmUpMicros;
     Optional<HostHeap> heap = Optional.empty();
     Optional<AbruptEnd> predecessor = Optional.empty();
+    Optional<ProcessId> rejoinedFrom = Optional.empty();
 
     private final Set<ReplicaId> stopped = new HashSet<>();
     private long sequence;
@@ -160,7 +161,7 @@ final class SimulatedHost {
                 leaving,
                 observed,
                 List.of(),
-                Optional.of(node.with(heap, predecessor)));
+                Optional.of(node.with(heap, predecessor).withRejoinedFrom(rejoinedFrom)));
     }
 
     int jobs(long now) {

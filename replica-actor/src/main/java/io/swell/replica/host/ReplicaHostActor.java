@@ -121,6 +121,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     private final ReplicaInventory inventory = new ReplicaInventory();
     private final Departure departure = new Departure();
     private final PoolMember member;
+    private final FormerHosts formerHosts;
     private final HostReports reports;
     private final UserDispatchers dispatchers;
     private final HostGauges gauges;
@@ -153,6 +154,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         this.listener = listener;
         this.log = new ReplicaLog(process.toString());
         this.member = new PoolMember(settings, inventory, OwnWork.get(context.getSystem()));
+        this.formerHosts = FormerHosts.of(context.getSystem());
         this.journal = new ReplicaJournal(Optional.empty(), process);
         this.reports =
                 new HostReports(process, settings, inventory, departure, this::node, link, timers, context.getSelf());
@@ -168,7 +170,9 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private HostNode node() {
-        return member.toReport().with(gauges.heapToReport(), journal.previous());
+        return member.toReport()
+                .with(gauges.heapToReport(), journal.previous())
+                .withRejoinedFrom(formerHosts.before(process));
     }
 
     @Override
@@ -238,6 +242,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             log.startIgnored(replica, leaves ? "the node leaves" : "it was stopped before");
         } else if (inventory.find(replica).isEmpty()) {
             listener.starts(replica, order.spec().gracefulShutdownTimeout());
+            formerHosts.startsReplica(process);
             journal.starts(replica, order.spec().version());
             WarmUp warmUp = gauges.starts(order);
             RequestGauge gauge = new RequestGauge(order.spec().gracefulShutdownTimeout(), System::nanoTime, nanos -> {

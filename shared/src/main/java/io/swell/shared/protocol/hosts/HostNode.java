@@ -1,6 +1,7 @@
 package io.swell.shared.protocol.hosts;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import io.swell.shared.id.ProcessId;
 import io.swell.shared.input.ShortText;
 import java.util.Optional;
 
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param heap empty if it is not measured
  * @param predecessor the last process at its address, if that ended abruptly; reported until a controller knows
  * @param ownWork names the program's own work that a sealed host waits for; it also counts as a request at risk
+ * @param rejoinedFrom the host that ran in the same JVM until the cluster removed it
  */
 public record HostNode(
         String pool,
@@ -29,7 +31,8 @@ public record HostNode(
         boolean servesCallers,
         Optional<HostHeap> heap,
         Optional<AbruptEnd> predecessor,
-        Optional<String> ownWork) {
+        Optional<String> ownWork,
+        Optional<ProcessId> rejoinedFrom) {
 
     private static final int LONGEST_OWN_WORK = 300;
 
@@ -39,6 +42,32 @@ public record HostNode(
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public HostNode {
         ownWork = ownWork.map(names -> ShortText.of(names, LONGEST_OWN_WORK));
+    }
+
+    /** Of a node in its first actor system. */
+    public HostNode(
+            String pool,
+            String id,
+            boolean sealed,
+            boolean drainsWithoutDeadline,
+            int requestsAtRisk,
+            String zone,
+            boolean servesCallers,
+            Optional<HostHeap> heap,
+            Optional<AbruptEnd> predecessor,
+            Optional<String> ownWork) {
+        this(
+                pool,
+                id,
+                sealed,
+                drainsWithoutDeadline,
+                requestsAtRisk,
+                zone,
+                servesCallers,
+                heap,
+                predecessor,
+                ownWork,
+                Optional.empty());
     }
 
     /** Of a node that knows nothing of its heap or its last process. */
@@ -76,7 +105,32 @@ public record HostNode(
 
     public HostNode with(Optional<HostHeap> measured, Optional<AbruptEnd> found) {
         return new HostNode(
-                pool, id, sealed, drainsWithoutDeadline, requestsAtRisk, zone, servesCallers, measured, found, ownWork);
+                pool,
+                id,
+                sealed,
+                drainsWithoutDeadline,
+                requestsAtRisk,
+                zone,
+                servesCallers,
+                measured,
+                found,
+                ownWork,
+                rejoinedFrom);
+    }
+
+    public HostNode withRejoinedFrom(Optional<ProcessId> former) {
+        return new HostNode(
+                pool,
+                id,
+                sealed,
+                drainsWithoutDeadline,
+                requestsAtRisk,
+                zone,
+                servesCallers,
+                heap,
+                predecessor,
+                ownWork,
+                former);
     }
 
     /** See {@link HostHeap#leak}. */
