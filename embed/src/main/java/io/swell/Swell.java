@@ -391,7 +391,7 @@ public final class Swell implements Extension, AutoCloseable {
 
     private CompletionStage<Done> leaving(Function<ProcessParts, CompletionStage<Done>> step) {
         rejoining.leave();
-        CompletableFuture<Done> ended = node.ended().toCompletableFuture().thenApply(any -> Done.getInstance());
+        CompletableFuture<Done> ended = whenEnded().toCompletableFuture();
         return node.resumed()
                 .thenCompose(resumed -> SystemEnd.hasCome(node.system())
                         ? ended
@@ -414,6 +414,11 @@ public final class Swell implements Extension, AutoCloseable {
      */
     public ActorSystem<?> currentSystem() {
         return node.system();
+    }
+
+    /** Completes when this node has ended for good, as after SIGTERM or {@link #close} if its actor system ends with it. */
+    public CompletionStage<Done> whenEnded() {
+        return node.ended().thenApply(ended -> Done.getInstance());
     }
 
     void ownSystem() {

@@ -17,7 +17,6 @@ import io.swell.handle.CallOptions;
 import io.swell.handle.RequestFailure;
 import io.swell.node.membership.SwellDowningProvider;
 import io.swell.replica.RequestHandler;
-import io.swell.shared.lasting.LastingNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -186,10 +185,10 @@ class RejoiningIT {
         await().atMost(PATIENCE).until(() -> SwellDowningProvider.singletonsOf(swell.currentSystem())
                 .isPresent());
 
-        ActorSystem<?> old = remove();
+        remove();
         oldSystemMayEnd.complete(Done.getInstance());
 
-        assertThat(LastingNode.get(old).ended()).succeedsWithin(PATIENCE);
+        assertThat(swell.whenEnded()).succeedsWithin(PATIENCE);
         assertThat(swell.condition().whyNotReady()).isPresent();
     }
 }

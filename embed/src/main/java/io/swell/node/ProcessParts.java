@@ -263,7 +263,7 @@ public final class ProcessParts implements HandleRegistry {
         RequestBookActor.start(system, requests);
         ServiceTimesActor.start(system, servedForHistory);
         servers.connect(new Servers.Links(system, process, controller, pusher, directory, this));
-        QueueWorkers.get(system).connect(controller, pusher, this::slotUsed);
+        QueueWorkers.get(system).connect(pusher, this::slotUsed);
         this.management = settings.management().enabled()
                 ? Optional.of(ManagementEndpoint.start(system, settings, controller, this::outsideCalls))
                 : Optional.empty();

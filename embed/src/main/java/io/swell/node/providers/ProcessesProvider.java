@@ -98,7 +98,7 @@ public final class ProcessesProvider implements NodeProvider {
                 .keep(Latest.class, () -> new Latest(new ConcurrentHashMap<>()))
                 .providers()
                 .put(pool.name(), this);
-        if (former != null && !former.system().equals(system)) {
+        if (former != null && !former.system().classicSystem().equals(system.classicSystem())) {
             former.handOver(this);
         }
         // After this node has left: until then its handles may wait for answers from these processes.

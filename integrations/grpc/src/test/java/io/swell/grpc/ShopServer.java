@@ -18,7 +18,7 @@ final class ShopServer {
                 .maxConnectionAge(20, TimeUnit.SECONDS)
                 .build()
                 .start();
-        swell.system().getWhenTerminated().thenRun(server::shutdown);
+        swell.whenEnded().thenRun(server::shutdown);
         return server;
     }
 }

@@ -8,6 +8,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import akka.actor.typed.ActorSystem;
+import akka.cluster.Cluster;
 import io.swell.Swell;
 import io.swell.http.Client.Response;
 import io.swell.shared.config.InvalidConfiguration;
@@ -69,6 +71,22 @@ class LifeCycleTest {
                     .isEqualTo(1_000_000);
             assertThat(gateway.post("/shop/count", "[\"far\", 1000, 0, false]").body())
                     .hasLineCount(1_000);
+        }
+    }
+
+    @Test
+    void aNodeThatRejoinsServesAndCountsAgain() throws IOException {
+        try (TestNode node = TestNode.start("")) {
+            assertThat(node.post("/shop/echo", "\"before\"").result().asText()).isEqualTo("before");
+            ActorSystem<?> old = node.swell().currentSystem();
+
+            Cluster.get(old).down(old.address());
+            eventually(() -> !node.swell().currentSystem().classicSystem().equals(old.classicSystem()));
+
+            try (Client client = node.connect().send(request("/shop/echo", "\"after\""))) {
+                assertThat(client.read().result().asText()).isEqualTo("after");
+                assertThat(node.gauge("connections")).isOne();
+            }
         }
     }
 

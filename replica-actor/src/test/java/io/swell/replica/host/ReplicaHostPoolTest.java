@@ -128,6 +128,14 @@ final class ReplicaHostPoolTest {
     }
 
     @Test
+    void aSealedNodeStaysSealedWhenItRejoins() {
+        seal();
+
+        assertThat(new PoolMember(IN_POOL, new ReplicaInventory(), OwnWork.get(fixture.kit.system())).isSealed())
+                .isTrue();
+    }
+
+    @Test
     void ownWorkGoesOnWhileTheHostIsNotSealed() {
         OwnWork work = OwnWork.get(fixture.kit.system());
         work.add(new OwnWork.Part(() -> "the export", () -> {}));

@@ -17,7 +17,6 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.BacklogCommand;
-import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ListenerState;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import io.swell.shared.protocol.PusherCommand;
@@ -54,10 +53,7 @@ public final class QueueWorkers implements Extension {
     /** Handles are numbered from 1 upwards. */
     private static final long METER_NUMBER = Long.MAX_VALUE;
 
-    private record Links(
-            ActorRef<ControllerCommand> controller,
-            ActorRef<PusherCommand> pusher,
-            ObjLongConsumer<DeploymentId> served) {}
+    private record Links(ActorRef<PusherCommand> pusher, ObjLongConsumer<DeploymentId> served) {}
 
     private final ActorSystem<?> system;
     /** Workers are registered before Swell starts, since replicas may be ordered as soon as it runs. */
@@ -82,11 +78,9 @@ public final class QueueWorkers implements Extension {
      *
      * @param served receives the nanoseconds that each job took
      */
-    public void connect(
-            ActorRef<ControllerCommand> controller,
-            ActorRef<PusherCommand> pusher,
-            ObjLongConsumer<DeploymentId> served) {
-        connected.toCompletableFuture().complete(new Links(controller, pusher, served));
+    public void connect(ActorRef<PusherCommand> pusher, ObjLongConsumer<DeploymentId> served) {
+
+        connected.toCompletableFuture().complete(new Links(pusher, served));
     }
 
     /** Registers a worker, and returns the factory for its replicas. */
