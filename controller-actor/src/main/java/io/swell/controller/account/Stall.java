@@ -47,41 +47,45 @@ final class Stall {
         Totals now = step.to();
         int ongoing = now.queued() + now.working();
         double excess = ongoing - usualOngoing;
+        double servable = Math.min(window.ongoing(), (double) slots * now.replicas());
         held = held.plus(window);
         if (Double.isInfinite(usualSeconds) || now.replicas() == 0 || ongoing < Silence.LEAST_CALLS) {
             end(step, !isOn);
         } else if (window.answers() > 0) {
-            onAnswers(step, excess, slots, usualSeconds);
-        } else if (!isOn && (timeOutInQueue(window) || (now.queued() == 0 && excess < Silence.LEAST_CALLS))) {
+            onAnswers(step, excess, servable, usualSeconds);
+        } else if (!isOn
+                && (timeOutInQueue(servable, usualSeconds) || (now.queued() == 0 && excess < Silence.LEAST_CALLS))) {
             end(step, true);
         } else if (isOn || now.hasNewsSince(step.from())) { // without news, the next report may not be due yet
-            double served = Math.min(window.ongoing(), (double) slots * now.replicas());
-            silence.add(window.seconds(), Math.max(window.atOnce(), served), usualSeconds);
+
+            silence.add(window.seconds(), Math.max(window.atOnce(), servable), usualSeconds);
             isOn |= silence.isStall();
             hasLastedWithQueue |= silence.isLastingStall() && now.queued() > 0;
         }
         replicasBefore = isOn ? replicasBefore : now.replicas();
     }
 
-    /** In a long overload, calls time out just after their turn has come. That is demand. */
-    private boolean timeOutInQueue(Window window) {
-        return window.failures() > 0 && healthy.hasLongQueue();
+    /** In a long overload, calls time out just after their turn has come, while the slots turn over as usual. That is demand. */
+    private boolean timeOutInQueue(double servable, double usualSeconds) {
+        return healthy.hasLongQueue()
+                && held.seconds() * servable < UsualTime.OVERDUE * usualSeconds * (double) held.failures();
     }
 
-    private void onAnswers(Step step, double excess, int slots, double usualSeconds) {
-        if (!isOn || excess < Silence.LEAST_CALLS + Math.sqrt(usualOngoing)) {
+    private void onAnswers(Step step, double excess, double servable, double usualSeconds) {
+        if (!isOn || (step.to().queued() == 0 && excess < Silence.LEAST_CALLS + Math.sqrt(usualOngoing))) {
             end(step, !isOn);
             return;
         }
         if (pile == 0) {
-            pile = excess;
+            pile = Math.max(1, excess);
             held = Window.EMPTY;
         }
         silence.end();
         // Slots and connections need a moment to return. A new replica that leaks too answers once with each
         // connection.
-        boolean hasSettled = held.seconds() > UsualTime.OVERDUE * Math.max(1, usualSeconds) && held.answers() > slots;
-        if (hasSettled && excess > pile * (1 - held.seconds() / DRAIN_SECONDS)) {
+        boolean hasSettled =
+                held.seconds() > UsualTime.OVERDUE * Math.max(1, usualSeconds) && held.answers() > servable;
+        if (hasSettled && (excess <= 0 || excess > pile * (1 - held.seconds() / DRAIN_SECONDS))) {
             end(step, true);
         }
     }
