@@ -28,8 +28,8 @@ final class Crowding {
 
     private final UsualTime usual;
 
-    /** The recent time of a call when the replicas last had their declared room. */
-    private double uncrowdedSeconds;
+    /** From when the replicas last had their declared room. In a crowd, even a trial of slots may take the waits for usual. */
+    private double usualSeconds = Double.POSITIVE_INFINITY;
 
     private double windowSeconds;
     private double workedSeconds;
@@ -55,10 +55,9 @@ final class Crowding {
         windowSeconds += seconds;
         workedSeconds += worked;
         ended += endedCalls;
-        if (!isCrowded && Double.isFinite(usual.recentSeconds())) {
-            uncrowdedSeconds = usual.recentSeconds();
+        if (!isCrowded || Double.isInfinite(usualSeconds)) {
+            usualSeconds = usual.expectedSeconds();
         }
-        double usualSeconds = Math.max(uncrowdedSeconds, usual.unhinderedSeconds());
         // Calls that have just begun look slow until they end, so a window lasts several of them.
         if (ended >= ENOUGH_CALLS
                 && windowSeconds >= Math.max(SHORTEST_WINDOW_SECONDS, UsualTime.OVERDUE * usualSeconds)) {

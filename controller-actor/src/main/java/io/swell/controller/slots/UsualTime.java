@@ -60,7 +60,7 @@ public final class UsualTime {
     }
 
     /** The same, but infinite until enough calls have ended. */
-    double expectedSeconds() {
+    public double expectedSeconds() {
         return Math.max(lowest, recentSeconds());
     }
 
