@@ -3,7 +3,10 @@ package io.swell.controller.autoscaling;
 import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
 import io.swell.controller.autoscaling.adaptive.Interval;
-import io.swell.controller.autoscaling.adaptive.PresentNeed;
+import io.swell.controller.autoscaling.adaptive.Interval.Pace;
+import io.swell.controller.slots.Fullness;
+import io.swell.controller.slots.SlotConfig;
+import io.swell.controller.slots.SlotLimit;
 import io.swell.shared.config.AutoscalingConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -22,18 +25,14 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
 
     private static final double LONGEST_IDLE_SECONDS = 3_600;
 
-    /** Null unless the slots are measured. */
-    private @Nullable PresentNeed presentNeed;
+    /** The reserve covers what measured slots lack of their reach beyond this share. */
+    private static final double NEARLY = 0.8;
 
     /** Null outside of a controller. */
     private @Nullable LoadAccount account;
 
-    /** Whether CPU use or measured slots have changed the load that the sizing knows. */
-    private boolean isWeighted;
-
     private @Nullable AdaptiveSizing sizing;
-    private @Nullable AutoscalingConfig config;
-    private int slots;
+    private int maxReplicas;
     private int wanted;
     private long seenMicros;
     private long seenIntegral;
@@ -55,9 +54,11 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     @Override
     public void watch(AutoscalingContext context) {
         AdaptiveSizing its = sizing;
-        if (its == null || slots != unit(context) || !context.config().equals(config)) {
+        boolean hasNewBound = maxReplicas != context.config().maxReplicas();
+        maxReplicas = context.config().maxReplicas();
+        if (its == null) {
             begin(context);
-        } else if (!hasNews(context)) {
+        } else if (!hasNewBound && !hasNews(context)) {
             return;
         } else if (context.nowMicros() - seenMicros < SHORTEST_INTERVAL_MICROS) {
             dueMicros = seenMicros + SHORTEST_INTERVAL_MICROS;
@@ -77,12 +78,17 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
 
     void nodeStart(double seconds, boolean isWaiting) {
         if (sizing != null) {
-            sizing.nodeStart(seconds, isWaiting);
+            sizing.nodeStart(
+                    seconds == 0 && account != null ? account.capacity().startSeconds() : seconds, isWaiting);
         }
     }
 
     int lastingReplicas() {
         return wanted > sized ? sized : Integer.MAX_VALUE;
+    }
+
+    double burstRate() {
+        return sizing == null ? 0 : sizing.burstRate();
     }
 
     String breach() {
@@ -95,13 +101,12 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
 
     /** The first evaluation only reads where the counters stand. */
     private void begin(AutoscalingContext context) {
-        config = context.config();
-        slots = unit(context);
-        sizing = sizing(config, slots, 1);
+        sizing = sizing(context.config(), unit(context), context.target());
         if (restored != null && sizing.restore(restored)) {
-            sizing.continueFrom(Math.max(1, context.target()));
-        } else {
-            sizing = sizing(config, slots, context.target());
+            sizing.continueFrom(context.target());
+            if (account != null) {
+                account.headroom().restore(sizing.restoredHeadroom());
+            }
         }
         restored = null;
         hasLearned = false;
@@ -115,65 +120,86 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         return context.nowMicros() >= dueMicros
                 || context.counts().arrivals() != seenArrivals
                 || context.counts().ends() != seenEnds
-                || context.liveOngoing() != seenOngoing;
+                || context.liveOngoing() != seenOngoing
+                || (isIdle() && hasBackgroundWork());
+    }
+
+    private boolean hasBackgroundWork() {
+        return account != null && account.fullness(0).busyReplicas() > 0.5;
     }
 
     private void observe(AdaptiveSizing its, AutoscalingContext context) {
+        double allowed = context.config().slo().violations();
+        its.configure(waitSeconds(context.config()), allowed, unit(context), maxReplicas);
         double seconds = (context.nowMicros() - seenMicros) / 1e6;
         if (isIdle()) {
-            seconds = Math.min(seconds, LONGEST_IDLE_SECONDS);
-            for (; seconds > IDLE_STEP_SECONDS; seconds -= IDLE_STEP_SECONDS) {
-                Interval idle = new Interval(IDLE_STEP_SECONDS, 0, 0, 0, 0, 0, 0, context.running(), false);
-                its.observe(idle);
-                steerHeadroom(idle, context.config());
+            for (seconds = Math.min(seconds, LONGEST_IDLE_SECONDS);
+                    seconds > IDLE_STEP_SECONDS;
+                    seconds -= IDLE_STEP_SECONDS) {
+                observe(its, new Interval(IDLE_STEP_SECONDS, 0, 0, 0, 0, 0, 0, context.running(), false, 1), allowed);
             }
         }
-        double ongoing = Math.max(0, (context.integralMicros() - seenIntegral) / 1e6 / seconds);
-        double waiting = Math.min(ongoing, (seenQueued + context.liveQueued()) / 2);
-        double ended = (double) (context.counts().ends() - seenEnds);
-        Interval real = new Interval(
-                seconds,
-                waiting,
-                ongoing - waiting,
-                (double) (context.counts().arrivals() - seenArrivals),
-                ended,
-                (double) (context.counts().lateWaits() - seenLate),
-                context.liveQueued(),
-                context.running(),
-                context.target() > context.running());
-        steerHeadroom(real, context.config());
-        Interval interval = account == null ? real : WeightedLoad.of(real, account);
-        isWeighted |= interval.weight() != 1 || interval.running() > real.running() + slots / 2.0;
-        sized = its.observe(interval);
-        wanted = Math.max(sized, Math.min(context.config().maxReplicas(), atPresentSlots(real)));
+        observe(its, interval(context, seconds), allowed);
+        wanted = Math.max(sized, Math.min(maxReplicas, atProvenSlots(its)));
         hasLearned = true;
     }
 
-    /** The sizing plans for an hour, and so with the slots that a replica can get. But no call must wait for slots that are still untried. */
-    private int atPresentSlots(Interval real) {
-        if (account == null || !account.config().isMeasured()) {
-            return 0;
+    private void observe(AdaptiveSizing its, Interval interval, double allowed) {
+        sized = its.observe(interval);
+        if (account != null) {
+            // Late calls are divided between slots and CPUs by where calls wait. An overload says nothing about the
+            // usual waits.
+            boolean isOverloaded = interval.waiting() > interval.running();
+            double forCpu = isOverloaded ? 0 : account.capacity().use().waitingForCpu();
+            double ofCpu = forCpu > 0 ? forCpu / (forCpu + interval.waiting() / interval.weight()) : 0;
+            account.headroom().observe(interval.seconds(), interval.ended(), interval.late(), ofCpu, allowed);
         }
-        presentNeed = presentNeed == null ? new PresentNeed() : presentNeed;
-        return presentNeed.observe(
-                real.withAtMost(account.capacity().present()),
-                account.capacity().proven(),
-                account.capacity().reach());
     }
 
-    /** Late calls are divided between slots and CPUs by where calls wait. */
-    private void steerHeadroom(Interval real, AutoscalingConfig scaling) {
-        if (account != null) {
-            double forCpu = account.capacity().use().waitingForCpu();
-            double ofCpu = forCpu > 0 ? forCpu / (forCpu + real.waiting()) : 0;
-            account.headroom()
-                    .observe(
-                            real.seconds(),
-                            real.ended(),
-                            real.late(),
-                            ofCpu,
-                            scaling.slo().violations());
+    private Interval interval(AutoscalingContext context, double seconds) {
+        double ongoing = Math.max(0, (context.integralMicros() - seenIntegral) / 1e6 / seconds);
+        double waiting = Math.min(ongoing, (seenQueued + context.liveQueued()) / 2);
+        double calls = ongoing - waiting;
+        Fullness full = account == null ? null : account.fullness(calls);
+        double weight = full == null ? 1 : unit(context) / full.callsPerReplica();
+        if (account != null && account.config().isMeasured()) {
+            calls = Math.min(
+                    calls, (double) account.capacity().present() * context.running()); // more are an error of the means
         }
+        return new Interval(
+                seconds,
+                weight * waiting,
+                full == null ? calls : unit(context) * full.busyReplicas(),
+                (double) (context.counts().arrivals() - seenArrivals),
+                (double) (context.counts().ends() - seenEnds),
+                (double) (context.counts().lateWaits() - seenLate),
+                weight * context.liveQueued() * (full == null ? 1 : full.curableShare()),
+                context.running(),
+                context.target() > context.running(),
+                weight,
+                account == null ? calls : calls - account.capacity().use().waitingForCpu(),
+                account == null ? Pace.USUAL : pace(account));
+    }
+
+    private static Pace pace(LoadAccount account) {
+        if (account.isStalled()) {
+            return Pace.STALLED;
+        }
+        if (account.capacity().limit() == SlotLimit.CONTENTION
+                && account.capacity().reach() <= account.config().first()) {
+            return Pace.CONTENDED;
+        }
+        return account.cold().areUnderWay() ? Pace.WARMING : Pace.USUAL;
+    }
+
+    /** The sizing plans with the slots that a replica can get. But no call must wait for slots that are still untried. */
+    private int atProvenSlots(AdaptiveSizing its) {
+        return account == null
+                        || account.capacity().proven()
+                                >= NEARLY * account.capacity().reach()
+                ? 0
+                : WholeReplicas.up(
+                        (double) its.concurrency() / account.capacity().proven());
     }
 
     private static double waitSeconds(AutoscalingConfig config) {
@@ -193,7 +219,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         seenLate = context.counts().lateWaits();
         seenQueued = context.liveQueued();
         seenOngoing = context.liveOngoing();
-        boolean becomesIdle = wanted <= Math.max(1, context.config().minReplicas()) && seenOngoing == 0;
+        boolean becomesIdle =
+                wanted <= Math.max(1, context.config().minReplicas()) && seenOngoing == 0 && !hasBackgroundWork();
         dueMicros = becomesIdle ? Long.MAX_VALUE : seenMicros + LONGEST_INTERVAL_MICROS;
     }
 
@@ -216,7 +243,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
             return null;
         }
         hasLearned = false;
-        return sizing.save();
+        return sizing.save(account == null ? 1 : account.headroom().factor());
     }
 
     @Override
@@ -239,12 +266,15 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     @Override
     public String followed() {
         AdaptiveSizing its = sizing;
-        if (its == null || config == null) {
+        if (its == null) {
             return "";
         }
-        return its.sentence(
-                isWeighted,
-                (wanted > sized ? ", with more replicas until more slots have proved themselves" : "")
-                        + (wanted >= config.maxReplicas() ? ", at max-replicas" : ""));
+        return its.sum(account != null && account.config().kind() == SlotConfig.Kind.SERVER ? "node" : "replica")
+                + (wanted > sized && account != null
+                        ? ", and " + wanted + " for " + its.concurrency() + " concurrent requests until more than "
+                                + account.capacity().proven() + " slots have proved themselves"
+                        : "")
+                + (wanted >= maxReplicas ? ", at max-replicas" : "")
+                + "; " + its.background();
     }
 }

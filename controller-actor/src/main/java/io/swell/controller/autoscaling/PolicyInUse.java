@@ -115,6 +115,11 @@ public final class PolicyInUse {
         return policy instanceof AdaptivePolicy adaptive ? adaptive.lastingReplicas() : Integer.MAX_VALUE;
     }
 
+    /** Requests per second of the bursts for which {@code adaptive} keeps replicas; otherwise 0. */
+    public double burstRate() {
+        return policy instanceof AdaptivePolicy adaptive ? adaptive.burstRate() : 0;
+    }
+
     /** How the promise of the policy {@code adaptive} is broken, in words; empty if it is kept, and for other policies. */
     public String breach() {
         return policy instanceof AdaptivePolicy adaptive ? adaptive.breach() : "";

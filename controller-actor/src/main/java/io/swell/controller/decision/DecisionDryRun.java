@@ -5,6 +5,7 @@ import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.autoscaling.PolicyLimit;
+import io.swell.controller.autoscaling.load.RequestCounts;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
@@ -25,6 +26,8 @@ public final class DecisionDryRun {
 
     /** Between two steps; more than a day of one a second. */
     private static final int MOST_EVALUATIONS = 100_000;
+
+    private record Counts(long arrivals, long ends, long lateWaits) implements RequestCounts {}
 
     private final DeploymentScaler state;
     private @Nullable Step last;
@@ -98,7 +101,16 @@ public final class DecisionDryRun {
         load = step.ongoing().orElseGet(() -> step.load().orElseThrow());
         step.target().ifPresent(state::adopt);
         int running = step.running().orElse(state.target());
-        Observation seen = new Observation(now, step.queued(), load, Math.round(integral), running, ALL_REPORT);
+        boolean needsRate = state.config().policy().equals(AutoscalingConfig.ADAPTIVE);
+        long requests = Math.round(integral / 1e6); // of one second each
+        Observation seen = new Observation(
+                now,
+                step.queued(),
+                load,
+                Math.round(integral),
+                running,
+                ALL_REPORT,
+                needsRate ? new Counts(requests, requests, 0) : RequestCounts.NONE);
         if (step.ongoing().isPresent()) {
             state.sample(now, Math.round(integral));
             state.decide(seen, load);

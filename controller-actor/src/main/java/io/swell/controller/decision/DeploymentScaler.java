@@ -356,6 +356,11 @@ public final class DeploymentScaler {
         return policy;
     }
 
+    /** See {@link PolicyInUse#burstRate}. */
+    public double burstRate() {
+        return policy.burstRate();
+    }
+
     /** See {@link PolicyInUse#breach}. */
     public String breach() {
         return policy.breach();

@@ -22,7 +22,8 @@ import java.util.Map;
  * <pre>
  * use        what the hosts have measured in about the last minute
  * demand     CPU of a call × the calls that run or wait now, as far as the target has slots for them
- * reserved   2 × use × its {@code CpuHeadroom}, and at least the demand; at most what the replicas declare
+ * bursts     CPU of a call × the rate of the bursts that the policy expects again, less the unused halves of all other deployments
+ * reserved   2 × use × its {@code CpuHeadroom}, and at least the demand and the bursts; at most what the replicas declare
  * </pre>
  *
  * The unused halves add up to one reserve for all deployments on a host. For 16 independent calls at a time that is four standard
@@ -97,6 +98,7 @@ final class CpuReservations {
     private final Map<DeploymentId, Use> uses = new HashMap<>();
     private long observedMicros;
     private long revision = -1;
+    private double meanCpuOfAll;
 
     CpuReservations(Autoscaler autoscaler, ReplicaFleet fleet, DeployedSpecs specs, long nowMicros) {
         this.autoscaler = autoscaler;
@@ -119,6 +121,7 @@ final class CpuReservations {
         Map<DeploymentId, CallUse> measured = CallUse.of(fleet.uses().values());
         Map<DeploymentId, Double> unassigned = fleet.unassignedCpu();
         uses.keySet().retainAll(specs.ids());
+        meanCpuOfAll = uses.values().stream().mapToDouble(use -> use.meanCpu).sum();
         for (DeploymentConfig config : specs.all()) {
             DeploymentId id = config.id();
             DeploymentLoad load = autoscaler.load().load(id);
@@ -233,14 +236,21 @@ final class CpuReservations {
         double headroom = autoscaler.of(config.id()).account().headroom().factor();
         // Replicas that may never find room must not relieve those that run.
         int sharing = Math.max(1, Math.min(replicas, fleet.observedTarget(config.id()) + 1));
-        double reserved =
-                Math.max(presentDemand / Math.max(1, replicas), RESERVED_PER_USED * headroom * use.meanCpu / sharing);
+        double reserved = Math.max(
+                Math.max(presentDemand, forBursts(config, use)) / Math.max(1, replicas),
+                RESERVED_PER_USED * headroom * use.meanCpu / sharing);
         double wanted = stepOf(reserved / Packing.cpu(config.resources()));
         if (wanted == 0 || wanted == stepOf(0) || Math.abs(wanted - use.step) >= 1) {
             use.step = Math.rint(wanted);
         }
         int least = config.autoscaling().minReplicas();
         return new Reservation(true, Math.pow(2, use.step / STEPS), least > 1 ? least : 0);
+    }
+
+    /** Replicas that are kept for the next burst are of no use without their nodes. */
+    private double forBursts(DeploymentConfig config, Use use) {
+        double ofCall = use.measuredRate > 0 ? use.measuredCpu / use.measuredRate : 0;
+        return autoscaler.of(config.id()).burstRate() * ofCall - Math.max(0, meanCpuOfAll - use.meanCpu);
     }
 
     private static double stepOf(double share) {

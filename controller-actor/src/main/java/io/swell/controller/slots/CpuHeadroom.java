@@ -50,6 +50,11 @@ public final class CpuHeadroom {
         factor = Math.max(1, Math.min(LARGEST, factor * Math.exp((spent - aim) * seconds / STEERING_SECONDS)));
     }
 
+    /** Continues from the factor of an earlier controller. */
+    public void restore(double saved) {
+        factor = saved;
+    }
+
     public double factor() {
         return factor;
     }

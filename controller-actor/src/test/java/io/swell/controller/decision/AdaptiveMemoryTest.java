@@ -131,7 +131,7 @@ class AdaptiveMemoryTest {
 
     /** The counters of the next controller may be lower or higher than those of the old one. */
     @Test
-    void theNextControllerFollowsTheSameCandidate() {
+    void theNextControllerKnowsTheStartTimeAndTheLateRequests() {
         Seeds.check(100, random -> {
             long seed = random.nextLong();
             int failsOverAfter = between(random, YOUNG, 1_500);
@@ -153,13 +153,12 @@ class AdaptiveMemoryTest {
             successor.observe();
 
             assertThat(successor.state.target()).isEqualTo(stays.state.target());
-            assertThat(slots(successor)).isEqualTo(slots(stays));
+            assertThat(background(successor)).isEqualTo(background(stays));
         });
     }
 
-    /** As in "sized for 53 requests". */
-    private static String slots(Observer observer) {
-        return observer.followed().replaceFirst(",.*", "");
+    private static String background(Observer observer) {
+        return observer.followed().split("; ", 2)[1];
     }
 
     @Test
@@ -182,28 +181,29 @@ class AdaptiveMemoryTest {
     }
 
     @Test
-    void stateLearnedForAnotherNumberOfSlotsIsNotUsed() {
+    void anAppliedConfigurationKeepsWhatWasLearned() {
         SimulatedLoad simulated = new SimulatedLoad(2);
+        Observer observer = observer(simulated, 0);
+        learn(simulated, observer);
+        String late = background(observer).replaceAll(".*; |,.*", "");
 
-        requireStartWithoutState(
-                simulated, new Observer(simulated, 0, declared(), Declared.SLOTS + 1), learned(simulated));
+        observer.state.reconfigure(
+                declared().bounds(2, 90).slo(0.4, 0.02).policy("adaptive").config(),
+                Declared.SLOTS,
+                simulated.nowMicros);
+        simulated.advanceWithoutLoad();
+
+        assertThat(late).doesNotStartWith("0.00");
+        assertThat(observer.observe().followed()).endsWith(late + ", 2.00 % may");
     }
 
     @Test
-    void stateLearnedForAnotherMaximumIsNotUsed() {
-        SimulatedLoad simulated = new SimulatedLoad(2);
-
-        requireStartWithoutState(
-                simulated, new Observer(simulated, 0, declared().bounds(1, 99), Declared.SLOTS), learned(simulated));
-    }
-
-    @Test
-    void stateIsKeptIfOnlyUnrelatedKeysChange() {
+    void stateIsKeptIfTheNextControllerHasOtherSettings() {
         SimulatedLoad simulated = new SimulatedLoad(2);
         byte[] learned = learned(simulated);
-        Declared changed = declared().bounds(2, 100).lookBack(60).delays(5, 5);
+        Declared changed = declared().bounds(2, 99).lookBack(60).delays(5, 5);
 
-        assertThat(new Observer(simulated, 0, changed, Declared.SLOTS).restores(learned))
+        assertThat(new Observer(simulated, 0, changed, Declared.SLOTS + 1).restores(learned))
                 .isTrue();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
+import io.swell.controller.autoscaling.load.RequestCounts;
 import io.swell.controller.status.DecisionText;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class AdaptivePolicyTest {
         assertThat(timeline.state().target()).isBetween(8, 13);
         assertThat(DecisionText.of(timeline.state().explain()))
                 .contains("policy adaptive wants ")
-                .contains("sized for 40 concurrent requests");
+                .contains("the load fills 8.0 replicas, plus a reserve of ");
     }
 
     @Test
@@ -90,13 +91,26 @@ class AdaptivePolicyTest {
         assertThat(timeline.state().target()).isZero();
     }
 
-    /** 200 requests of one second each wait. A replica serves 5 at once, and a cold start takes 12 s. */
-    @Test
-    void fromZeroItStartsAsManyReplicasAsTheWaitingRequestsNeed() {
-        DeploymentScaler state = of(deployment().bounds(0, 50)).adopts(0).state();
-        state.decide(new Observation(0, 0, 0, 0, 0, Coverage.complete(1)));
+    private record Counts(long arrivals, long ends, long lateWaits) implements RequestCounts {}
 
-        state.decide(new Observation(100_000_000, 200, 200, 0, 0, Coverage.complete(1)));
+    /** Earlier requests took a second each. Then 100 arrive within five seconds, and a replica serves 5 at once. */
+    @Test
+    void fromZeroItStartsAsManyReplicasAsTheNewRequestsNeed() {
+        DeploymentScaler state = of(deployment().bounds(0, 50)).adopts(1).state();
+        for (long second = 0; second <= 60; second++) {
+            state.decide(new Observation(
+                    second * 1_000_000,
+                    0,
+                    0,
+                    second * 1_000_000,
+                    1,
+                    Coverage.complete(1),
+                    new Counts(second, second, 0)));
+        }
+        state.adopt(0);
+
+        state.decide(
+                new Observation(900_000_000, 100, 100, 60_000_000, 0, Coverage.complete(1), new Counts(160, 60, 0)));
 
         assertThat(state.target()).isBetween(4, 10);
     }
@@ -114,7 +128,6 @@ class AdaptivePolicyTest {
         play(timeline.load(90), 4_800, 4_830);
 
         assertThat(timeline.state().target()).isBetween(before, 30);
-        assertThat(DecisionText.of(timeline.state().explain())).contains(" starts in 300 s");
     }
 
     private static void play(Timeline timeline, int fromSecond, int toSecond) {

@@ -196,9 +196,9 @@ class DecisionTextTest {
         Explanation why = DecisionText.present(timeline.state().explain(), "");
 
         assertThat(why.cause())
-                .startsWith("policy adaptive wants 3 replicas (sized for ")
+                .startsWith("policy adaptive wants 3 replicas (the load fills ")
                 .contains("; a replica ", " waited longer than slo.wait ");
-        assertThat(why.summary()).matches("sized for \\d+ concurrent requests, [^;()]*, at max-replicas");
+        assertThat(why.summary()).matches("the load fills [^;()]*: \\d+ replicas, at max-replicas");
     }
 
     @Test

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class LearnedMemoryTest {
 
     /** Part of the reason while no request was late. */
-    private static final String NONE_LATE = "; 0.0 % waited";
+    private static final String NONE_LATE = "; 0.00 % waited";
 
     private final ControllerFixture cluster = new ControllerFixture(
             """
@@ -48,14 +48,14 @@ class LearnedMemoryTest {
         HostedReplica replica = cluster.hosted(cluster.expectStart(), ReplicaPhase.RUNNING);
         cluster.report(first, List.of(replica));
         assertThat(reasonAfter(first, 30)).contains("policy adaptive wants", NONE_LATE);
-        assertThat(reasonAfter(first, 900)).contains("sized for").doesNotContain(NONE_LATE);
+        assertThat(reasonAfter(first, 900)).contains("waited longer").doesNotContain(NONE_LATE);
         cluster.kit.stop(first);
 
         ActorRef<ControllerCommand> successor = cluster.start();
         cluster.expectHost(HostCommand.IntroduceController.class);
         cluster.report(successor, List.of(replica));
 
-        assertThat(reasonAfter(successor, 30)).contains("sized for").doesNotContain(NONE_LATE);
+        assertThat(reasonAfter(successor, 30)).contains("waited longer").doesNotContain(NONE_LATE);
     }
 
     /** The state is written on the controller's node only; the other node gets it by gossip. */

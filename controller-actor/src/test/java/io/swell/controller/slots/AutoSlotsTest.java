@@ -232,7 +232,7 @@ class AutoSlotsTest {
 
     @Test
     void theStateOfAnEarlierVersionIsAllThePolicys() {
-        byte[] saved = new AdaptiveSizing(0.5, 0.01, 5, 10, 1).save();
+        byte[] saved = new AdaptiveSizing(0.5, 0.01, 5, 10, 1).save(1);
 
         assertThat(AutoSlots.restore(slots(), saved)).isEqualTo(saved);
         assertThat(AutoSlots.save(new LoadAccount(SlotConfig.fixed(5)).capacity(), saved))

@@ -5,349 +5,233 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.function.IntUnaryOperator;
 
 /**
- * Computes how many replicas a deployment needs so that at most a stated share of requests waits longer than a stated time. Five
- * candidates are simulated with the real load, and the cheapest one that would have kept the promise is followed.
+ * The rule of the policy {@code adaptive}: how many replicas let only a stated share of the requests wait longer than a stated time.
  *
  * <pre>
- * slots of a candidate     L + h σ                      L: highest forecast of two minutes, h: 0, 1, 2;
- *                                                       or highest demand of an hour, h: 0, 1;  σ: usual error of the forecast
- * it may be followed if    late + 1.5 C r x ≤ 2 p n - really late
- *                          late: its late requests; C: cold start; r: requests per second; x: share by which it is cheaper than
- *                          the dearest; p: promised share; n: requests; all within the last hour
+ * load       rate × cost                            {@link ArrivalRate}, {@link CallCost}; at least the replicas that stay busy
+ * trend      the load's rise during one start       {@link ColdStart}; at most a quarter of the load, or up to an earlier wave
+ * queue      waiting requests × cost / start        at most half the load, or half a replica, or the replicas that already run
+ * reserve    caution × (3 σ + drift)
+ *            drift = 10 % × load × √(start / 1 min), less the trend
+ *            σ = √(load × cost / (2 window))        the scatter of random arrivals; window = a call's time + 2 slo.wait
+ *            caution                                1 at first; falls to 0 while few requests are late ({@link Allowance})
+ * need       load + trend + queue + reserve, rounded up
+ * target     the highest need of 3 min ({@link Hold}), and at least a sudden load that came twice ({@link Waves}), plus 3 σ
  * </pre>
  *
- * {@code 1.5 C r x} is the price of the next surprise for a candidate with fewer spare slots: all requests are late for one
- * cold start, and half of them during the next, while the backlog drains. So the dearest candidate is followed first, and
- * a cheaper one must prove itself for longer the cheaper it is.
- *
- * <p>Finer steps of h would favour candidates that were merely lucky.
- *
- * <p>The candidates are cautious, so a {@link SmallReserve} limits their replicas where few requests really are late.
+ * The load is taken from arrivals, since ongoing requests grow without bound in a queue or a stall. Times are in seconds.
  */
 public final class AdaptiveSizing {
 
-    /** Changes with the layout of {@link #save}. */
-    private static final int FORMAT = 4;
+    /** Random arrivals stay within so many standard deviations for 99.9 % of the time. */
+    private static final double RESERVE_DEVIATIONS = 3;
 
-    /** Of version 0.3. */
-    private static final int OLDEST_FORMAT = 2;
+    /** How far a load may wander in a minute. Like a random walk, it goes twice as far in four. */
+    private static final double DRIFT = 0.1;
 
-    /** By format from the oldest on, the bytes that it lacks at the end of the present one. */
-    private static final int[] MISSING_BYTES = {
-        Allowance.SAVED_BYTES + SmallReserve.SUSPENSION_BYTES, SmallReserve.SUSPENSION_BYTES, 0
-    };
+    /** Of the load. A step looks like a steep trend, but does not go on. */
+    private static final double MOST_TREND = 0.25;
 
-    /** For everything learned. Two hours make no difference. */
-    private static final double MEMORY_SECONDS = 3_600;
+    /** Of the load. The queue of one minute without any answer is then gone in two. */
+    private static final double MOST_CATCH_UP = 0.5;
 
-    /** The highest forecast is remembered for longer than most cold starts take. */
-    private static final double SOON_SECONDS = 120;
+    /** What is over within this time orders no replicas: a pause, a late report, the first requests to a cold JVM. */
+    static final double MOMENT_SECONDS = 10;
 
-    /** Between two choices of a candidate. 10 s are no better. */
-    private static final double CHOICE_SECONDS = 60;
+    /** Of {@link #save}. */
+    private static final int FORMAT = 5;
 
-    private static final double SURPRISE_COLD_STARTS = 1.5;
+    private final ArrivalRate rate = new ArrivalRate();
+    private final CallCost cost = new CallCost();
+    private final ColdStart start = new ColdStart();
+    private final Allowance allowance = new Allowance();
+    private final Waves waves = new Waves(load -> WholeReplicas.up(load + scatter(load)));
+    private final Hold held = new Hold();
+    private final Hold heldCalls = new Hold();
 
-    /** A replica that a candidate orders serves one to two parts later: one cold start on average. */
-    private static final double PART_COLD_STARTS = 2 / 3.0;
-
-    /**
-     * A new deployment first fills up, so it does not shrink. The candidates' late requests do count: a burst that came once may come
-     * again, and those that missed it must not look safe.
-     */
-    private static final double WARM_UP_SECONDS = 60;
-
-    private static final int MOST_SAVED_BYTES = 300;
-
-    /** Why there are more replicas than the load and its reserve fill. */
-    private enum Surplus {
-        NONE(""),
-        QUEUE(", and for working off the queue"),
-        HELD(", but replicas are kept for up to 5 min");
-
-        final String words;
-
-        Surplus(String words) {
-            this.words = words;
-        }
-    }
-
-    private final double promisedShare;
-    private final IntUnaryOperator settingsOfFormat;
-    private final Allowance allowance;
-    private final SmallReserve smallReserve;
-    private final Demand demand = new Demand();
-    private final ColdStart coldStart = new ColdStart();
-    private final Forecast forecast = new Forecast();
-    private final Peak soon = new Peak(SOON_SECONDS);
-    private final Peak ofHour = new Peak(MEMORY_SECONDS);
-    private final Candidate[] candidates;
-    private final Sizing sizing;
-    private final int warmReplicas;
-    private final SteadyTarget target;
-    private Candidate followed;
-    private boolean isLimited;
-    private Surplus surplus = Surplus.NONE;
+    private double waitSeconds;
+    private double allowedShare;
+    private int slots;
+    private int maxReplicas;
     private double now;
-    private double partAge;
-    private double choiceAge;
-    private double seconds;
-    private double arrivals;
-    private double late;
+    private double adoptedUntil;
+    private Need need = Need.NONE;
 
-    /**
-     * Starts without knowledge of the load.
-     *
-     * @param promisedSeconds a request that waits longer is late
-     * @param promisedShare of all requests may be late, between 0 and 1
-     * @param slots requests one replica serves at once
-     * @param replicas present number
-     */
-    public AdaptiveSizing(double promisedSeconds, double promisedShare, int slots, int maxReplicas, int replicas) {
-        this.promisedShare = promisedShare;
-        this.settingsOfFormat = format -> Objects.hash(format, promisedSeconds, promisedShare, slots, maxReplicas);
-        this.allowance = new Allowance(promisedShare);
-        this.sizing = new Sizing(slots, maxReplicas, promisedSeconds, demand, coldStart);
-        this.warmReplicas = Math.max(1, Math.min(maxReplicas, replicas));
-        this.target = new SteadyTarget(warmReplicas);
-        this.smallReserve = new SmallReserve(allowance, demand, sizing, warmReplicas);
-        this.candidates = new Candidate[] {
-            candidate(soon, 0), candidate(soon, 1), candidate(soon, 2), candidate(ofHour, 0), candidate(ofHour, 1)
-        };
-        this.followed = candidates[candidates.length - 1];
-    }
+    private double restoredHeadroom = 1;
 
-    private Candidate candidate(Peak peak, int errors) {
-        return new Candidate(peak, level -> errors * forecast.usualError(level), demand, sizing, warmReplicas);
+    /** Starts with the present replicas, and without knowledge of the load. */
+    public AdaptiveSizing(double waitSeconds, double allowedShare, int slots, int maxReplicas, int replicas) {
+        configure(waitSeconds, allowedShare, slots, maxReplicas);
+        continueFrom(replicas);
     }
 
     /**
-     * Sets how long a node takes to start, which any further replica may have to wait for.
+     * Changes the settings, and keeps what was learned.
      *
-     * @param isWaiting whether replicas wait for one now; their start is then not measured
+     * @param share of the requests may wait longer than {@code seconds}
+     * @param slotsOfReplica in the unit of the intervals
      */
-    public void nodeStart(double nodeSeconds, boolean isWaiting) {
-        coldStart.nodeStart(nodeSeconds, isWaiting);
+    public void configure(double seconds, double share, int slotsOfReplica, int most) {
+        waitSeconds = seconds;
+        allowedShare = share;
+        slots = slotsOfReplica;
+        maxReplicas = most;
+    }
+
+    /** Holds replicas that something else has chosen, such as another controller. */
+    public void continueFrom(int replicas) {
+        held.add(Math.max(1, replicas), now);
+        adoptedUntil = held.until();
+    }
+
+    /** Sets how long a node takes to start, and whether replicas wait for one now. */
+    public void nodeStart(double seconds, boolean isWaiting) {
+        start.nodeStart(seconds, isWaiting);
     }
 
     /** Returns the number of replicas there should be. */
     public int observe(Interval interval) {
         now += interval.seconds();
-        double kept = Math.exp(-interval.seconds() / MEMORY_SECONDS);
-        coldStart.observe(interval, now);
-        demand.observe(interval, kept);
-        forecast.observe(demand.inService(), interval.seconds(), now, kept, coldStart.seconds());
+        start.observe(interval, now);
         allowance.observe(interval);
-        smallReserve.observe(interval, now, demand.serviceSeconds(), coldStart.seconds());
-        soon.observe(forecast.expected(), interval.seconds());
-        ofHour.observe(forecast.moment(), interval.seconds());
-        if (ofHour.highest() == 0) {
-            forecast.forgetErrors(); // no demand for an hour: nothing is expected
+        cost.observe(interval, slots, window());
+        rate.observe(interval, window(), start.seconds());
+        need = need(interval);
+        boolean isTrickle = cost.hasFewCalls() && interval.waitingNow() <= interval.running();
+        int most = !cost.isCold() ? maxReplicas : Math.max(1, isTrickle ? 0 : 2 * interval.replicas());
+        held.add(Math.min(most, need.replicas()), now);
+        if (!cost.isCold() && !interval.isStalled()) {
+            waves.observe(now, need, start.seconds());
         }
-        boolean isWarmingUp = now < Math.max(WARM_UP_SECONDS, coldStart.seconds());
-        int fewest = isWarmingUp ? warmReplicas : 1;
-        play(interval, fewest, kept);
-        smallReserve.judge(now, late, promisedShare * arrivals);
-        choiceAge = isWarmingUp ? 0 : choiceAge + interval.seconds();
-        if (choiceAge >= CHOICE_SECONDS) {
-            choiceAge = 0;
-            followed = choose();
-        }
-        int wanted = sizing.replicas(followed.level(), interval.waitingNow(), Math.max(1, interval.replicas()));
-        int cautious = target.move(Math.max(fewest, wanted), now);
-        isLimited = smallReserve.limit(now) < cautious;
-        int replicas = isLimited ? smallReserve.limit(now) : cautious;
-        if (replicas <= Math.max(1, WholeReplicas.up(level() / sizing.slots()))) {
-            surplus = Surplus.NONE;
-        } else {
-            surplus = !isLimited && replicas == wanted ? Surplus.QUEUE : Surplus.HELD;
-        }
-        return replicas;
+        double calls = cost.isCold() && isTrickle ? 0 : Math.max(rate.mean(), rate.present()) * cost.callSeconds();
+        heldCalls.add(WholeReplicas.up(calls + Math.sqrt(calls)), now);
+        return target();
     }
 
-    private double level() {
-        return isLimited ? smallReserve.slots() : followed.level();
+    private Need need(Interval interval) {
+        double each = cost.replicaSeconds();
+        double ofRate = rate.mean() * each;
+        double load = Math.max(ofRate, cost.lastingBusy());
+        double expected = waves.expected(now).repeated();
+        double ceiling = load < expected ? expected : Math.max(load + MOST_TREND * load, waves.highest());
+        double trend = Math.min(rate.rise() * each, ceiling - load);
+        double drift = Math.max(0, DRIFT * load * Math.sqrt(start.seconds() / 60) - trend);
+        double reserve = allowance.caution(allowedShare, now) * (scatter(load) + drift);
+        double waiting =
+                interval.isStalled() || interval.waitingNow() == 0 ? 0 : interval.waitingNow() / interval.weight();
+        double toDrain =
+                Math.min(interval.waitingNow() / slots, waiting * each / Math.max(MOMENT_SECONDS, start.seconds()));
+        double most = Math.max(MOST_CATCH_UP * Math.max(1, load), interval.replicas() - load - trend - reserve);
+        return new Need(2 * ofRate < load ? 0 : rate.mean(), load, trend, Math.min(toDrain, most), reserve);
     }
 
-    /** How the promise is broken, in words; empty while it is kept, and in the first hour, which a single cold start can dominate. */
+    /** Slots and the allowed wait even out what is shorter than this. Reports come once a second. */
+    private double window() {
+        return Math.max(1, cost.callSeconds() + 2 * waitSeconds);
+    }
+
+    private double scatter(double load) {
+        double ofCall =
+                Math.min(cost.replicaSeconds(), cost.callSeconds()); // more is background work, which does not scatter
+        return RESERVE_DEVIATIONS * Math.sqrt(load * ofCall / (2 * window()));
+    }
+
+    private int target() {
+        return Math.min(
+                maxReplicas, Math.max(held.highest(), waves.expected(now).replicas()));
+    }
+
+    /** Requests per second of the bursts that it expects again, or 0. */
+    public double burstRate() {
+        return waves.expected(now).rate();
+    }
+
+    /** The most requests that would have run at a time in the last minutes, had none waited. */
+    public int concurrency() {
+        return heldCalls.highest();
+    }
+
+    /** How the goal is missed, in words; empty while it is met. */
     public String breach() {
-        return now < MEMORY_SECONDS ? "" : allowance.breach();
+        return allowance.isBroken(allowedShare, now) ? "misses its goal: " + allowance.words(allowedShare, now) : "";
     }
 
-    private void play(Interval interval, int fewest, double kept) {
-        partAge += interval.seconds();
-        boolean beginsPart = partAge >= PART_COLD_STARTS * coldStart.seconds();
-        partAge = beginsPart ? 0 : partAge;
-        for (Candidate each : candidates) {
-            each.observe(interval, now, fewest, beginsPart, kept);
+    /** For example "42 requests a second fill 1.6 nodes, plus a reserve of 0.4: 2 nodes", and why the target differs from that. */
+    public String sum(String unit) {
+        String sum = need.words(unit);
+        int kept = target();
+        if (kept <= need.replicas()) {
+            return kept < Math.min(maxReplicas, need.replicas()) ? sum + ", but the code may still be cold" : sum;
         }
-        smallReserve.largest().observe(interval, now, fewest, beginsPart, kept);
-        seconds = seconds * kept + interval.seconds();
-        arrivals = arrivals * kept + interval.arrivals();
-        late = late * kept + interval.late();
+        Waves.Wave wave = waves.expected(now);
+        boolean isForWaves = wave.replicas() >= kept;
+        long left = (long) Math.ceil((isForWaves ? wave.until() : held.until()) - now);
+        String forHold =
+                held.until() == adoptedUntil ? "measuring has only begun" : "they were needed in the last 3 min";
+        return sum + ", but " + kept + " stay for another "
+                + (left < 120 ? left + " s" : Math.round(left / 60.0) + " min") + ", since "
+                + (isForWaves
+                        ? String.format(Locale.ROOT, "bursts that fill %.1f have come back", wave.repeated())
+                        : forHold);
     }
 
-    /** The cheapest candidate that may be followed; if there is none, the one that risks the fewest late requests. */
-    private Candidate choose() {
-        double dearest = 0;
-        for (Candidate each : candidates) {
-            dearest = Math.max(dearest, each.cost());
-        }
-        double surprise = SURPRISE_COLD_STARTS * coldStart.seconds() * arrivals / seconds;
-        double allowed = 2 * promisedShare * arrivals - late;
-        Candidate cheapest = null;
-        Candidate safest = candidates[0];
-        double leastRisk = Double.POSITIVE_INFINITY;
-        for (Candidate each : candidates) {
-            double risk = each.late() + surprise * (1 - each.cost() / dearest);
-            if (risk <= allowed && (cheapest == null || each.cost() < cheapest.cost())) {
-                cheapest = each;
-            }
-            if (risk < leastRisk) {
-                leastRisk = risk;
-                safest = each;
-            }
-        }
-        return cheapest == null ? safest : cheapest;
+    /** What the reserve depends on, in words. */
+    public String background() {
+        return start.words() + "; " + allowance.words(allowedShare, now);
     }
 
-    /**
-     * For example "sized for 53 concurrent requests, the peak of the last hour plus a reserve of 7; a replica starts in 12 s;
-     * 0.3 % waited longer than slo.wait in about the last hour, 1.0 % may". The first clause alone accounts for the number of replicas.
-     */
-    public String sentence() {
-        return sentence(false, "");
-    }
-
-    /**
-     * The same for a policy that weighs the load or changes the result.
-     *
-     * @param inReplicas whether to give the load in busy replicas, since its slots are no requests
-     * @param change what else accounts for the number of replicas; it ends the first clause, and may be empty
-     */
-    public String sentence(boolean inReplicas, String change) {
-        double level = level();
-        long reserve = Math.round(level)
-                - Math.round(isLimited ? smallReserve.load() : followed.peak().highest());
-        String peak = followed.peak() == soon ? "highest forecast of the last 2 min" : "peak of the last hour";
-        String basis = isLimited ? "load of the last 2 min" : peak;
-        String size = inReplicas
-                ? String.format(
-                        Locale.ROOT,
-                        "%s%.1f busy replicas, the %s%s",
-                        level < 0.05 * sizing.slots() ? "under " : "",
-                        Math.max(0.1, level / sizing.slots()),
-                        basis,
-                        reserve > 0 ? " plus a reserve" : "")
-                : String.format(
-                        Locale.ROOT,
-                        "%.0f concurrent %s, the %s%s",
-                        level,
-                        Math.round(level) == 1 ? "request" : "requests",
-                        basis,
-                        reserve > 0 ? " plus a reserve of " + reserve : "");
-        return String.format(
-                Locale.ROOT,
-                "sized for %s%s; a replica %s in %.0f s; %.1f %% waited longer than slo.wait %s, %.1f %% may",
-                size + surplus.words + change,
-                isPastPeak() ? "; the load has fallen, but fewer replicas have not yet proved safe" : "",
-                coldStart.isMeasured() ? "starts" : "is assumed to start",
-                coldStart.seconds(),
-                // Late requests may have arrived before the policy began to count.
-                arrivals == 0 ? 0 : 100 * Math.min(1, late / arrivals),
-                now < MEMORY_SECONDS ? "since the start" : "in about the last hour",
-                100 * promisedShare);
-    }
-
-    /** Whether the peak of the hour keeps replicas that are twice what the load and a reserve need now. */
-    private boolean isPastPeak() {
-        return !isLimited
-                && followed.peak() == ofHour
-                && level() > sizing.slots()
-                && 2 * (forecast.expected() + forecast.usualError(forecast.expected())) < level();
-    }
-
-    /** State from which another instance continues, some 200 bytes: a checksum, then {@link #write}. */
-    public byte[] save() {
-        ByteBuffer out = ByteBuffer.allocate(MOST_SAVED_BYTES).position(Integer.BYTES);
-        write(out);
-        byte[] saved = Arrays.copyOf(out.array(), out.position());
-        ByteBuffer.wrap(saved).putInt(checksum(FORMAT, saved));
-        return saved;
-    }
-
-    private void write(ByteBuffer out) {
-        out.putFloat((float) now).put((byte) Arrays.asList(candidates).indexOf(followed));
-        out.putFloat((float) seconds).putFloat((float) arrivals).putFloat((float) late);
-        out.putFloat((float) coldStart.replicaSeconds());
-        demand.save(out);
-        forecast.save(out);
-        soon.save(out);
-        ofHour.save(out);
-        for (Candidate each : candidates) {
-            each.save(out);
-        }
+    /** State from which another instance continues, at most 300 bytes. The rate is measured anew within seconds. */
+    public byte[] save(double cpuHeadroom) {
+        ByteBuffer out = ByteBuffer.allocate(300).position(Integer.BYTES);
+        out.putFloat((float) now).putFloat((float) start.replicaSeconds()).putFloat((float) cpuHeadroom);
         allowance.save(out);
-        smallReserve.saveSuspension(out);
+        cost.save(out);
+        waves.save(out, now);
+        byte[] saved = Arrays.copyOf(out.array(), out.position());
+        return ByteBuffer.wrap(saved).putInt(checksum(FORMAT, saved)).array();
     }
 
-    /** Covers the settings too: what was learned for another promise or other replicas does not fit. */
-    private int checksum(int format, byte[] saved) {
-        return 31 * settingsOfFormat.applyAsInt(format)
-                + Arrays.hashCode(Arrays.copyOfRange(saved, Integer.BYTES, saved.length));
+    /** The factor for CPU waits, which is part of the saved cost. */
+    public double restoredHeadroom() {
+        return restoredHeadroom;
     }
 
-    /**
-     * Continues from what was saved, as if no time had passed.
-     *
-     * @return false if it is damaged or was saved for other settings; then nothing has changed
-     */
+    private static int checksum(int seed, byte[] saved) {
+        return 31 * seed + Arrays.hashCode(Arrays.copyOfRange(saved, Integer.BYTES, saved.length));
+    }
+
+    /** Lets a new instance continue from a saved state, as if no time had passed. Returns false, and changes nothing, if it is damaged. */
     public boolean restore(byte[] saved) {
-        if (!isReadable(saved)) {
-            return false;
+        ByteBuffer in = ByteBuffer.wrap(saved);
+        if (saved.length <= Integer.BYTES || in.getInt() != checksum(FORMAT, saved)) {
+            return migrate(saved);
         }
-        ByteBuffer in = ByteBuffer.wrap(saved).position(Integer.BYTES);
         now = in.getFloat();
-        followed = candidates[in.get()];
-        seconds = in.getFloat();
-        arrivals = in.getFloat();
-        late = in.getFloat();
-        coldStart.restore(in.getFloat());
-        demand.restore(in);
-        forecast.restore(in);
-        soon.restore(in);
-        ofHour.restore(in);
-        for (Candidate each : candidates) {
-            each.restore(in);
-        }
-        if (in.hasRemaining()) {
-            allowance.restore(in);
-        }
-        if (in.hasRemaining()) {
-            smallReserve.restoreSuspension(in);
-        }
+        start.restore(in.getFloat());
+        restoredHeadroom = in.getFloat();
+        allowance.restore(in);
+        cost.restore(in);
+        waves.restore(in, now);
         return true;
     }
 
-    private boolean isReadable(byte[] saved) {
-        int missing = save().length - saved.length;
-        for (int format = OLDEST_FORMAT; format <= FORMAT; format++) {
-            if (missing == MISSING_BYTES[format - OLDEST_FORMAT]) {
-                return ByteBuffer.wrap(saved).getInt() == checksum(format, saved);
-            }
+    /**
+     * Reads formats 2 to 4, which differ in length, and whose checksum covers the settings. They have the age at byte 4, the start time at
+     * 21, and the day's requests at 161; format 2 has only the hour's, at 13. Their peaks include queues, so they are left out.
+     */
+    private boolean migrate(byte[] saved) {
+        ByteBuffer in = ByteBuffer.wrap(saved);
+        int format = 2 + Arrays.asList(161, 177, 190).indexOf(saved.length);
+        if (format < 2
+                || in.getInt()
+                        != checksum(Objects.hash(format, waitSeconds, allowedShare, slots, maxReplicas), saved)) {
+            return false;
         }
-        return false;
-    }
-
-    /** Something else chose the number of replicas meanwhile, such as an operator or another controller. */
-    public void continueFrom(int replicas) {
-        target.continueFrom(replicas, now);
-        smallReserve.continueFrom(replicas, now);
-        for (Candidate each : candidates) {
-            each.continueFrom(replicas, now);
-        }
+        now = in.getFloat(4);
+        start.restore(in.getFloat(21));
+        allowance.restore(in.position(format == 2 ? 13 : 161));
+        return true;
     }
 }

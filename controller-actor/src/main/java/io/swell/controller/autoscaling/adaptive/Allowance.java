@@ -3,69 +3,59 @@ package io.swell.controller.autoscaling.adaptive;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 
-/**
- * Compares the share of requests that really were late with the share that {@code slo.violations} allows. The promise is judged over
- * about a day. The last three hours are counted too, so that a calm day does not hide that the load has changed.
- */
+/** Compares the share of requests that were late in about the last day with the share that {@code slo.violations} allows. */
 final class Allowance {
 
-    static final int SAVED_BYTES = 4 * Float.BYTES;
-
     private static final double DAY_SECONDS = 86_400;
-    private static final double RECENT_SECONDS = 10_800;
+
+    /** At this age, what was measured counts half. */
+    private static final double TRUST_SECONDS = 3_600;
+
+    /** The share of the allowed late requests that calls for no reserve. */
+    private static final double FREELY_SPENT = 0.25;
 
     /** So few late requests may be chance. A deployment with few requests can therefore neither prove nor break much. */
-    static final double BY_CHANCE = 10;
+    private static final double BY_CHANCE = 10;
 
-    private final double promisedShare;
     private double arrivals;
     private double late;
-    private double recentArrivals;
-    private double recentLate;
-
-    Allowance(double promisedShare) {
-        this.promisedShare = promisedShare;
-    }
 
     void observe(Interval interval) {
-        double kept = Math.exp(-interval.seconds() / DAY_SECONDS);
+        double kept = Math.max(0, 1 - interval.seconds() / DAY_SECONDS);
         arrivals = arrivals * kept + interval.arrivals();
         late = late * kept + interval.late();
-        kept = Math.exp(-interval.seconds() / RECENT_SECONDS);
-        recentArrivals = recentArrivals * kept + interval.arrivals();
-        recentLate = recentLate * kept + interval.late();
     }
 
-    /** The share of the day's allowance that is used up. Infinite without requests. */
-    double spentOfDay() {
-        return (late + BY_CHANCE) / arrivals / promisedShare;
+    /** The share of the full reserve that is needed, from 0 to 1. It begins at 1. */
+    double caution(double allowed, double ageSeconds) {
+        double trust = ageSeconds / (ageSeconds + TRUST_SECONDS);
+        double spent = 1 - trust + trust * (late + BY_CHANCE) / Math.max(1, arrivals) / allowed;
+        return Math.max(0, Math.min(1, (spent - FREELY_SPENT) / (1 - FREELY_SPENT)));
     }
 
-    /** The same of the last hours, and 0 without requests. */
-    double spentRecently() {
-        return recentArrivals > 0 ? recentLate / recentArrivals / promisedShare : 0;
+    /** Never in the first hour, which a single cold start can dominate. */
+    boolean isBroken(double allowed, double ageSeconds) {
+        return ageSeconds >= TRUST_SECONDS && late > allowed * arrivals + BY_CHANCE;
     }
 
-    /** How the promise is broken, in words; empty while it is kept. */
-    String breach() {
-        return late <= promisedShare * arrivals + BY_CHANCE
-                ? ""
-                : String.format(
-                        Locale.ROOT,
-                        "misses its goal: %.2f %% waited longer than slo.wait in about the last day, %.2f %% may",
-                        100 * late / Math.max(late, arrivals),
-                        100 * promisedShare);
+    String words(double allowed, double ageSeconds) {
+        return String.format(
+                Locale.ROOT,
+                "%.2f %% waited longer than slo.wait %s, %.2f %% may",
+                100
+                        * late
+                        / Math.max(
+                                1, Math.max(late, arrivals)), // late requests may have arrived before the count began
+                ageSeconds < DAY_SECONDS ? "since the start" : "in about the last day",
+                100 * allowed);
     }
 
     void save(ByteBuffer out) {
         out.putFloat((float) arrivals).putFloat((float) late);
-        out.putFloat((float) recentArrivals).putFloat((float) recentLate);
     }
 
     void restore(ByteBuffer in) {
         arrivals = in.getFloat();
         late = in.getFloat();
-        recentArrivals = in.getFloat();
-        recentLate = in.getFloat();
     }
 }

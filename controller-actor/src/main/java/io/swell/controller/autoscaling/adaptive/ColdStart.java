@@ -9,35 +9,28 @@ final class ColdStart {
     /** Assumed until one was measured. */
     private static final double ASSUMED_SECONDS = 12;
 
-    /**
-     * A longer time counts as this one. It may have been a wait for room on a host or in a budget: after an hour of that,
-     * targets of up to four times the need were simulated, but hardly more than the need after five minutes. Where
-     * starts do take ten minutes, this limit led to about as few late requests as the true time.
-     */
+    /** A longer time counts as this one, since it may have been a wait for capacity on a host or in a budget. */
     private static final double LONGEST_SECONDS = 300;
 
     private static final double NOT_MEASURING = -1;
 
     private double seconds = ASSUMED_SECONDS;
-    private boolean isMeasured;
+
     private double nodeSeconds;
     private double orderedAt = NOT_MEASURING;
-    private int replicasThen;
+    private int replicas;
     private boolean wasStarting = true;
 
     void observe(Interval interval, double now) {
-        if (interval.isStarting() && !wasStarting) {
-            orderedAt = now;
-            replicasThen = interval.replicas();
+        if (!wasStarting) {
+            orderedAt =
+                    now - interval.seconds(); // at the previous evaluation, so a start may be over before it is seen
         }
-        if (orderedAt != NOT_MEASURING && interval.replicas() > replicasThen) {
-            seconds = Math.min(LONGEST_SECONDS, Math.max(interval.seconds(), now - orderedAt + interval.seconds() / 2));
-            isMeasured = true;
+        if (orderedAt != NOT_MEASURING && interval.replicas() > replicas) {
+            seconds = Math.min(LONGEST_SECONDS, now - orderedAt - interval.seconds() / 2);
             orderedAt = NOT_MEASURING;
-        } else if (!interval.isStarting()) {
-            orderedAt = NOT_MEASURING; // the order was withdrawn
         }
-        replicasThen = Math.min(replicasThen, interval.replicas());
+        replicas = interval.replicas();
         wasStarting = interval.isStarting();
     }
 
@@ -50,11 +43,13 @@ final class ColdStart {
     }
 
     double seconds() {
-        return Math.min(LONGEST_SECONDS, seconds + nodeSeconds);
+        return Math.min(
+                LONGEST_SECONDS, seconds == ASSUMED_SECONDS && nodeSeconds > 0 ? nodeSeconds : seconds + nodeSeconds);
     }
 
-    boolean isMeasured() {
-        return isMeasured;
+    String words() {
+        String starts = seconds == ASSUMED_SECONDS ? "a replica is assumed to start" : "a replica starts";
+        return (nodeSeconds > 0 ? "a node starts" : starts) + " in " + Math.max(1, Math.round(seconds())) + " s";
     }
 
     double replicaSeconds() {
@@ -63,6 +58,5 @@ final class ColdStart {
 
     void restore(double measuredSeconds) {
         seconds = Math.min(LONGEST_SECONDS, measuredSeconds);
-        isMeasured = seconds != ASSUMED_SECONDS; // the saved state has only the number
     }
 }

@@ -5,15 +5,14 @@ package io.swell.controller.autoscaling.adaptive;
  * it comes from a counter that was reset.
  *
  * @param seconds length of the interval, more than 0
- * @param waiting requests that waited, on average
- * @param running requests in service, on average
- * @param arrivals requests that arrived
- * @param ended requests that ended
- * @param late requests that waited longer than promised
- * @param waitingNow requests that wait at the end of the interval
+ * @param waiting slots for the requests that waited, on average
+ * @param running slots that were busy, on average; a full CPU counts like full slots
+ * @param late requests that waited longer than {@code slo.wait}
+ * @param waitingNow slots for the requests that wait at the end of the interval
  * @param replicas replicas that serve at the end of the interval
  * @param isStarting whether further replicas are starting
- * @param weight slots that a request takes; {@code waiting}, {@code running} and {@code waitingNow} are multiplied by it already
+ * @param weight slots that a request takes
+ * @param calls requests that ran, on average
  */
 public record Interval(
         double seconds,
@@ -25,7 +24,17 @@ public record Interval(
         double waitingNow,
         int replicas,
         boolean isStarting,
-        double weight) {
+        double weight,
+        double calls,
+        Pace pace) {
+
+    /** Why calls do not take their usual time. Contended calls wait for each other inside a replica, even at its fewest slots. */
+    public enum Pace {
+        USUAL,
+        STALLED,
+        WARMING,
+        CONTENDED
+    }
 
     public Interval {
         if (!(seconds > 0)) {
@@ -37,10 +46,10 @@ public record Interval(
         ended = countable(ended);
         late = countable(late);
         waitingNow = countable(waitingNow);
-        replicas = Math.max(0, replicas);
+        calls = countable(calls);
     }
 
-    /** Each request takes one slot. */
+    /** Only requests fill the slots. */
     public Interval(
             double seconds,
             double waiting,
@@ -50,24 +59,25 @@ public record Interval(
             double late,
             double waitingNow,
             int replicas,
-            boolean isStarting) {
-        this(seconds, waiting, running, arrivals, ended, late, waitingNow, replicas, isStarting, 1);
-    }
-
-    /** Counts the requests beyond so many for each replica as waiting. They have begun before a cut, or are an error of the means. */
-    public Interval withAtMost(int slots) {
-        double beyond = Math.max(0, running - (double) slots * replicas);
-        return new Interval(
+            boolean isStarting,
+            double weight) {
+        this(
                 seconds,
-                waiting + beyond,
-                running - beyond,
+                waiting,
+                running,
                 arrivals,
                 ended,
                 late,
                 waitingNow,
                 replicas,
                 isStarting,
-                weight);
+                weight,
+                running / weight,
+                Pace.USUAL);
+    }
+
+    boolean isStalled() {
+        return pace == Pace.STALLED;
     }
 
     private static double countable(double value) {

@@ -2,6 +2,10 @@ package io.swell.controller.autoscaling.adaptive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +27,7 @@ class AdaptiveSizingMemoryTest {
         int lateBefore = moved.late;
         AdaptiveSizing successor = new AdaptiveSizing(WAIT, LATE, SLOTS, MOST, 1);
 
-        assertThat(successor.restore(moved.sizing.save())).isTrue();
+        assertThat(successor.restore(moved.sizing.save(1.5))).isTrue();
         successor.continueFrom(moved.targets.get(moved.targets.size() - 1));
         moved.sizing = successor;
         moved.play(3_600, AdaptiveSizingMemoryTest::bursts);
@@ -41,13 +45,39 @@ class AdaptiveSizingMemoryTest {
         AdaptiveSizing successor = fresh();
 
         assertThat(successor.restore(learned)).isTrue();
-        assertThat(successor.save()).isEqualTo(learned).hasSizeLessThan(200);
+        assertThat(successor.save(1.5)).isEqualTo(learned).hasSizeLessThan(200);
+        assertThat(successor.restoredHeadroom()).isEqualTo(1.5);
     }
 
     @ParameterizedTest(name = "wait {0} s, {1} late, {2} slots, {3} replicas")
     @CsvSource({"0.4, 0.01, 5, 100", "0.5, 0.02, 5, 100", "0.5, 0.01, 4, 100", "0.5, 0.01, 5, 99"})
-    void refusesStateOfOtherSettings(double wait, double late, int slots, int most) {
-        refuses(new AdaptiveSizing(wait, late, slots, most, 3), learned());
+    void keepsStateOfOtherSettings(double wait, double late, int slots, int most) {
+        assertThat(new AdaptiveSizing(wait, late, slots, most, 3).restore(learned()))
+                .isTrue();
+    }
+
+    /** Version 0.6 wrote it after three hours with 5 % late requests, and a start of 20 s. Older formats are shorter. */
+    @ParameterizedTest(name = "format {0}")
+    @CsvSource({"4, 190", "3, 177", "2, 161"})
+    void continuesFromOlderFormats(int format, int length) {
+        byte[] old = Arrays.copyOf(
+                Base64.getDecoder()
+                        .decode(
+                                "h/7yREYowAACRVYJGkcFxbBE1gkaQaAAAEcFxbBHBcWwP4AAAEEgAABBIAAAQSAAAAAAAABBIAAAQSAAAEEgAABB"
+                                        + "IAAAQSAAAEEgAABBIAAAQSAAAEEgAABBIAAAQSAAAEEgAAAAAAAAAAAAAEXWH5sAAAAAAAAAAEYghtMAAAAAAAAA"
+                                        + "AEZWCRoAAAAAAAAAAEXWH5sAAAAAAAAAAEYghtNHxkuwRZ6i80eFYydFVWtyAAAAAAAAAABGVgkaAQ=="),
+                length);
+        if (format < 4) {
+            ByteBuffer.wrap(old)
+                    .putInt(31 * Objects.hash(format, WAIT, LATE, SLOTS, MOST)
+                            + Arrays.hashCode(Arrays.copyOfRange(old, 4, length)));
+        }
+        AdaptiveSizing successor = fresh();
+
+        assertThat(successor.restore(old)).isTrue();
+
+        assertThat(successor.background()).startsWith("a replica starts in 20 s");
+        assertThat(successor.breach()).startsWith("misses its goal: 5.00 %");
     }
 
     @Test
@@ -63,17 +93,17 @@ class AdaptiveSizingMemoryTest {
     }
 
     private static void refuses(AdaptiveSizing sizing, byte[] saved) {
-        byte[] before = sizing.save();
+        byte[] before = sizing.save(1.5);
 
         assertThat(sizing.restore(saved)).isFalse();
-        assertThat(sizing.save()).isEqualTo(before);
+        assertThat(sizing.save(1.5)).isEqualTo(before);
     }
 
     private static byte[] learned() {
         return new Played(WAIT, LATE, SLOTS, 5, 10, 1)
                 .play(300, now -> 15)
                 .sizing
-                .save();
+                .save(1.5);
     }
 
     private static AdaptiveSizing fresh() {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Random;
 import java.util.function.DoubleUnaryOperator;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,10 +36,34 @@ class AdaptiveSizingPropertyTest {
                     any(random),
                     any(random),
                     (int) any(random),
-                    random.nextBoolean()));
+                    random.nextBoolean(),
+                    1));
             assertThat(target).as("interval %d", i).isBetween(1, MOST);
         }
-        assertThat(sizing.sentence()).doesNotContain("NaN").doesNotContain("Infinity");
+        assertThat(sizing.sum("replica") + sizing.background())
+                .doesNotContain("NaN")
+                .doesNotContain("Infinity");
+    }
+
+    @Test
+    void thePrintedTermsAddUpToThePrintedReplicas() {
+        Random random = new Random(1);
+        for (int i = 0; i < 5_000; i++) {
+            Need need = new Need(
+                    42,
+                    0.1 + 3 * random.nextDouble(),
+                    random.nextDouble() / 4,
+                    random.nextDouble() / 4,
+                    random.nextDouble() / 4);
+            String words = need.words("node");
+            int tenths = Pattern.compile("\\d\\.\\d")
+                    .matcher(words)
+                    .results()
+                    .mapToInt(term -> Integer.parseInt(term.group().replace(".", "")))
+                    .sum();
+
+            assertThat(words).contains(": " + (tenths + 9) / 10 + " node");
+        }
     }
 
     private static double any(Random random) {

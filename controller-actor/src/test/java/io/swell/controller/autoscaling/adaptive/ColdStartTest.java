@@ -70,10 +70,25 @@ class ColdStartTest {
         assertThat(coldStart.seconds()).isCloseTo(65, offset(0.5));
     }
 
+    @Test
+    void aStartThatIsOverBeforeTheNextEvaluationIsMeasured() {
+        see(1, 2, 0);
+        see(1, 3, 0);
+
+        assertThat(coldStart.seconds()).isLessThan(0.5);
+    }
+
+    @Test
+    void nothingIsAssumedOnTopOfTheStartOfANode() {
+        coldStart.nodeStart(4, false);
+
+        assertThat(coldStart.words()).isEqualTo("a node starts in 4 s");
+    }
+
     private void see(double seconds, int running, int starting) {
-        for (double t = 0; t < seconds; t += Intervals.SECONDS) {
-            now += Intervals.SECONDS;
-            coldStart.observe(Intervals.replicas(running, starting > 0), now);
+        for (double t = 0; t < seconds; t += 0.5) {
+            now += 0.5;
+            coldStart.observe(new Interval(0.5, 0, 0, 0, 0, 0, 0, running, starting > 0, 1), now);
         }
     }
 }

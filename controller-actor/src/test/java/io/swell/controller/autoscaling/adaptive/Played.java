@@ -92,7 +92,8 @@ final class Played {
                 late - lateBefore,
                 waiting.size(),
                 running,
-                !readyAt.isEmpty()));
+                !readyAt.isEmpty(),
+                1));
         lateBefore = late;
         queuedSum = 0;
         runningSum = 0;
@@ -108,8 +109,8 @@ final class Played {
         running = Math.min(running, target);
     }
 
-    int starting() {
-        return readyAt.size();
+    int target() {
+        return targets.get(targets.size() - 1);
     }
 
     double lateShare() {

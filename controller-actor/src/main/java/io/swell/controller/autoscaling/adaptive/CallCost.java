@@ -1,0 +1,128 @@
+package io.swell.controller.autoscaling.adaptive;
+
+import io.swell.controller.autoscaling.adaptive.Interval.Pace;
+import java.nio.ByteBuffer;
+
+/** Measures what a request costs, by Little's law: the seconds for which replicas were busy, divided by the requests that ended. */
+final class CallCost {
+
+    /** The mean covers at least this time and so many calls. Its error is then about 3 %. It forgets sooner if the cost has halved or doubled. */
+    private static final double MEMORY_SECONDS = 30;
+
+    private static final double MEMORY_CALLS = 500;
+
+    /** Finding the cost of contended calls again makes some of them late. */
+    private static final double CONTENTION_MEMORY_SECONDS = 3 * 3_600;
+
+    /** Fewer calls say little about their mean. */
+    private static final double FEW_CALLS = 20;
+
+    /** Fading sums of replica-seconds, request-seconds and requests. */
+    private record Sums(double busy, double running, double ended) {
+        static final Sums NONE = new Sums(0, 0, 0);
+
+        double cost() {
+            return busy / Math.max(1, ended);
+        }
+
+        Sums plus(Sums more, double faded) {
+            double kept = Math.max(0, 1 - faded);
+            return new Sums(kept * busy + more.busy, kept * running + more.running, kept * ended + more.ended);
+        }
+    }
+
+    private Sums usual = Sums.NONE;
+    private Sums latest = Sums.NONE;
+    private double callsBefore;
+
+    /** Behind a lock or a pool, a replica is full long before its slots are. Only the highest cost tells what it can take. */
+    private double contended;
+
+    private double measuredSeconds;
+    private double dearerSeconds;
+    private double meanBusy;
+    private double meanArrivals;
+    private double meanEnded;
+    private double lastingBusy;
+
+    void observe(Interval interval, int slots, double window) {
+        double seconds = interval.seconds();
+        double busy = interval.running() / slots;
+
+        if (interval.isStalled()) {
+            return;
+        }
+        double weight = Math.min(1, seconds / MEMORY_SECONDS);
+        meanBusy += weight * (busy - meanBusy);
+        meanArrivals = (1 - weight) * meanArrivals + interval.arrivals();
+        meanEnded = (1 - weight) * meanEnded + interval.ended();
+        lastingBusy = interval.pace() == Pace.WARMING
+                ? 0
+                : Math.min(busy, meanBusy) * Math.min(1, (meanArrivals + 1) / (meanEnded + 1));
+        boolean hasCalls = interval.ended() > 0 || (interval.calls() > 0 && interval.replicas() > 0);
+        measuredSeconds += hasCalls || busy > 0.5 ? seconds : 0;
+        latest = latest.plus(Sums.NONE, seconds / window);
+        // A stall is recognised only after some seconds.
+        boolean isOverdue =
+                interval.ended() == 0 && !hasFewCalls() && interval.calls() * seconds > FEW_CALLS * callSeconds();
+        if (hasCalls && !isOverdue) {
+            learn(interval, busy, window);
+        }
+        double highest = Math.max(usual.cost(), contended * (1 - seconds / CONTENTION_MEMORY_SECONDS));
+        // At worst, a replica serves one call at a time.
+        contended = interval.pace() == Pace.CONTENDED ? Math.min(highest, callSeconds()) : 0;
+    }
+
+    private void learn(Interval interval, double busy, double window) {
+        double seconds = interval.seconds();
+        double ended = interval.ended() + (interval.calls() - callsBefore) / 2; // one that has only begun counts half
+        Sums more = new Sums(busy * seconds, interval.calls() * seconds, ended);
+        callsBefore = interval.calls();
+        latest = latest.plus(more, 0);
+        dearerSeconds = interval.waitingNow() > 0 && latest.cost() > 2 * usual.cost() ? dearerSeconds + seconds : 0;
+        double lasting = window + AdaptiveSizing.MOMENT_SECONDS / 2;
+        double faded = dearerSeconds > lasting
+                ? seconds / lasting
+                : Math.min(seconds / MEMORY_SECONDS, interval.ended() / MEMORY_CALLS);
+        if (interval.pace() != Pace.WARMING || hasFewCalls()) {
+            usual = usual.plus(more, faded);
+        }
+        // The calls of a cold or nearly idle JVM must not be multiplied by the rate of a wave.
+        usual = latest.ended > FEW_CALLS && 2 * latest.cost() < usual.cost() ? latest : usual;
+    }
+
+    /** Whether it knows only the first calls, which load classes and open connections. */
+    boolean isCold() {
+        return measuredSeconds < AdaptiveSizing.MOMENT_SECONDS;
+    }
+
+    boolean hasFewCalls() {
+        return usual.ended < FEW_CALLS;
+    }
+
+    double replicaSeconds() {
+        return Math.max(usual.cost(), contended);
+    }
+
+    double callSeconds() {
+        return usual.running / Math.max(1, usual.ended);
+    }
+
+    /** The replicas that stay busy, except with a backlog. It includes work that no rate explains, such as open streams or background threads. */
+    double lastingBusy() {
+        return lastingBusy;
+    }
+
+    void save(ByteBuffer out) {
+        out.putFloat((float) usual.busy)
+                .putFloat((float) usual.running)
+                .putFloat((float) usual.ended)
+                .putFloat((float) contended);
+    }
+
+    void restore(ByteBuffer in) {
+        usual = new Sums(in.getFloat(), in.getFloat(), in.getFloat());
+        contended = in.getFloat();
+        measuredSeconds = hasFewCalls() ? 0 : AdaptiveSizing.MOMENT_SECONDS;
+    }
+}

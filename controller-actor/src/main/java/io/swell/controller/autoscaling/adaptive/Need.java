@@ -1,0 +1,39 @@
+package io.swell.controller.autoscaling.adaptive;
+
+import io.swell.controller.autoscaling.WholeReplicas;
+import java.util.Locale;
+
+/**
+ * The sum behind a decision, in replicas; {@link AdaptiveSizing} defines its terms.
+ *
+ * @param rate requests per second; 0 if they do not account for the load
+ */
+record Need(double rate, double load, double rise, double catchUp, double reserve) {
+
+    static final Need NONE = new Need(0, 0, 0, 0, 0);
+
+    int replicas() {
+        return Math.max(1, WholeReplicas.up(load + rise + catchUp + reserve));
+    }
+
+    /** The reserve takes the rounding errors, so that the printed terms add up to the printed result. */
+    String words(String unit) {
+        long ofLoad = Math.round(10 * load);
+        long withRise = Math.round(10 * (load + rise));
+        long withQueue = Math.round(10 * (load + rise + catchUp));
+        long all =
+                Math.max(Math.round(10 * (load + rise + catchUp + reserve)), replicas() > 1 ? 10L * replicas() - 9 : 0);
+        return (rate < 0.05
+                        ? "the load fills "
+                        : String.format(Locale.ROOT, rate < 10 ? "%.1f" : "%,.0f", rate) + " requests a second fill ")
+                + (ofLoad == 0 ? "under 0.1" : tenths(ofLoad)) + " " + unit + "s"
+                + (withRise > ofLoad ? ", plus " + tenths(withRise - ofLoad) + " for the trend" : "")
+                + (withQueue > withRise ? ", plus " + tenths(withQueue - withRise) + " for the queue" : "")
+                + (all > withQueue ? ", plus a reserve of " + tenths(all - withQueue) : "")
+                + ": " + replicas() + " " + unit + (replicas() == 1 ? "" : "s");
+    }
+
+    private static String tenths(long tenths) {
+        return tenths / 10 + "." + tenths % 10;
+    }
+}

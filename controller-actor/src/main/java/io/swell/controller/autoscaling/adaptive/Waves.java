@@ -1,0 +1,151 @@
+package io.swell.controller.autoscaling.adaptive;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.DoubleToIntFunction;
+
+/**
+ * Remembers the waves of the last hour, short bursts included, and tells which height the load has reached twice. A wave lasts from a
+ * rise by half until a fall by a third, so a staircase is one wave. Only a wave that outruns new replicas needs any kept for
+ * it. Heights are in replicas, and times in seconds.
+ */
+final class Waves {
+
+    private static final double MEMORY_SECONDS = 3_600;
+    private static final double RISE = 1.5;
+
+    /** The load must stay low for so long to end a wave. */
+    private static final double PART_SECONDS = 30;
+
+    /** A wave is expected again for twice its last pause, but one short pause says little about the next. */
+    private static final double SHORTEST_WAIT_SECONDS = 1_200;
+
+    /** Bounds the saved state. The lowest wave is forgotten first. */
+    private static final int MOST = 8;
+
+    /**
+     * @param repeated the part of its height that an earlier wave has reached too, and that is expected again {@code until} then
+     * @param rate requests per second of that part
+     * @param replicas for that part. They are fixed, since they would flap with the present cost of a request
+     */
+    record Wave(double at, double height, double repeated, double rate, int replicas, double until) {
+        static final Wave NONE = new Wave(0, 0, 0, 0, 0, 0);
+    }
+
+    private final DoubleToIntFunction replicasFor;
+    private final List<Wave> past = new ArrayList<>();
+    private Wave open = Wave.NONE;
+    private double trough;
+    private Need highestOfPart = Need.NONE;
+    private double partEnds;
+
+    /** The fewest replicas that were needed in this and the previous period. So many would be running without any hold. */
+    private int fewest;
+
+    private int fewestBefore;
+    private double periodEnds;
+    private boolean isSudden;
+
+    Waves(DoubleToIntFunction replicasFor) {
+        this.replicasFor = replicasFor;
+    }
+
+    void observe(double now, Need need, double startSeconds) {
+        isSudden |= need.load() > Math.min(fewest, fewestBefore);
+        fewest = Math.min(fewest, need.replicas());
+        if (now > periodEnds) {
+            periodEnds = now + startSeconds * 2 / 3; // the two periods then cover one start on average
+            fewestBefore = fewest;
+            fewest = need.replicas();
+        }
+        highestOfPart = need.load() > highestOfPart.load() ? need : highestOfPart;
+        if (now >= partEnds) {
+            endPart(now, highestOfPart.load());
+        }
+    }
+
+    private void endPart(double now, double partHeight) {
+        past.removeIf(wave -> wave.at < now - MEMORY_SECONDS);
+        if (RISE * partHeight < open.height) {
+            if (past.size() == MOST) {
+                past.stream().min(Comparator.comparingDouble(Wave::height)).ifPresent(past::remove);
+            }
+            past.add(open);
+            open = Wave.NONE;
+            trough = partHeight;
+            isSudden = false;
+        } else if (partHeight > Math.max(open.height, RISE * trough)) {
+            open = wave(now, partHeight);
+        }
+        trough = Math.min(trough, partHeight);
+        highestOfPart = Need.NONE;
+        partEnds = now + PART_SECONDS;
+    }
+
+    private Wave wave(double now, double height) {
+        double repeated = isSudden ? Math.min(height, highest()) : 0;
+        double pause = 0;
+        for (Wave wave : past) {
+            pause = RISE * wave.height >= repeated ? now - wave.at : pause;
+        }
+        return new Wave(
+                now,
+                height,
+                repeated,
+                highestOfPart.rate() * repeated / height,
+                replicasFor.applyAsInt(repeated),
+                now + Math.min(MEMORY_SECONDS, Math.max(SHORTEST_WAIT_SECONDS, 2 * pause)));
+    }
+
+    /** The height of the highest wave that is over. */
+    double highest() {
+        double highest = 0;
+        for (Wave wave : past) {
+            highest = Math.max(highest, wave.height);
+        }
+        return highest;
+    }
+
+    /** The highest wave that is expected again. */
+    Wave expected(double now) {
+        Wave expected = open.until > now ? open : Wave.NONE;
+        for (Wave wave : past) {
+            boolean isAhead = wave.replicas == expected.replicas
+                    ? wave.until > expected.until
+                    : wave.replicas > expected.replicas;
+            expected = wave.until > now && isAhead ? wave : expected;
+        }
+        return expected;
+    }
+
+    /** Times are saved relative to the present, since a float cannot count the seconds of a year. */
+    void save(ByteBuffer out, double now) {
+        out.putFloat((float) trough);
+        List<Wave> all = new ArrayList<>(past);
+        all.add(open);
+        for (Wave wave : all) {
+            out.putFloat((float) (wave.at - now)).putFloat((float) wave.height);
+            out.putFloat((float) wave.repeated)
+                    .putFloat((float) wave.rate)
+                    .putInt(wave.replicas)
+                    .putFloat((float) (wave.until - now));
+        }
+    }
+
+    void restore(ByteBuffer in, double now) {
+        trough = in.getFloat();
+        while (in.hasRemaining()) {
+            past.add(new Wave(
+                    now + in.getFloat(),
+                    in.getFloat(),
+                    in.getFloat(),
+                    in.getFloat(),
+                    in.getInt(),
+                    now + in.getFloat()));
+        }
+        open = past.remove(past.size() - 1);
+        partEnds = now + PART_SECONDS;
+    }
+}

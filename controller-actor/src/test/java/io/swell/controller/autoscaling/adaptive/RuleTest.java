@@ -1,0 +1,163 @@
+package io.swell.controller.autoscaling.adaptive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.controller.autoscaling.adaptive.Interval.Pace;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The terms of the rule, on loads without chance. A node has ten slots, and starts in a minute. */
+class RuleTest {
+
+    private AdaptiveSizing sizing = new AdaptiveSizing(0.5, 0.01, 10, 1_000, 1);
+    private int target = 1;
+    private double lateShare;
+    private Pace pace = Pace.USUAL;
+
+    @BeforeEach
+    void nodesStartInAMinute() {
+        sizing.nodeStart(60, false);
+    }
+
+    /** Returns the highest target. */
+    private int see(int seconds, double arrivals, double ended, double running, double waiting) {
+        int highest = 0;
+        for (int second = 0; second < seconds; second++) {
+            target = sizing.observe(new Interval(
+                    1, waiting, running, arrivals, ended, lateShare * ended, waiting, target, false, 1, running, pace));
+            highest = Math.max(highest, target);
+        }
+        return highest;
+    }
+
+    /** Requests of 200 ms that fill so many nodes. */
+    private int load(int seconds, double nodes) {
+        return see(seconds, 50 * nodes, 50 * nodes, 10 * nodes, 0);
+    }
+
+    @Test
+    void aDecisionIsASum() {
+        load(600, 1.6);
+
+        assertThat(sizing.sum("node")).isEqualTo("80 requests a second fill 1.6 nodes, plus a reserve of 0.5: 3 nodes");
+    }
+
+    @Test
+    void oneWaveIsHeldForThreeMinutes() {
+        load(600, 0.3);
+        load(300, 3);
+
+        load(100, 0.3);
+        assertThat(sizing.sum("node"))
+                .matches(".*: 1 node, but 4 stay for another \\d+ s, since they were needed in the last 3 min");
+
+        load(100, 0.3);
+        assertThat(load(3_600, 0.3)).isOne();
+    }
+
+    @Test
+    void burstsThatHaveComeBackKeepTheirReplicasThroughAFailOverUntilTheyAreOverdue() {
+        for (int burst = 0; burst < 2; burst++) {
+            load(840, 0.3);
+            load(60, 3);
+        }
+        load(300, 0.3);
+        byte[] saved = sizing.save(1.5);
+        sizing = new AdaptiveSizing(0.5, 0.01, 10, 1_000, 1);
+        sizing.restore(saved);
+
+        load(900, 0.3);
+        assertThat(sizing.sum("node"))
+                .matches(".*, but 4 stay for another \\d+ min, since bursts that fill .* have come back");
+        assertThat(sizing.burstRate()).isBetween(135.0, 150.0);
+
+        load(700, 0.3);
+        assertThat(target).isOne();
+    }
+
+    @Test
+    void aStaircaseIsOneWave() {
+        for (double nodes : new double[] {0.3, 1, 2, 4, 8, 4, 2, 0.3}) {
+            load(240, nodes);
+        }
+
+        assertThat(target).isOne();
+    }
+
+    @Test
+    void aQueueOfAnyLengthAddsHalfOfTheLoad() {
+        load(600, 10);
+
+        assertThat(see(600, 500, 500, 100, 1_000_000)).isEqualTo(17);
+    }
+
+    @Test
+    void replicasStayUntilTheirBacklogIsGone() {
+        load(600, 10);
+        int before = target;
+
+        see(600, 0, 50 * before, 10 * before, 1_000_000);
+
+        assertThat(target).isBetween(before, 17);
+    }
+
+    @Test
+    void aStallAddsNothing() {
+        load(600, 0.5);
+        pace = Pace.STALLED;
+
+        assertThat(see(60, 25, 0, 1_000, 1_000)).isOne();
+    }
+
+    @Test
+    void requestsThatAPauseHasDelayedAreNoBurst() {
+        see(600, 2_000, 2_000, 6, 0);
+        see(3, 0, 0, 6, 0);
+
+        assertThat(see(1, 8_000, 8_000, 10, 0)).isOne();
+        assertThat(see(60, 2_000, 2_000, 6, 0)).isOne();
+    }
+
+    @Test
+    void theFirstSlowRequestsAddNothingAndDoNotSetTheCostOfLaterOnes() {
+        assertThat(see(3, 1, 1, 10, 0)).isOne();
+        assertThat(see(60, 0, 0, 0, 0)).isOne();
+        assertThat(see(60, 200, 200, 2, 0)).isOne();
+    }
+
+    @Test
+    void slowerRequestsGetANodeWithinSecondsAfterACalmDay() {
+        see(86_400, 40, 40, 4, 0);
+
+        assertThat(see(18, 40, 17, 10, 200)).isGreaterThan(1);
+    }
+
+    @Test
+    void contendedCallsKeepTheCostThatTheyHadWhenReplicasWereFull() {
+        pace = Pace.CONTENDED;
+        see(120, 100, 100, 40, 0);
+
+        see(600, 100, 100, 10, 0);
+        assertThat(target).isEqualTo(5);
+
+        pace = Pace.USUAL;
+        see(200, 100, 100, 10, 0);
+        assertThat(target).isEqualTo(2);
+    }
+
+    @Test
+    void theReserveAndTheWarningFollowTheLateRequests() {
+        load(6 * 3_600, 19.5);
+        assertThat(target).isEqualTo(20);
+        assertThat(sizing.breach()).isEmpty();
+
+        lateShare = 0.1;
+        load(3_600, 19.5);
+        assertThat(target).isEqualTo(23);
+        assertThat(sizing.breach()).startsWith("misses its goal: 1.");
+
+        lateShare = 0;
+        load(6 * 3_600, 19.5);
+        assertThat(sizing.breach()).isEmpty();
+    }
+}
