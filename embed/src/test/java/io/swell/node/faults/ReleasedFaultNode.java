@@ -40,8 +40,9 @@ final class ReleasedFaultNode {
         Path tests = sources.resolve("embed/src/test/java");
         Path ready = Files.createTempDirectory(classes.getParent(), "fault-nodes");
         ByteArrayOutputStream messages = new ByteArrayOutputStream();
+        String sourcePath = tests + File.pathSeparator + sources.resolve("test-support/src/main/java");
         List<String> options = List.of(
-                "-proc:none", "-implicit:class", "-d", ready.toString(), "-cp", jars, "-sourcepath", tests.toString());
+                "-proc:none", "-implicit:class", "-d", ready.toString(), "-cp", jars, "-sourcepath", sourcePath);
         Stream<String> files = Stream.of(FaultNode.class, TimedHandler.class)
                 .map(type -> tests.resolve(type.getName().replace('.', '/') + ".java")
                         .toString());
