@@ -79,7 +79,7 @@ final class NodeOrders {
         if (scaler.planner().hasPools() && isLastAndEnds()) {
             scaler.planner().clusterEnds();
         }
-        scaler.planner().suspend(gate.doubt(), nowMicros);
+        scaler.planner().suspend(gate.doubt(), false, nowMicros);
         List<NodeCommand> commands = scaler.plan(nowMicros);
         commands.forEach(this::send);
         scaler.planner().takeEnded().forEach(this::remove);

@@ -170,9 +170,10 @@ public final class NodePlanner implements NodeSupply {
      * up. Afterwards, each absent node has the whole {@code start-timeout} to join this cluster.
      *
      * @param why for the status; empty to go on
+     * @param mayGrow whether the pools only keep the machines that are missing from this cluster, and otherwise go on
      */
-    public void suspend(String why, long now) {
-        pools.values().forEach(pool -> pool.line.suspend(why.isEmpty() ? Optional.empty() : Optional.of(why), now));
+    public void suspend(String why, boolean mayGrow, long now) {
+        pools.values().forEach(pool -> pool.line.suspend(why, mayGrow, now));
     }
 
     /** Changes the settings of a pool that exists. A new version rolls it; new resources roll the nodes that offer others. */

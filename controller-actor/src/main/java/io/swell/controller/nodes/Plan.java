@@ -184,7 +184,7 @@ record Plan(
             return "does not start: " + entry.problem();
         }
         if (entry.stage() == Roster.Stage.LOST) {
-            return "was lost " + time + " ago";
+            return "was lost " + time + " ago" + (entry.mayServe() ? ", and may still be serving" : "");
         }
         return entry.runs()
                 ? "runs, but has not joined the cluster " + time + " after it was requested"

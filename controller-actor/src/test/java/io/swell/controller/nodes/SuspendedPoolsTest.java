@@ -45,6 +45,6 @@ class SuspendedPoolsTest {
     }
 
     private void suspend(String why) {
-        cluster.scaler.planner().suspend(why, cluster.now);
+        cluster.scaler.planner().suspend(why, false, cluster.now);
     }
 }

@@ -40,6 +40,7 @@ public final class Pool {
     public final Retirements retirements;
     public final OrderBackoff backoff = new OrderBackoff();
     public final Rejections rejections = new Rejections();
+    public final LostMachines lost = new LostMachines(this);
 
     private final DemandGrowth growth = new DemandGrowth();
     /** Since when the pool has had one node too many, two, and so on. Which node that is may change meanwhile. */
@@ -212,7 +213,7 @@ public final class Pool {
 
     /** Gives up nodes that do not come, and begins, stops or ends a roll. To be called after all pools have observed their members. */
     public void judge(LongUnaryOperator strangers, boolean allReported, List<Demand> demands, long now) {
-        roster.spare(strangers, allReported, now);
+        roster.spare(strangers, allReported && !line.isInDoubt(), now);
         if (!isOwn()) {
             retirements.roll.cancel(config); // the other autoscaler replaces the nodes
             roster.takeFailedStarts();

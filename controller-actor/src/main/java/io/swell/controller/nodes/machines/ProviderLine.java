@@ -50,8 +50,10 @@ public final class ProviderLine {
     private final Map<String, Boolean> told = new HashMap<>();
     private @Nullable Call underWay;
     private @Nullable NodeListing listing;
-    /** Why the provider is not called; empty if it is. */
-    private Optional<String> suspendedFor = Optional.empty();
+    /** Why another cluster may be using the machines; empty if none can. */
+    private String doubt = "";
+
+    private boolean isSuspended;
 
     private long pollMicros;
     private long listings;
@@ -76,17 +78,22 @@ public final class ProviderLine {
         return isSuspended() ? Optional.empty() : Optional.ofNullable(listing);
     }
 
-    /** Makes no call while there is a reason. */
-    public void suspend(Optional<String> why, long now) {
-        if (isSuspended() && why.isEmpty()) {
-            listing = null;
+    /** Makes no call while there is a reason, unless the pool may grow nevertheless. */
+    public void suspend(String why, boolean mayGrow, long now) {
+        if (isInDoubt() && why.isEmpty()) {
             roster.restartTimeouts(now);
         }
-        suspendedFor = why;
+        listing = isSuspended ? null : listing;
+        doubt = why;
+        isSuspended = isInDoubt() && !mayGrow;
     }
 
     public boolean isSuspended() {
-        return suspendedFor.isPresent();
+        return isSuspended;
+    }
+
+    boolean isInDoubt() {
+        return !doubt.isEmpty();
     }
 
     void pollEvery(long micros) {
@@ -237,9 +244,9 @@ public final class ProviderLine {
 
     public List<String> troubles() {
         if (isSuspended()) {
-            return suspendedFor.stream().toList();
+            return List.of(doubt);
         }
-        List<String> troubles = new ArrayList<>();
+        List<String> troubles = new ArrayList<>(isInDoubt() ? List.of(doubt) : List.of());
         failing.forEach((method, failure) -> troubles.add(
                 "the provider fails to " + method.name().toLowerCase(Locale.ROOT) + ": " + failure.cause()));
         return troubles;

@@ -95,6 +95,9 @@ public final class Roster {
         /** Whether its process has crashed with replicas in it, which says nothing of the next node. */
         private boolean crashedWithReplicas;
 
+        /** Whether the provider has reported the exit of its last process. */
+        private boolean hasExited;
+
         private long presumedMicros;
         /** Since when it has waited for the provider to end it. */
         private long toRemoveMicros = Long.MAX_VALUE;
@@ -173,6 +176,14 @@ public final class Roster {
 
         public boolean isSpared() {
             return isSpared;
+        }
+
+        /** Whether it runs outside the cluster, and was or may have been a member. */
+        public boolean mayServe() {
+            boolean wasMember = stage == Stage.LOST
+                    || stage == Stage.LEFT
+                    || (stage == Stage.ORDERED && origin == Origin.INHERITED);
+            return wasMember && host == null && runs() && !hasExited && !isGoing() && !isSurge();
         }
 
         private boolean isDoubtful() {
@@ -282,6 +293,9 @@ public final class Roster {
             } else if (host != null) {
                 reportedEnded.put(host.process(), now);
             }
+            if (entry != null && !knownExits.contains(exit)) {
+                entry.hasExited = true;
+            }
             if (entry != null && entry.stage != Stage.ORDERED && exit.isCrash() && !knownExits.contains(exit)) {
                 entry.crashedWithReplicas |=
                         entry.host != null && !entry.host.replicas().isEmpty();
@@ -348,6 +362,7 @@ public final class Roster {
                 }
             }
             entry.host = host;
+            entry.hasExited &= host == null || !isAlive(host) || reportedEnded.containsKey(host.process());
             entry.isShared = claims.getOrDefault(entry.id(), 0) > 1;
             advance(entry, now);
         }
@@ -467,7 +482,7 @@ public final class Roster {
 
     /**
      * Stops counting on nodes and orders that are overdue, and gives them up after {@code start-timeout}. A lost node is given up as soon
-     * as it is overdue, since its machine has started already.
+     * as it is overdue, since its machine has started already. A machine that may be serving is left to {@link LostMachines}.
      *
      * @param problem of the listing
      */
@@ -498,12 +513,17 @@ public final class Roster {
                 backoff.ranOut(startTimes.usualMicros(), now);
             }
         }
-        if (!entry.isSpared && (age >= timeoutMicros || (entry.isOverdue && entry.stage == Stage.LOST))) {
+        if (isGivenUp(entry, now) && !entry.mayServe()) {
             entry.dismiss();
             if (entry.stage == Stage.ORDERED) {
                 failed(entry.id(), "node " + entry.id() + " did not join within start-timeout" + why, now);
             }
         }
+    }
+
+    boolean isGivenUp(Entry entry, long now) {
+        return !entry.isSpared
+                && (now - entry.sinceMicros >= timeoutMicros || (entry.isOverdue && entry.stage == Stage.LOST));
     }
 
     /** Gives each node that has no process in the cluster the whole timeout again. */

@@ -94,6 +94,9 @@ public final class Removals {
                 .filter(node -> allReported && mayClose(node.room()))
                 .forEach(node ->
                         close(node.room(), node.destinations(), node.room().has(Trait.EVICTS)));
+        boolean awaitsNode = layout.pools().stream()
+                .flatMap(pool -> layout.growth(pool).expected().stream())
+                .anyMatch(room -> room.neededFor().isPresent());
         for (Pool pool : layout.pools()) {
             closeSurplus(pool, consolidation.surplus(pool));
             if (!pool.line.isSuspended()) {
@@ -101,6 +104,8 @@ public final class Removals {
             }
             Growth growth = layout.growth(pool);
             pool.withdraw(Growth.unneeded(growth.coming), Growth.unneeded(growth.doubtful), maySave, now);
+            boolean isShort = Growth.unneeded(growth.doubtful) < growth.doubtful.size() || !growth.denied.isEmpty();
+            pool.lost.terminateNext(awaitsNode, isShort, now);
             pool.line.next(growth.added.size(), pool.isOwn(), now).ifPresent(commands::add);
         }
         return commands;
