@@ -7,10 +7,17 @@ import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.javadsl.Adapter;
+import io.swell.controller.nodes.machines.NodeCommand.Call;
+import io.swell.controller.nodes.machines.ProviderAnswer;
 import io.swell.provider.NodeProvider;
 import io.swell.shared.config.NodePoolConfig;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Starts and holds the {@link ProviderActor} of each pool in this process. */
 public final class ProviderActors implements Extension {
@@ -31,6 +38,20 @@ public final class ProviderActors implements Extension {
 
     public static ProviderActors get(ActorSystem<?> system) {
         return system.registerExtension(ID);
+    }
+
+    /** Lists the pools, and changes nothing. */
+    public CompletionStage<ListedMachines> list(List<NodePoolConfig> pools) {
+        List<CompletableFuture<ProviderAnswer>> answers = new ArrayList<>();
+        for (NodePoolConfig pool : pools) {
+            CompletableFuture<ProviderAnswer> answer = new CompletableFuture<>();
+            Call onlyList = new Call(pool.name(), OptionalInt.empty(), OptionalInt.empty(), List.of(), Map.of());
+            of(pool).tell(new ProviderActor.Request(onlyList, pool, answer::complete));
+            answers.add(answer);
+        }
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+                .thenApply(all -> ListedMachines.of(
+                        answers.stream().map(CompletableFuture::join).toList()));
     }
 
     /**
