@@ -79,7 +79,8 @@ final class NodeOrders {
         if (scaler.planner().hasPools() && isLastAndEnds()) {
             scaler.planner().clusterEnds();
         }
-        scaler.planner().suspend(gate.doubt(), false, nowMicros);
+        PoolGate.Permit permit = gate.permit();
+        scaler.planner().suspend(permit.doubt(), permit.mayGrow(), nowMicros);
         List<NodeCommand> commands = scaler.plan(nowMicros);
         commands.forEach(this::send);
         scaler.planner().takeEnded().forEach(this::remove);

@@ -65,11 +65,14 @@ abstract class OperatorCommand extends Subcommand {
     @Command(
             name = "lost",
             description = {
-                "Declare controller nodes lost for good.",
+                "Declare nodes lost for good.",
                 "The others then form a cluster and scale its pools without them. Make sure that they no longer run."
             })
     static final class Lost extends OperatorCommand {
-        @Parameters(paramLabel = "NODE", arity = "1..*", description = "Host and port, such as node2:25520.")
+        @Parameters(
+                paramLabel = "NODE",
+                arity = "1..*",
+                description = "Host and port, such as node2:25520, or a machine as pool/id.")
         private List<String> nodes = List.of();
 
         @Mixin
@@ -78,7 +81,10 @@ abstract class OperatorCommand extends Subcommand {
         @Override
         OperatorRequest request(Flags flags) {
             nodes.forEach(node -> flags.require(
-                    node.matches("[^/@]+:\\d+"), "NODE", "must be host and port, such as node2:25520", node));
+                    node.matches("[^/@]+:\\d+|[^/@:]+/.+"),
+                    "NODE",
+                    "must be host and port, such as node2:25520, or pool/id",
+                    node));
             return OperatorRequest.lost(nodes, why.read(flags));
         }
     }

@@ -84,7 +84,7 @@ public record OperatorRequest(String path, Optional<String> order, AnswerText te
             LostNodes answer = NodeAnswers.read(json, LostNodes.class);
             return List.of(
                     "lost for good: " + String.join(", ", answer.lost()),
-                    "controller nodes that count: " + String.join(", ", answer.voters()),
+                    "nodes that count: " + String.join(", ", answer.voters()),
                     answer.hasMajority()
                             ? "most of them are in this cluster"
                             : "node pools wait until most of them are in one cluster");

@@ -356,7 +356,7 @@ class RootCommandTest {
             value = {
                 "status Echo ! NAME must be 1 to 63 lower-case letters, digits or hyphens, starting with a letter or"
                         + " digit, was: Echo",
-                "lost node2 ! NODE must be host and port, such as node2:25520, was: node2",
+                "lost node2 ! NODE must be host and port, such as node2:25520, or pool/id, was: node2",
                 "scale echo many ! REPLICAS must be a whole number from 0 to 100000, was: many",
                 "scale echo 2 --for 30 ! --for must be a duration from 1s to 366d, such as 30m, was: 30",
                 "pause echo --for 400d ! --for must be a duration from 1s to 366d, such as 30m, was: 400d",

@@ -6,10 +6,21 @@ import akka.actor.typed.ExtensionId;
 import java.util.function.Supplier;
 
 /**
- * Lets a controller use the node providers only while its cluster has a majority of the controller nodes. The controller of a second
+ * Lets a controller terminate machines only while its cluster has a majority. The controller of a second
  * cluster would find the machines of the real one in a provider's list, miss them among its members, and end them.
  */
 public final class PoolGate implements Extension {
+
+    /**
+     * What the controller may do with its pools.
+     *
+     * @param doubt why this cluster may not be the only one; empty if it is proved to be
+     * @param mayGrow whether machines may be added nevertheless
+     */
+    public record Permit(String doubt, boolean mayGrow) {
+
+        public static final Permit ALL = new Permit("", true);
+    }
 
     private static final ExtensionId<PoolGate> ID = new ExtensionId<>() {
         @Override
@@ -18,7 +29,7 @@ public final class PoolGate implements Extension {
         }
     };
 
-    private volatile Supplier<String> doubt = () -> "";
+    private volatile Supplier<Permit> permit = () -> Permit.ALL;
 
     private PoolGate() {}
 
@@ -27,16 +38,15 @@ public final class PoolGate implements Extension {
     }
 
     /**
-     * Names the source of {@link #doubt}. A node does so before it starts its controller.
+     * Names the source of {@link #permit}. A node does so before it starts its controller.
      *
      * @param source is called in each turn of the controller, on its thread
      */
-    public void guardWith(Supplier<String> source) {
-        doubt = source;
+    public void guardWith(Supplier<Permit> source) {
+        permit = source;
     }
 
-    /** Why this cluster may not be the only one; empty if it is proved to be. */
-    public String doubt() {
-        return doubt.get();
+    public Permit permit() {
+        return permit.get();
     }
 }

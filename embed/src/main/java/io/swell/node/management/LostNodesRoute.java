@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * {@code POST /lost-nodes}: declares controller nodes lost for good. The node that is asked answers itself, since there may be no
+ * {@code POST /lost-nodes}: declares nodes lost for good. The node that is asked answers itself, since there may be no
  * controller until it has.
  *
  * @param nodes {@code "nodes": ["node2:25520"]}

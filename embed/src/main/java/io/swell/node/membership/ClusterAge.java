@@ -1,7 +1,7 @@
 package io.swell.node.membership;
 
 /**
- * Breaks the tie between two clusters with the same seed nodes when neither has the {@link Quorum}: the younger cluster gives up. Both
+ * Breaks the tie between two clusters with the same seed nodes when both or neither have a {@link Majority}: the younger cluster gives up. Both
  * compute the same, since the time at which a cluster was formed does not change, unlike its size.
  *
  * <p>A cluster without a reachable controller node counts as younger than all others.

@@ -1,23 +1,18 @@
 package io.swell.node.membership;
 
-import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
 import io.swell.controller.pools.PoolGate;
-import io.swell.node.membership.Downing.Voters;
 import io.swell.node.remoting.MovedHosts;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.protocol.SeedCommand;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,27 +33,21 @@ public final class ClusterFormation extends ExtensionId<ClusterFormation.Started
         /** Null in a system that Swell refuses. */
         private final @Nullable ActorRef<SeedCommand> actor;
 
-        private final Supplier<Voters<Address>> voters;
-
-        private Started(@Nullable ActorRef<SeedCommand> actor, Supplier<Voters<Address>> voters) {
+        private Started(@Nullable ActorRef<SeedCommand> actor) {
             this.actor = actor;
-            this.voters = voters;
         }
 
-        Voters<Address> voters() {
-            return voters.get();
-        }
-
-        /** Asks the process at that address whether it is in a cluster. */
-        void ask(Address node, ActorRef<SeedCommand> replyTo) {
-            Objects.requireNonNull(actor).tell(new SeedNodes.AskFor(node, replyTo));
+        void protectSingletons() {
+            if (actor != null) {
+                actor.tell(SeedNodes.Signal.SINGLETONS_FOUND);
+            }
         }
 
         /**
-         * Declares controller nodes lost for good, so that a majority is counted without them. This node need not be in a cluster; if
+         * Declares nodes lost for good, so that a majority is counted without them. This node need not be in a cluster; if
          * it is, it tells the other controller nodes.
          *
-         * @param nodes as {@code host:port}
+         * @param nodes as {@code host:port}, or machines as {@code pool/id}
          * @return fails with {@link io.swell.shared.input.BadInput} if one of them is not missing
          */
         public CompletionStage<LostNodes> declareLost(List<String> nodes) {
@@ -77,23 +66,21 @@ public final class ClusterFormation extends ExtensionId<ClusterFormation.Started
 
     @Override
     public Started createExtension(ActorSystem<?> system) {
-        AtomicReference<Voters<Address>> voters = new AtomicReference<>(new Voters<>(Set.of(), false));
+
         if (!system.classicSystem().settings().HasCluster()) {
-            return new Started(null, voters::get); // Swell refuses such a system in one line
+            return new Started(null); // Swell refuses such a system in one line
         }
         try {
-            SeedNodes.Settings settings =
-                    SeedNodes.Settings.of(system.settings().config());
+            MembershipSettings settings =
+                    MembershipSettings.of(system.settings().config());
             if (settings.isSwells()) {
                 MovedHosts.watch(system);
             }
-            PoolGate.get(system).guardWith(() -> VoterWatch.UNCONFIRMED); // until the actor has started
-            return new Started(
-                    system.systemActorOf(SeedNodes.create(settings, voters::set), SeedNodes.NAME, Props.empty()),
-                    voters::get);
+            PoolGate.get(system).guardWith(() -> PoolLease.NONE.at(0)); // until the actor has started
+            return new Started(system.systemActorOf(SeedNodes.create(settings), SeedNodes.NAME, Props.empty()));
         } catch (InvalidConfiguration e) {
             LOG.debug("Swell refuses this configuration when it starts.", e);
-            return new Started(null, voters::get);
+            return new Started(null);
         }
     }
 }

@@ -40,7 +40,8 @@ final class Contacts {
                                 Map.Entry::getKey, attempt -> attempt.getValue().join())));
     }
 
-    private static Contact connect(Address node) {
+    /** Blocks for up to a second. */
+    static Contact connect(Address node) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(
                     new InetSocketAddress(

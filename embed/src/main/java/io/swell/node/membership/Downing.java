@@ -1,58 +1,58 @@
 package io.swell.node.membership;
 
-import io.swell.node.membership.Founding.Contact;
+import io.swell.node.membership.MemberView.Node;
+import io.swell.node.membership.MemberView.Report;
+import io.swell.node.membership.RollCall.Inquiry;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Decides which unreachable members are downed, so that Akka removes them. A downed node exits, and it runs the user's application. Calls
- * avoid a silent node within a second anyway, and {@link Quorum} protects the pools. So this class can be patient:
+ * Decides which unreachable members are downed, so that Akka removes them. A downed node loses its replicas and running calls. Calls avoid a
+ * silent node within a second anyway, so this class can be patient:
  *
  * <ol>
  *   <li>A member that is proved to have ended is downed immediately.
- *   <li>A side without a majority of the controller nodes downs no other member, and not itself. It goes on working, and waits.
+ *   <li>A side without a {@link Majority} downs no other member. It goes on working, and that time counts against no member.
  *   <li>The majority downs a member whose port has refused connections for some seconds, or that has been silent for much longer.
- *   <li>If two members that both answer cannot reach each other for as long, the less important one is downed. Akka admits and removes
- *       no member until then.
+ *   <li>If two members that both answer cannot reach each other for as long, the less important one is downed.
  * </ol>
  *
- * <p>One member of each side decides. It asks the unreachable members and the controller nodes itself, since Akka's reachability does not
- * tell a dead node from a broken link. Time is counted in ticks of one second, so a pause of the deciding node counts against no other.
- *
- * <p>A program's own singletons and shards must never run on two sides. A node that has some is therefore not patient: it decides too,
- * and downs itself if it has no majority. The other side starts them anew only after the removal margin, which is longer.
- *
- * @param <N> an address
+ * <p>One member of each side decides. A node with singletons or shards of the program also downs itself if it has no majority. The other
+ * side starts them anew only after the removal margin, which is longer.
  */
-final class Downing<N> {
-
-    /** An answer shows for so many ticks that its sender is on this side. */
-    private static final int FRESH = 3;
+final class Downing {
 
     /**
      * The ticks until a member is downed.
      *
      * @param dead if its port refuses connections
      * @param silent if it does not answer, or has a broken link
-     * @param silentController if it is a controller node without replicas and does not answer
+     * @param inTheWay if it has no replicas, does not answer, and holds up a fail-over or another member
+     * @param singletons if singletons or shards wait for it
      */
-    record Patience(int dead, int silent, int silentController) {}
+    record Patience(int dead, int silent, int inTheWay, int singletons) {}
 
     /** Why a member is downed. */
     enum Cause {
         REPLACED("another process answers at its address"),
-        UNLISTED("the platform no longer lists its host"),
+        UNLISTED("the platform no longer lists its host, or a new process runs there"),
+        LOST("an operator has declared it lost"),
         DEAD("its port refuses connections"),
         SILENT("it does not answer"),
         BROKEN_LINK("it and another member cannot reach each other"),
-        NO_MAJORITY("it has singletons or shards, and most controller nodes do not answer it");
+        NO_MAJORITY("it has singletons or shards, and most nodes do not answer it"),
+        QUARANTINED("another member has quarantined it, and most nodes do not answer it"),
+        REMOVED("the cluster has removed it while it was paused or cut off"),
+        UNKNOWN("the other members have not learned that it has joined");
 
         final String words;
 
@@ -61,324 +61,152 @@ final class Downing<N> {
         }
     }
 
-    enum Status {
-        UP,
-        DOWN,
-        /** Joining or exiting. */
-        CHANGING
-    }
-
-    record Node<N>(N address, long uid, boolean isController, boolean hasReplicas, Status status) {
-
-        boolean isDown() {
-            return status == Status.DOWN;
-        }
-
-        /** Of the two ends of a broken link, the one of lower rank is downed. */
-        int rank() {
-            return (isController ? 2 : 0) + (hasReplicas ? 1 : 0);
-        }
-    }
-
-    /** A member's failure detector misses another member. */
-    record Report<N>(N observer, N subject) {}
-
-    /**
-     * The controller nodes among which a majority is counted, whether they are members or not.
-     *
-     * @param haveFixedAddresses whether they return at their addresses. Otherwise one that has ended no longer counts
-     */
-    record Voters<N>(Set<N> addresses, boolean haveFixedAddresses) {}
-
-    /**
-     * The cluster as this node sees it.
-     *
-     * @param members in order of address
-     */
-    record View<N>(List<Node<N>> members, Set<Report<N>> reports, Voters<N> voters) {}
-
-    /**
-     * What to do after a tick.
-     *
-     * @param toAsk members whose answers are to be passed to {@link #answered}
-     * @param toConnect those of them whose ports are to be tried, for {@link #connected}
-     * @param lacksMajority whether this node decides, and has had to wait for some time
-     */
-    record Verdict<N>(Map<N, Cause> toDown, Set<N> toAsk, Set<N> toConnect, boolean lacksMajority) {}
-
-    /** What this node has found out about one member. */
-    private static final class Inquiry {
-        final long uid;
-        int silentTicks;
-        int refusedTicks;
-        boolean hasAnswered;
-        boolean isRefused;
-        boolean wasCutOff;
-        boolean hasHealed;
-        boolean isReplaced;
-        boolean isUnlisted;
-
-        /** Counts down from the last answer of a new process at the address that is in no cluster yet. */
-        int successorWaits;
-
-        Inquiry(long uid) {
-            this.uid = uid;
-        }
-
-        boolean isHere() {
-            return hasAnswered && silentTicks <= FRESH;
-        }
-
-        boolean hasEnded() {
-            return isReplaced || isUnlisted;
-        }
-
-        void tick() {
-            silentTicks++;
-            refusedTicks = isRefused ? refusedTicks + 1 : 0;
-            successorWaits = Math.max(0, successorWaits - 1);
-        }
-    }
-
-    private final N self;
-    private final Map<N, Inquiry> inquiries = new HashMap<>();
-    private final Map<Report<N>, Integer> brokenTicks = new HashMap<>();
-    private Patience patience;
-    private boolean hasSingletons;
+    private final String self;
+    private final Patience patience;
+    private final RollCall roll;
+    private final Profiles profiles;
+    private final Electorate electorate;
+    private final Map<Report, Integer> brokenTicks = new HashMap<>();
     private int ticksWithoutMajority;
     private int ticksWithMajority;
 
-    Downing(N self, Patience patience) {
+    Downing(String self, Patience patience, RollCall roll, Profiles profiles, Electorate electorate) {
         this.self = self;
         this.patience = patience;
-    }
-
-    /** This node has singletons or shards of the program. From now on it waits only so many ticks, for others and for a majority. */
-    void protectSingletons(int ticks) {
-        hasSingletons = true;
-        int silent = Math.max(ticks, patience.dead());
-        patience = new Patience(patience.dead(), silent, silent);
-    }
-
-    /** A process at that address has answered. */
-    void answered(N address, long uid, boolean isInCluster) {
-        Inquiry inquiry = inquiries.get(address);
-        if (inquiry == null) {
-            return;
-        }
-        inquiry.isRefused = false;
-        if (uid == inquiry.uid) {
-            inquiry.hasAnswered = true;
-            inquiry.silentTicks = 0;
-        } else {
-            inquiry.isReplaced = true;
-            inquiry.successorWaits = isInCluster ? 0 : FRESH + 1;
-        }
-    }
-
-    /**
-     * When a cut network heals, the member's silence is counted anew, once. TCP doubles its pauses during the cut, so the old connections
-     * may stay silent for as long again.
-     */
-    void connected(N address, Contact contact) {
-        Inquiry inquiry = inquiries.get(address);
-        if (inquiry == null) {
-            return;
-        }
-        inquiry.isRefused = contact == Contact.REFUSED;
-        inquiry.wasCutOff |= contact == Contact.UNREACHABLE;
-        if (contact == Contact.SILENT && inquiry.wasCutOff && !inquiry.hasHealed) {
-            inquiry.hasHealed = true;
-            inquiry.hasAnswered = false;
-            inquiry.silentTicks = 0;
-        }
-    }
-
-    /** The platform has no host with that address. */
-    void unlisted(N address) {
-        Inquiry inquiry = inquiries.get(address);
-        if (inquiry != null) {
-            inquiry.isUnlisted = true;
-        }
-    }
-
-    /** To be called every second. */
-    Verdict<N> tick(View<N> view) {
-        Set<N> reported = view.reports().stream().map(Report::subject).collect(Collectors.toSet());
-        if (reported.isEmpty() || !(hasSingletons || decides(view, reported))) {
-            inquiries.clear();
-            brokenTicks.clear();
-            ticksWithoutMajority = 0;
-            ticksWithMajority = 0;
-            return new Verdict<>(Map.of(), Set.of(), Set.of(), false);
-        }
-        inquire(view, reported);
-        boolean hasMajority = hasMajority(view, reported);
-        ticksWithoutMajority = hasMajority ? 0 : ticksWithoutMajority + 1;
-        ticksWithMajority = hasMajority ? ticksWithMajority + 1 : 0;
-
-        Map<N, Cause> toDown = new LinkedHashMap<>();
-        for (Node<N> member : view.members()) {
-            Inquiry inquiry = inquiries.get(member.address());
-            if (inquiry == null || member.isDown() || !reported.contains(member.address())) {
-                continue;
-            }
-            int silence =
-                    member.isController() && !member.hasReplicas() ? patience.silentController() : patience.silent();
-            // A voter of this side may have confirmed a controller on another side until just now. That proof must
-            // lapse first.
-            boolean mayDown = ticksWithMajority >= (member.isController() ? patience.dead() : 1);
-            if (inquiry.hasEnded()) {
-                toDown.put(member.address(), inquiry.isReplaced ? Cause.REPLACED : Cause.UNLISTED);
-            } else if (mayDown && inquiry.refusedTicks >= patience.dead()) {
-                toDown.put(member.address(), Cause.DEAD);
-            } else if (mayDown && inquiry.silentTicks >= silence) {
-                toDown.put(member.address(), Cause.SILENT);
-            }
-        }
-        countBrokenLinks(view, hasMajority);
-        endsOfBrokenLinks(view).forEach(end -> toDown.put(end, Cause.BROKEN_LINK));
-        if (hasSingletons && ticksWithoutMajority > patience.silent()) {
-            toDown.put(self, Cause.NO_MAJORITY);
-        }
-        Set<N> toConnect = new HashSet<>(inquiries.keySet());
-        toConnect.removeIf(address -> !reported.contains(address) || isHere(address));
-        return new Verdict<>(toDown, Set.copyOf(inquiries.keySet()), toConnect, ticksWithoutMajority > patience.dead());
+        this.roll = roll;
+        this.profiles = profiles;
+        this.electorate = electorate;
     }
 
     /** A member that all others reach comes first: at one end of a broken link, it would take the other end for dead. */
-    private boolean decides(View<N> view, Set<N> reported) {
-        Comparator<Node<N>> order = Comparator.comparing(
-                        (Node<N> member) -> view.reports().contains(new Report<>(self, member.address())))
-                .thenComparing(member -> reported.contains(member.address()))
+    boolean decides(MemberView view) {
+        Comparator<Node> order = Comparator.comparing(
+                        (Node member) -> view.reports().contains(new Report(self, member.address())))
+                .thenComparing(member -> view.isUnreachable(member.address()))
                 .thenComparing(member -> !member.isController());
         return view.members().stream()
-                .filter(member -> !member.isDown())
+                .filter(Node::isActive)
                 .sorted(order)
                 .limit(1)
                 .anyMatch(member -> member.address().equals(self));
     }
 
-    /** The controller nodes are asked too, since in a large cluster the reports about another side take long to be complete. */
-    private void inquire(View<N> view, Set<N> reported) {
-        Map<N, Inquiry> before = new HashMap<>(inquiries);
-        inquiries.clear();
-        for (Node<N> member : view.members()) {
-            N address = member.address();
-            if (!address.equals(self) && (member.isController() || reported.contains(address))) {
-                Inquiry inquiry = before.get(address);
-                if (inquiry != null && inquiry.uid == member.uid()) {
-                    inquiry.tick();
-                } else {
-                    inquiry = new Inquiry(member.uid());
-                }
-                inquiries.put(address, inquiry);
-            }
-        }
+    /** All members are reachable, or this node has no reason to ask. */
+    void rest() {
+        brokenTicks.clear();
+        ticksWithoutMajority = 0;
+        ticksWithMajority = 0;
     }
 
-    /**
-     * A voter that is downed counts for the other side until it is removed. Otherwise a node that was cut off could down one of three
-     * voters, and then one of two.
-     */
-    private boolean hasMajority(View<N> view, Set<N> reported) {
-        Set<N> voters = new HashSet<>(view.voters().addresses());
-        if (!view.voters().haveFixedAddresses()) {
-            voters.removeIf(voter -> is(voter, Inquiry::hasEnded));
-        }
-        if (voters.isEmpty()) {
-            // New controller nodes cannot become voters while the cluster has unreachable members.
-            view.members().stream()
-                    .filter(member -> member.isController() && !member.isDown())
-                    .map(Node::address)
-                    .forEach(voters::add);
-            voters.removeIf(voter -> is(voter, Inquiry::hasEnded));
-        }
-        Set<N> here = new HashSet<>();
-        for (Node<N> member : view.members()) {
-            N address = member.address();
-            // A new process waits to join until the old one is removed. Both sides may count it, which singletons do
-            // not allow.
-            boolean hasReturned = !hasSingletons && is(address, inquiry -> inquiry.successorWaits > 0);
-            if (voters.contains(address) && (hasReturned || (!member.isDown() && isHere(address)))) {
-                here.add(address);
-            }
-        }
-        boolean isTie = 2 * here.size() == voters.size() && !voters.isEmpty();
-        return isTie ? winsTie(view, reported, voters, here) : 2 * here.size() > voters.size();
+    /** True for one tick, when this side has been without a majority for some seconds. */
+    boolean beginsToWait() {
+        return ticksWithoutMajority == patience.dead() + 1;
     }
 
-    /**
-     * The side with more members wins, and of equal sides the one with the first voter. The other side may not know of a member that is
-     * still joining, so that counts only against this side.
-     */
-    private boolean winsTie(View<N> view, Set<N> reported, Set<N> voters, Set<N> votersHere) {
-        int lead = 0;
-        for (Node<N> member : view.members()) {
-            if (member.isDown() || (reported.contains(member.address()) && !isHere(member.address()))) {
-                lead--;
-            } else if (member.status() == Status.UP) {
-                lead++;
+    /** The members to down. To be called every second while the roll is called. */
+    Map<String, Cause> tick(MemberView view, boolean hasMajority, boolean isQuarantined) {
+        ticksWithoutMajority = hasMajority ? 0 : ticksWithoutMajority + 1;
+        ticksWithMajority = hasMajority ? ticksWithMajority + 1 : 0;
+        countBrokenLinks(view, hasMajority);
+
+        Map<String, Cause> toDown = new LinkedHashMap<>();
+        if (decides(view)) {
+            List<Node> missing = view.members().stream()
+                    .filter(member -> view.isUnreachable(member.address()) && !roll.answers(member.address()))
+                    .toList();
+            boolean singletonsWait =
+                    missing.stream().anyMatch(member -> profiles.of(member).hasSingletons());
+            boolean othersWait = view.hasPendingChange();
+            for (Node member : missing) {
+                int silence = singletonsWait ? patience.singletons() : permittedSilence(member, othersWait);
+                roll.about(member.address())
+                        .filter(inquiry -> !member.isDown())
+                        .flatMap(inquiry -> cause(member, inquiry, silence))
+                        .ifPresent(cause -> toDown.put(member.address(), cause));
             }
+            endsOfBrokenLinks(view).forEach(end -> toDown.put(end, Cause.BROKEN_LINK));
         }
-        return lead != 0
-                ? lead > 0
-                : view.members().stream()
-                        .map(Node::address)
-                        .filter(voters::contains)
-                        .limit(1)
-                        .anyMatch(votersHere::contains);
+        if (profiles.own().hasSingletons() && ticksWithoutMajority > patience.singletons()) {
+            toDown.put(self, Cause.NO_MAJORITY);
+        } else if (isQuarantined && ticksWithoutMajority > patience.dead()) {
+            toDown.put(self, Cause.QUARANTINED);
+        }
+        return toDown;
+    }
+
+    private int permittedSilence(Node member, boolean othersWait) {
+        if (member.isController() && !member.hasReplicas()) {
+            return patience.inTheWay();
+        }
+        return othersWait && !member.hasReplicas()
+                ? Math.min(patience.inTheWay(), patience.silent())
+                : patience.silent();
+    }
+
+    private Optional<Cause> cause(Node member, Inquiry inquiry, int silence) {
+        if (electorate.lost().contains(member.address())) {
+            return Optional.of(Cause.LOST);
+        }
+        if (inquiry.isUnlisted()) {
+            return Optional.of(Cause.UNLISTED);
+        }
+        // A successor in another cluster votes there. A minority that dropped such members would become a majority.
+        if (inquiry.isReplaced() && (inquiry.successorWaits() || ticksWithMajority > 0)) {
+            return Optional.of(Cause.REPLACED);
+        }
+        if (Math.min(inquiry.refusedTicks(), ticksWithMajority) >= patience.dead()) {
+            return Optional.of(Cause.DEAD);
+        }
+        return Math.min(inquiry.silentTicks(), ticksWithMajority) >= silence
+                ? Optional.of(Cause.SILENT)
+                : Optional.empty();
     }
 
     /** A link counts as broken only while both its ends answer. The reports of a node that has died say nothing about the others. */
-    private void countBrokenLinks(View<N> view, boolean hasMajority) {
-        Set<N> connected = view.members().stream()
-                .filter(member -> !member.isDown())
-                .map(Node::address)
-                .filter(address -> isHere(address) || !inquiries.containsKey(address))
-                .collect(Collectors.toSet());
-        Set<Report<N>> broken = view.reports().stream()
-                .filter(link ->
-                        hasMajority && connected.contains(link.observer()) && connected.contains(link.subject()))
+    private void countBrokenLinks(MemberView view, boolean hasMajority) {
+        Predicate<String> answers =
+                end -> roll.answers(end) && view.at(end).filter(Node::isActive).isPresent();
+        Set<Report> broken = view.reports().stream()
+                .filter(link -> hasMajority && answers.test(link.observer()) && answers.test(link.subject()))
                 .collect(Collectors.toSet());
         brokenTicks.keySet().retainAll(broken);
         broken.forEach(link -> brokenTicks.merge(link, 1, Integer::sum));
     }
 
+    /** A quarantine never ends, so waiting would gain nothing. */
+    private int permittedBreak(Report link) {
+        boolean isQuarantined = Stream.of(link.observer(), link.subject())
+                .flatMap(end -> roll.about(end).stream())
+                .anyMatch(Inquiry::isQuarantined);
+        return isQuarantined ? patience.dead() : patience.silent();
+    }
+
     /** Of each link that is overdue, the end of lower rank; of equal ones, the end with more broken links, or the higher address. */
-    private Set<N> endsOfBrokenLinks(View<N> view) {
-        Set<Report<N>> overdue = new HashSet<>(brokenTicks.keySet());
-        overdue.removeIf(link -> brokenTicks.getOrDefault(link, 0) < patience.silent());
+    private Set<String> endsOfBrokenLinks(MemberView view) {
+        Set<Report> overdue = new HashSet<>(brokenTicks.keySet());
+        overdue.removeIf(link -> brokenTicks.getOrDefault(link, 0) < permittedBreak(link));
         if (overdue.isEmpty()) {
             return Set.of();
         }
-        Map<N, Integer> links = new HashMap<>();
-        for (Report<N> link : brokenTicks.keySet()) {
+        Map<String, Integer> links = new HashMap<>();
+        for (Report link : brokenTicks.keySet()) {
             links.merge(link.observer(), 1, Integer::sum);
             links.merge(link.subject(), 1, Integer::sum);
         }
-        List<N> mostImportantFirst = view.members().stream()
-                .sorted(Comparator.comparing((Node<N> member) -> -member.rank())
+        List<String> mostImportantFirst = view.members().stream()
+                .sorted(Comparator.comparing((Node member) -> !member.isController())
+                        .thenComparing(member -> !member.hasReplicas())
                         .thenComparing(member -> links.getOrDefault(member.address(), 0)))
                 .map(Node::address)
                 .toList();
-        Set<N> ends = new HashSet<>();
+        Set<String> ends = new HashSet<>();
         for (int place = mostImportantFirst.size() - 1; place >= 0; place--) {
-            N end = mostImportantFirst.get(place);
+            String end = mostImportantFirst.get(place);
             if (overdue.removeIf(
                     link -> link.observer().equals(end) || link.subject().equals(end))) {
                 ends.add(end);
             }
         }
         return ends;
-    }
-
-    private boolean isHere(N address) {
-        return address.equals(self) || is(address, Inquiry::isHere);
-    }
-
-    private boolean is(N address, Predicate<Inquiry> condition) {
-        Inquiry inquiry = inquiries.get(address);
-        return inquiry != null && condition.test(inquiry);
     }
 }

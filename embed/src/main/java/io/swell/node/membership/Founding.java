@@ -1,42 +1,43 @@
 package io.swell.node.membership;
 
+import io.swell.controller.pools.ListedMachines;
+import io.swell.node.membership.Majority.Kind;
+import io.swell.node.membership.Majority.Presence;
+import io.swell.node.membership.Majority.Voter;
+import io.swell.shared.protocol.SeedCommand.Profile;
+import io.swell.shared.protocol.SeedCommand.Standing;
+import io.swell.shared.protocol.SeedCommand.TellCluster;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
- * Decides whether a seed node may form a cluster. Akka lets the first one do so after 5 seconds without an answer: if the
- * others are only busy, there are two clusters, and if the first one does not return after a stop of all nodes, there is none.
+ * Decides for a node outside any cluster whether it joins one, forms one, or waits. Akka lets the first seed node form one after 5 seconds
+ * without an answer: if the others are only cut off, there are two clusters, and if the first one does not return, there is none.
  *
- * <p>Here the first seed node that runs forms the cluster, once it is sure that none is left:
- *
- * <ul>
- *   <li>No node is in a cluster. One that accepts connections but does not answer is busy or frozen, so it may be in one.
- *   <li>No other node has asked for it for some seconds. Nodes whose seed nodes have all gone ask for them every second.
- *   <li>Of the voters of this node's last cluster, at most half may still run: more would have kept it alive.
- *   <li>A seed node other than the first needs a majority of them, so that two parts of a network cannot both form one.
- * </ul>
- *
- * <p>A host that refuses connections runs no node, or is behind a firewall that rejects. The first seed node must assume the former to
- * start alone after a stop of all nodes, unless its last cluster went on without it. If it is wrong, its cluster has no {@link Quorum}.
- *
- * @param <N> an address
+ * <p>Here the first seed node that runs forms the cluster, on evidence that none is left. The nodes that wait to join must be a {@link
+ * Majority} against those that may still run one: the members that this node has saved, and the machines that the providers list. This
+ * node has no vote itself, since its last cluster may have removed it. It also listens for some seconds, because the members of a cluster
+ * without seed nodes ask for these every second.
  */
-final class Founding<N> {
+final class Founding {
 
-    /** What is known of another node. */
+    /** The result of opening a connection. */
     enum Contact {
-        IN_CLUSTER,
-        /** It runs, and is in no cluster. */
-        OUTSIDE,
-        /** It accepts connections, but does not answer. */
+        /** It is accepted. A node that still does not answer is busy or frozen. */
         SILENT,
-        /** Connections are refused: it does not run, or a firewall rejects them. */
+        /** The node does not run, or a firewall rejects connections. */
         REFUSED,
-        /** Its host does not answer: it does not run, or the network is cut. */
+        /** The host does not answer: it does not run, or the network is cut. */
         UNREACHABLE
     }
 
@@ -45,9 +46,9 @@ final class Founding<N> {
      *
      * @param first for the first seed node
      * @param other for another one in its place
-     * @param silent if a node is silent
+     * @param inDoubt if a node is silent or was outvoted, or a provider cannot list its machines
      */
-    record Patience(Duration first, Duration other, Duration silent) {
+    record Patience(Duration first, Duration other, Duration inDoubt) {
 
         /** As Akka would wait, by {@code akka.cluster.seed-node-timeout}. */
         static Patience of(Duration first) {
@@ -55,69 +56,192 @@ final class Founding<N> {
         }
     }
 
-    private final List<N> seeds;
-    private final N self;
-    private final List<N> formerVoters;
-    private final Set<Contact> mayRun;
-    private final Patience patience;
+    /** A node that has said nothing for so long is silent. */
+    private static final long ANSWER_HOLDS_MILLIS = 5_000;
+
+    private static final Profile SEED = Profile.of(true, false, "");
+    private static final Profile UNDESCRIBED = Profile.of(false, true, "");
+
+    private record Heard(boolean isInCluster, Profile profile, long atMillis) {}
+
+    private final String self;
+    private final MembershipSettings settings;
+    private final Map<String, Profile> saved;
+    private final Electorate electorate;
+    private final Map<String, Heard> heard = new TreeMap<>();
+    private final Map<String, Contact> contacts = new HashMap<>();
+    private Optional<ListedMachines> listing;
+    private String wayIn = "";
     private long sinceMillis = Long.MAX_VALUE;
 
-    /** Nodes that were declared lost count neither as seed nodes nor as voters. */
-    Founding(List<N> seeds, N self, LastCluster<N> last, Patience patience) {
-        this.seeds = seeds.stream().filter(seed -> !last.lost().contains(seed)).toList();
+    Founding(String self, MembershipSettings settings, LastCluster last, Electorate electorate) {
         this.self = self;
-        this.formerVoters = last.voters().stream()
-                .filter(voter -> !last.lost().contains(voter))
-                .toList();
-        this.mayRun = last.wasRemoved()
-                ? Set.of(Contact.SILENT, Contact.UNREACHABLE, Contact.REFUSED)
-                : Set.of(Contact.SILENT, Contact.UNREACHABLE);
-        this.patience = patience;
+        this.settings = settings;
+        this.saved = last.members();
+        this.electorate = electorate;
+        this.listing = settings.hasPools() ? Optional.empty() : Optional.of(ListedMachines.NONE);
+    }
+
+    /** The seed nodes and the saved members. */
+    Set<String> toAsk() {
+        Set<String> nodes = new TreeSet<>(settings.seeds());
+        nodes.addAll(saved.keySet());
+        nodes.remove(self);
+        return nodes;
+    }
+
+    void connected(String node, Contact contact) {
+        contacts.put(node, contact);
+    }
+
+    void listed(ListedMachines machines) {
+        listing = Optional.of(machines);
+    }
+
+    /** A saved machine's address may belong to an unrelated cluster by now, so it is a way in only if it asks for this node. */
+    void heard(TellCluster other, boolean hasAsked, long nowMillis) {
+        String node = other.answerer().address();
+        Profile expected = settings.seeds().contains(node) ? SEED : saved.getOrDefault(node, UNDESCRIBED);
+        if (other.members() == 0 || hasAsked || expected.isController()) {
+            Profile profile = other.standing().flatMap(Standing::profile).orElse(expected);
+            heard.put(node, new Heard(other.members() > 0, profile, nowMillis));
+        }
     }
 
     /**
-     * Whether to form a cluster now. To be called regularly while the node is in none.
-     *
-     * @param others all other seed nodes and former voters, and a member of a cluster that has asked for this node
+     * The member through which to join; empty for none. Seed nodes come first: another member may be one that the cluster has removed, and
+     * that does not know it yet.
      */
-    boolean isDue(Map<N, Contact> others, long nowMillis) {
-        if (!mayForm(others)) {
+    String wayIn(long nowMillis) {
+        heard.values().removeIf(last -> nowMillis - last.atMillis() > ANSWER_HOLDS_MILLIS);
+        wayIn = heard.keySet().stream()
+                .filter(node -> !waits(node))
+                .min(Comparator.comparing((String node) -> !settings.seeds().contains(node))
+                        .thenComparing(node -> !node.equals(wayIn)))
+                .orElse("");
+        return wayIn;
+    }
+
+    /** Whether to form a cluster now. To be called regularly. */
+    boolean isDue(long nowMillis) {
+        if (!wayIn(nowMillis).isEmpty()
+                || !isFirstThatRuns()
+                || listing.isEmpty()
+                || !awaited().isEmpty()) {
             sinceMillis = Long.MAX_VALUE;
             return false;
         }
         sinceMillis = Math.min(sinceMillis, nowMillis);
-        boolean isFirst = seeds.get(0).equals(self);
-        Duration wait = isFirst ? patience.first : patience.other;
-        if (others.containsValue(Contact.SILENT)) {
-            wait = patience.silent;
+        boolean isInDoubt = !listing.get().isComplete()
+                || toAsk().stream().anyMatch(node -> !waits(node) && contact(node) == Contact.SILENT)
+                || mayRun().values().stream().anyMatch(node -> node.hasSingletons() || !node.isController());
+        Patience patience = settings.founding();
+        Duration usual = isFirstSeed() ? patience.first() : patience.other();
+        boolean isDue = nowMillis - sinceMillis >= (isInDoubt ? patience.inDoubt() : usual).toMillis();
+        sinceMillis = isDue ? nowMillis : sinceMillis; // Akka needs a moment to form it
+        return isDue;
+    }
+
+    boolean isFirstThatRuns() {
+        return settings.seeds().stream()
+                .filter(seed -> seed.equals(self) || waits(seed))
+                .limit(1)
+                .anyMatch(self::equals);
+    }
+
+    /**
+     * The nodes and machines that keep this node from forming a cluster. Nodes outside pools may have returned at other addresses, and
+     * nothing would prove it. So they are not awaited once another node has got through to this one.
+     */
+    Set<String> awaited() {
+        List<Voter> voters = new ArrayList<>();
+        heard.forEach((node, last) -> {
+            if (waits(node)) {
+                voters.add(voter(node, last.profile()));
+            }
+        });
+        Map<String, Profile> against = mayRun();
+        if (voters.stream().anyMatch(voter -> !MemberView.shareHost(self, voter.name()))) {
+            against.entrySet()
+                    .removeIf(node -> !isAtStake(node.getValue())
+                            && !node.getValue().isController()
+                            && contact(node.getKey()) != Contact.SILENT);
         }
-        return nowMillis - sinceMillis >= wait.toMillis();
+        against.forEach((node, profile) -> voters.add(voter(node, profile)));
+        return Majority.isHere(voters, node -> waits(node) ? Presence.HERE : Presence.AWAY)
+                ? Set.of()
+                : against.keySet();
     }
 
-    /** The former voters that may still run, if they are enough to have kept the cluster alive. */
-    List<N> possibleCluster(Map<N, Contact> others) {
-        List<N> left = those(formerVoters, others, mayRun::contains);
-        return 2 * left.size() > formerVoters.size() ? left : List.of();
+    /** The nodes that have not answered and may be in a cluster: by address, or as {@code pool/id} if only a provider knows them. */
+    Map<String, Profile> mayRun() {
+        Map<String, Profile> nodes = new TreeMap<>();
+        Set<String> answering =
+                heard.values().stream().map(last -> last.profile().machine()).collect(Collectors.toSet());
+        Set<String> unanswered = new HashSet<>(machines().running());
+        unanswered.removeAll(answering);
+        saved.forEach((node, profile) -> {
+            boolean hasMoved = !profile.machine().isEmpty() && answering.contains(profile.machine());
+            unanswered.remove(profile.machine());
+            if (!hasMoved && mayRun(node, profile)) {
+                nodes.put(node, profile);
+            }
+        });
+        unanswered.removeAll(electorate.lost());
+        unanswered.forEach(machine -> nodes.put(machine, Profile.of(false, true, machine)));
+        // At the very first start, the first seed node begins alone. Any other needs a majority against the absent
+        // ones.
+        boolean isFirstStart = isFirstSeed() && unanswered.isEmpty();
+        settings.seeds().stream()
+                .filter(seed -> !isFirstStart || contact(seed) == Contact.SILENT)
+                .forEach(seed -> nodes.putIfAbsent(seed, SEED));
+        nodes.keySet()
+                .removeIf(node -> node.equals(self)
+                        || heard.containsKey(node)
+                        || electorate.lost().contains(node));
+        return nodes;
     }
 
-    private boolean mayForm(Map<N, Contact> others) {
-        int place = seeds.indexOf(self);
-        if (place < 0
-                || others.containsValue(Contact.IN_CLUSTER)
-                || !possibleCluster(others).isEmpty()) {
+    /** A refusal from another host may be a firewall's. It is believed only if a second cluster would do no harm. */
+    private boolean mayRun(String node, Profile profile) {
+        if (machines().covers(profile.machine()) && !machines().running().contains(profile.machine())) {
             return false;
         }
-        int silent = those(seeds, others, Contact.SILENT::equals).size();
-        int outside = those(seeds, others, Contact.OUTSIDE::equals).size();
-        boolean isFirstThatRuns =
-                those(seeds.subList(0, place), others, Contact.OUTSIDE::equals).isEmpty();
-        boolean hasMajority = 2 * (1 + outside) > seeds.size();
-        return isFirstThatRuns && 2 * silent <= seeds.size() && (place == 0 || hasMajority);
+        return contact(node) == Contact.REFUSED
+                ? isAtStake(profile) && !MemberView.shareHost(self, node)
+                : isAtStake(profile) || profile.isController() || profile.hasReplicas();
     }
 
-    private List<N> those(Collection<N> nodes, Map<N, Contact> others, Predicate<Contact> condition) {
-        return nodes.stream()
-                .filter(node -> !node.equals(self) && condition.test(others.getOrDefault(node, Contact.UNREACHABLE)))
-                .toList();
+    /** Whether a second cluster could run the node's singletons twice, terminate its machine, or scale the pools beside it. */
+    private boolean isAtStake(Profile node) {
+        return node.hasSingletons()
+                || (node.isController() && settings.hasPools())
+                || machines().covers(node.machine())
+                || (!node.machine().isEmpty() && !machines().isComplete());
+    }
+
+    private static Voter voter(String node, Profile profile) {
+        Kind other = profile.hasReplicas() ? Kind.REPLICA : Kind.CALLER;
+        return new Voter(node, profile.isController() ? Kind.CONTROLLER : other, true);
+    }
+
+    private ListedMachines machines() {
+        return listing.orElse(ListedMachines.FAILED);
+    }
+
+    private boolean isFirstSeed() {
+        return settings.seeds().stream()
+                .filter(seed -> !electorate.lost().contains(seed))
+                .limit(1)
+                .anyMatch(self::equals);
+    }
+
+    private boolean waits(String node) {
+        Heard last = heard.get(node);
+        return last != null && !last.isInCluster();
+    }
+
+    private Contact contact(String node) {
+        return contacts.getOrDefault(node, Contact.UNREACHABLE);
     }
 }

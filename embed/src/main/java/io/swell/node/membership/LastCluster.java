@@ -1,24 +1,21 @@
 package io.swell.node.membership;
 
+import io.swell.shared.protocol.SeedCommand.Profile;
+import java.util.Map;
 import java.util.Set;
 
 /**
  * What a node saves about its cluster for its next start, so that it forms no second cluster.
  *
- * @param voters the members that can run the controller, itself included; empty if not known
+ * @param members the other members, by address
  * @param lost nodes that an operator has declared lost for good
- * @param wasRemoved whether this node ended because it was on the losing side, so that the cluster may have lived on
- * @param <N> an address
  */
-record LastCluster<N>(Set<N> voters, Set<N> lost, boolean wasRemoved) {
+record LastCluster(Map<String, Profile> members, Set<String> lost) {
+
+    static final LastCluster UNKNOWN = new LastCluster(Map.of(), Set.of());
 
     LastCluster {
-        voters = Set.copyOf(voters);
+        members = Map.copyOf(members);
         lost = Set.copyOf(lost);
-    }
-
-    /** Of a node that was stopped or killed. */
-    static <N> LastCluster<N> of(Set<N> voters) {
-        return new LastCluster<>(voters, Set.of(), false);
     }
 }

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles the discovery of a second cluster with the same seed nodes: this node exits if its own cluster {@linkplain Side#givesUpFor
+ * Handles the discovery of a second cluster with the same seed nodes: this node leaves if its own cluster {@linkplain Side#givesUpFor
  * must give up}, and otherwise logs that there are two.
  */
 final class OtherClusters {
@@ -20,10 +20,12 @@ final class OtherClusters {
      * A cluster, as one of its nodes describes it.
      *
      * @param founded see {@link ClusterAge}
-     * @param hasMajority see {@link Quorum}
+     * @param hasMajority see {@link Majority}
      * @param isBare whether it has only controller nodes without replicas
      */
     record Side(int members, long founded, boolean hasMajority, boolean isBare) {
+
+        static final Side NONE = new Side(0, ClusterAge.NOT_KNOWN, false, false);
 
         static Side of(int members, long founded, Optional<Standing> standing) {
             return new Side(
@@ -33,12 +35,17 @@ final class OtherClusters {
                     standing.map(Standing::isBare).orElse(false));
         }
 
-        /** The cluster with the majority stays, since the pools' machines work for it. If neither has it, the older one stays. */
+        /** The cluster with the majority stays, since the pools' machines work for it. Otherwise the older one stays, and of two parts of one cluster the larger. */
         boolean givesUpFor(Side other) {
             if (isAwaitedBy(other) || other.isAwaitedBy(this)) {
                 return isAwaitedBy(other);
             }
-            return hasMajority != other.hasMajority ? other.hasMajority : ClusterAge.givesUp(founded, other.founded);
+            if (hasMajority != other.hasMajority) {
+                return other.hasMajority;
+            }
+            return founded == other.founded
+                    ? hasMajority && members <= other.members
+                    : ClusterAge.givesUp(founded, other.founded);
         }
 
         /** Whether these are controller nodes that have missed the survivors of their old cluster, which still do all the work. */
@@ -69,7 +76,7 @@ final class OtherClusters {
         if (oneGivesUp && here.givesUpFor(there)) {
             hasGivenUp = true;
             LOG.warn(
-                    "Two clusters where one should be: this node's has fewer of the controller nodes, is younger, or has no other nodes, so the node ends, and joins the other when it is restarted. otherNode={} itsMembers={} membersHere={}",
+                    "Two clusters where one should be: this node's has no majority, is younger, or has no other nodes, so the node gives up its membership, to join the other. otherNode={} itsMembers={} membersHere={}",
                     other.address(),
                     there.members(),
                     here.members());
@@ -97,7 +104,7 @@ final class OtherClusters {
     private void report(ProcessId other, Side there, Side here) {
         if (oneGivesUp && there.givesUpFor(here)) {
             LOG.info(
-                    "Two clusters where one should be: the nodes of the other one end and join this one. otherNode={} itsMembers={} membersHere={}",
+                    "Two clusters where one should be: the nodes of the other one leave it and join this one. otherNode={} itsMembers={} membersHere={}",
                     other.address(),
                     there.members(),
                     here.members());

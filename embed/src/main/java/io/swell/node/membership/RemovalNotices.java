@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Tells a node that the cluster has removed it, so that it exits and joins again. Akka silently drops all that a removed node sends. A node
+ * Tells a node that the cluster has removed it, so that it joins again. Akka silently drops all that a removed node sends. A node
  * that wakes from a long pause, or whose partition heals, would take the others for unreachable and wait for ever.
  *
  * <p>Most removed nodes are dead, and a firewall cannot be told from that. So each is tried for a day, ever more rarely.

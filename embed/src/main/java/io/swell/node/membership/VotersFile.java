@@ -1,7 +1,6 @@
 package io.swell.node.membership;
 
-import akka.actor.Address;
-import akka.actor.AddressFromURIString;
+import io.swell.shared.protocol.SeedCommand.Profile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,9 +8,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,24 +21,25 @@ import org.slf4j.LoggerFactory;
  * Keeps the {@link LastCluster} for the node's next start: {@code node-PORT.voters} beside the saved state, in UTF-8.
  *
  * <pre>
- * swell-voters 2
- * akka://swell@node1:25520
- * akka://swell@node2:25520
- * lost akka://swell@node3:25520
- * removed
+ * swell-voters 3
+ * node2:25520 controller
+ * node4:25520 replica singletons machine general/i-07a1
+ * node5:25520
+ * lost node3:25520
  * end
  * </pre>
  *
- * <p>Without {@code lost} and {@code removed} it is written as version 1, which Swell 0.3 can read. A file that is missing, incomplete
- * or of another version means that nothing is known.
+ * <p>Versions 1 and 2 have the Akka addresses of the controller nodes, this node's included. A file that is missing, incomplete or of
+ * another version means that nothing is known.
  */
 final class VotersFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(VotersFile.class);
-    private static final String PLAIN_TITLE = "swell-voters 1";
-    private static final String TITLE = "swell-voters 2";
+    private static final Set<String> OLDER_TITLES = Set.of("swell-voters 1", "swell-voters 2");
+    private static final String TITLE = "swell-voters 3";
+    private static final String MACHINE = " machine ";
     private static final String LOST = "lost ";
-    private static final String REMOVED = "removed";
+
     private static final String END = "end";
 
     private final Path file;
@@ -45,15 +48,14 @@ final class VotersFile {
         this.file = file;
     }
 
-    /** Without voters if nothing is known. */
-    LastCluster<Address> read() {
+    LastCluster read(String self) {
         try {
             List<String> lines = Files.readAllLines(file);
             int last = lines.size() - 1;
             if (last > 0
-                    && Set.of(PLAIN_TITLE, TITLE).contains(lines.get(0))
+                    && (lines.get(0).equals(TITLE) || OLDER_TITLES.contains(lines.get(0)))
                     && lines.get(last).equals(END)) {
-                return parse(lines.subList(1, last));
+                return parse(lines.subList(1, last), !lines.get(0).equals(TITLE), self);
             }
             LOG.warn(
                     "Ignored an incomplete file: the members of this node's last cluster. No action is needed; the node writes it again once it has joined. file={}",
@@ -66,36 +68,45 @@ final class VotersFile {
                     file,
                     e.toString());
         }
-        return LastCluster.of(Set.of());
+        return LastCluster.UNKNOWN;
     }
 
-    private static LastCluster<Address> parse(List<String> lines) {
-        Set<Address> voters = new HashSet<>();
-        Set<Address> lost = new HashSet<>();
+    private static LastCluster parse(List<String> lines, boolean isOlder, String self) {
+        Map<String, Profile> members = new HashMap<>();
+        Set<String> lost = new HashSet<>();
         for (String line : lines) {
+            String[] parts = line.split(MACHINE, 2);
+            List<String> words = List.of(parts[0].split(" ", -1));
             if (line.startsWith(LOST)) {
-                lost.add(address(line.substring(LOST.length())));
-            } else if (!line.equals(REMOVED)) {
-                voters.add(address(line));
+                lost.add(MembershipSettings.nameOf(line.substring(LOST.length())));
+            } else if (words.get(0).matches(".+:\\d+")) {
+                Profile profile = Profile.of(
+                        isOlder || words.contains("controller"),
+                        words.contains("replica"),
+                        parts.length > 1 ? parts[1] : "");
+                members.put(
+                        MembershipSettings.nameOf(words.get(0)),
+                        words.contains("singletons") ? profile.withSingletons() : profile);
             }
         }
-        return new LastCluster<>(voters, lost, lines.contains(REMOVED));
+        boolean hadOtherAddress = members.remove(self) == null && isOlder;
+        return new LastCluster(hadOtherAddress ? Map.of() : members, lost);
     }
 
-    /** The state folder may have moved between Akka and Pekko. */
-    private static Address address(String text) {
-        return AddressFromURIString.parse(text.replaceFirst("^\\w+:", "akka:"));
+    private static String line(String address, Profile member) {
+        return address
+                + (member.isController() ? " controller" : "")
+                + (member.hasReplicas() ? " replica" : "")
+                + (member.hasSingletons() ? " singletons" : "")
+                + (member.machine().isEmpty() ? "" : MACHINE + member.machine());
     }
 
     /** Replaces the file as a whole. A failure is logged only, since the file just makes a start safer. */
-    void write(LastCluster<Address> last) {
-        List<String> lines =
-                new ArrayList<>(List.of(last.lost().isEmpty() && !last.wasRemoved() ? PLAIN_TITLE : TITLE));
-        last.voters().stream().map(Address::toString).sorted().forEach(lines::add);
+    void write(LastCluster last) {
+        List<String> lines = new ArrayList<>(List.of(TITLE));
+        new TreeMap<>(last.members()).forEach((address, member) -> lines.add(line(address, member)));
         last.lost().stream().map(node -> LOST + node).sorted().forEach(lines::add);
-        if (last.wasRemoved()) {
-            lines.add(REMOVED);
-        }
+
         lines.add(END);
         Path next = file.resolveSibling(file.getFileName() + ".new");
         try {

@@ -1,245 +1,167 @@
 package io.swell.node.membership;
 
+import static io.swell.node.membership.ModelCluster.FOR_GOOD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.swell.controller.pools.PoolGate;
 import io.swell.node.NodeMain;
 import io.swell.node.membership.Downing.Cause;
-import io.swell.node.membership.Downing.Node;
-import io.swell.node.membership.Downing.Report;
-import io.swell.node.membership.Downing.Verdict;
-import io.swell.node.membership.Downing.View;
-import io.swell.node.membership.Downing.Voters;
 import io.swell.node.membership.Founding.Contact;
 import io.swell.shared.config.ClusterSettings;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Nodes named c… are controller nodes, m… run replicas, and web only calls. */
+/** The failure detector takes 3 s. {@link ModelCluster} explains the names. */
 class DowningTest {
 
-    private static final String[] USUAL = {"c1", "c2", "c3", "m1", "m2", "web"};
+    private static final String USUAL = "c1 c2 c3 r1 r2 w1";
 
     @Test
     void downsADeadNodeAfterSevenSeconds() {
-        Scene scene = new Scene("c1", USUAL).dead("m1");
+        ModelCluster cluster = ModelCluster.of(USUAL).kill(FOR_GOOD, "r1");
 
-        assertThat(scene.after(7)).isEmpty();
-        assertThat(scene.after(1)).containsExactly(entry("m1", Cause.DEAD));
+        assertThat(cluster.run(9).downed).isEmpty();
+        assertThat(cluster.run(1).downed).containsExactly(entry("r1", Cause.DEAD));
     }
 
     @Test
     void waitsNinetySecondsForASilentNodeAndTwentyForAControllerNodeWithoutReplicas() {
-        Scene scene = new Scene("c1", USUAL).silent("m1", "c3");
+        ModelCluster cluster = ModelCluster.of(USUAL).destroy("r1", "c3");
 
-        assertThat(scene.after(20)).isEmpty();
-        assertThat(scene.after(70)).containsExactly(entry("c3", Cause.SILENT));
-        assertThat(scene.after(1)).containsEntry("m1", Cause.SILENT);
+        assertThat(cluster.run(22).downed).isEmpty();
+        assertThat(cluster.run(70).downed).containsExactly(entry("c3", Cause.SILENT));
+        assertThat(cluster.run(1).downed).containsEntry("r1", Cause.SILENT);
+    }
+
+    @Test
+    void aSilentCallerIsDownedEarlyOnlyIfItHoldsUpAnotherNode() {
+        ModelCluster cluster = ModelCluster.of(USUAL).destroy("w1");
+
+        assertThat(cluster.run(50).downed).isEmpty();
+        assertThat(cluster.restart("r1").run(2).downed).containsExactly(entry("w1", Cause.SILENT));
     }
 
     @Test
     void theSilenceIsCountedAnewOnceWhenACutNetworkHeals() {
-        Scene scene = new Scene("c1", USUAL).silent("m1");
-        scene.after(60);
-        scene.whenSilent = Contact.SILENT;
-        assertThat(scene.after(60)).isEmpty();
+        ModelCluster cluster =
+                ModelCluster.of(USUAL).cutOff(Contact.UNREACHABLE, "r1").run(60);
+        assertThat(cluster.heal().pause(FOR_GOOD, "r1").run(60).downed).isEmpty();
 
-        scene.whenSilent = Contact.UNREACHABLE;
-        scene.after(5);
-        scene.whenSilent = Contact.SILENT;
-        assertThat(scene.after(30)).containsOnlyKeys("m1");
+        cluster.cutOff(Contact.UNREACHABLE, "r1").run(5).heal().pause(FOR_GOOD, "r1");
+        assertThat(cluster.run(30).downed).containsOnlyKeys("r1");
     }
 
     @Test
-    void aSideWithoutMostControllerNodesDownsNoNodeAndSaysSo() {
-        Scene scene = new Scene("c1", USUAL).dead("c2", "c3", "m1");
+    void aControllerThatMissesMostNodesDownsNoneUntilTheyAreDeclaredLost() {
+        ModelCluster cluster = ModelCluster.of("c1 m1 m2 m3").kill(FOR_GOOD, "m1", "m2", "m3");
+        ModelNode controller = cluster.node("c1");
 
-        assertThat(scene.after(1_000)).isEmpty();
-        assertThat(scene.last.lacksMajority()).isTrue();
+        assertThat(cluster.run(700).downed).isEmpty();
+        assertThat(cluster.cloud.terminated).isEmpty();
+        PoolGate.Permit permit = controller.membership.lease().at(controller.millis());
+        assertThat(permit.doubt()).contains("only 1 of the 4", "m2:25520");
+        assertThat(permit.mayGrow()).isTrue();
+
+        controller.membership.declareLost(controller.awaited, controller.millis());
+        assertThat(cluster.run(300).cloud.machines()).containsExactly("m4", "m5", "m6");
     }
 
     @Test
-    void aControllerNodeThatWaitsToJoinGivesTheSurvivorsAMajority() {
-        Scene scene = new Scene("c3", USUAL).dead("c1", "c2");
-        scene.after(60);
-        scene.restarted("c1", false);
+    void timeWithoutAMajorityCountsAgainstNoNode() {
+        ModelCluster cluster = ModelCluster.of("c1 r1 r2").pause(200, "r1").pause(260, "r2");
 
-        assertThat(scene.after(3)).containsExactly(entry("c1", Cause.REPLACED));
-        assertThat(scene.after(7)).containsEntry("c2", Cause.DEAD);
+        assertThat(cluster.run(300).downed).isEmpty();
     }
 
     @Test
-    void aControllerNodeThatHasJoinedAnotherClusterGivesNoMajority() {
-        Scene scene = new Scene("c3", USUAL).dead("c1", "c2").restarted("c1", true);
+    void aNodeThatWaitsToJoinGivesTheSurvivorsItsVote() {
+        ModelCluster cluster = ModelCluster.of("c1 c2 c3").kill(FOR_GOOD, "c2").kill(60, "c1");
 
-        assertThat(scene.after(200)).containsExactly(entry("c1", Cause.REPLACED));
+        assertThat(cluster.run(59).downed).isEmpty();
+        assertThat(cluster.run(20).scalers()).containsExactly(cluster.node("c3"));
     }
 
     @Test
-    void anotherNodeDecidesIfNoControllerNodeIsLeft() {
-        Scene scene = new Scene("m1", "c1", "m1", "m2", "web").dead("c1", "m2").restarted("c1", false);
+    void aControllerWithAnEmptyDiskProvesToTheSurvivorsThatMostMachinesHaveDied() {
+        ModelCluster cluster =
+                ModelCluster.of("c1 m1 m2 m3 m4").destroy("m1", "m2", "m3").loseDisk("c1");
 
-        assertThat(scene.after(10)).containsOnlyKeys("c1", "m2");
+        assertThat(cluster.run(20).scalers()).hasSize(1);
+        assertThat(cluster.removed).isEmpty();
     }
 
     @Test
-    void ofTwoControllerNodesTheOneWithMoreMembersHasTheMajority() {
-        assertThat(new Scene("c2", "c1", "c2", "m1").dead("c1").after(10)).containsOnlyKeys("c1");
-        assertThat(new Scene("c1", "c1", "c2", "m1").dead("c2", "m1").after(200))
-                .isEmpty();
-        assertThat(new Scene("c1", "c1", "c2").dead("c2").after(10)).containsOnlyKeys("c2");
-        assertThat(new Scene("c2", "c1", "c2").dead("c1").after(200)).isEmpty();
+    void aControllerOfTheOlderVersionIsLeftItsMajority() {
+        ModelCluster cluster = ModelCluster.of("c1 r1 r2");
+        cluster.node("c1").host.isOfOlderVersion = true;
+        cluster.restart("c1").run(40).downed.clear();
+
+        assertThat(cluster.pause(100, "c1").run(120).downed).isEmpty();
     }
 
     @Test
     void aBrokenLinkCostsOneEndAndOnlyAfterNinetySeconds() {
-        Scene scene = new Scene("c1", USUAL).broken("m1", "m2");
+        ModelCluster cluster = ModelCluster.of(USUAL).breakLink("r1", "r2");
 
-        assertThat(scene.after(90)).isEmpty();
-        assertThat(scene.after(1)).containsExactly(entry("m2", Cause.BROKEN_LINK));
+        assertThat(cluster.run(90).downed).isEmpty();
+        assertThat(cluster.run(5).downed).containsExactly(entry("r2", Cause.BROKEN_LINK));
+    }
+
+    @Test
+    void aQuarantineBetweenMembersCostsOneOfThemWithinSeconds() {
+        ModelCluster cluster = ModelCluster.of(USUAL);
+        cluster.node("r1").gossip.quarantined.add(cluster.node("w1"));
+
+        assertThat(cluster.run(15).downed).containsExactly(entry("w1", Cause.BROKEN_LINK));
     }
 
     @Test
     void aCallerThatMissesTheControllerNodesIsDownedInsteadOfThem() {
-        Scene scene =
-                new Scene("m1", USUAL).broken("web", "c1").broken("web", "c2").broken("web", "c3");
+        ModelCluster cluster = ModelCluster.of(USUAL)
+                .breakLink("w1", "c1")
+                .breakLink("w1", "c2")
+                .breakLink("w1", "c3");
 
-        assertThat(scene.after(100)).containsExactly(entry("web", Cause.BROKEN_LINK));
+        assertThat(cluster.run(100).downed).containsExactly(entry("w1", Cause.BROKEN_LINK));
     }
 
     @Test
-    void theEndsOfABrokenLinkLeaveTheDecisionToAnotherNode() {
-        assertThat(new Scene("c1", USUAL).broken("c1", "c2").after(200)).isEmpty();
-        assertThat(new Scene("c3", USUAL).broken("c1", "c2").after(200)).containsOnlyKeys("c2");
+    void aNodeWithSingletonsIsGivenUpWithinSecondsByItselfAndByTheMajority() {
+        ModelCluster cluster = new ModelCluster(USUAL, "r", new SplittableRandom(1)).cutOff(Contact.UNREACHABLE, "r1");
+
+        assertThat(cluster.run(9).downed).isEmpty();
+        assertThat(cluster.run(4).removed).containsExactly("r1");
+        assertThat(cluster.node("c1").gossip.members).hasSize(5);
     }
 
     @Test
-    void newControllerPodsTakeOverOnlyIfThePlatformNoLongerHasTheOldOnes() {
-        Scene scene = new Scene("c4", "c1", "c2", "c3", "c4", "m1", "m2").silent("c1", "c2", "c3");
-        scene.voters = new Voters<>(Set.of("c1", "c2", "c3"), false);
-        scene.dead("m2");
-        assertThat(scene.after(200)).isEmpty();
+    void nodesWithSingletonsDoNotDownEachOther() {
+        ModelCluster cluster = new ModelCluster(USUAL, "r", new SplittableRandom(1)).breakLink("r1", "r2");
 
-        List.of("c1", "c2", "c3").forEach(scene.downing::unlisted);
-
-        assertThat(scene.after(2)).containsOnlyKeys("c1", "c2", "c3", "m2");
+        assertThat(cluster.run(90).downed).isEmpty();
+        assertThat(cluster.run(10).removed).containsExactly("r2");
     }
 
     @Test
-    void aNodeWithSingletonsDownsItselfWithoutAMajorityAndIsImpatientWithOne() {
-        Scene cutOff = new Scene("web", USUAL).silent("c1", "c2");
-        cutOff.downing.protectSingletons(7);
-        assertThat(cutOff.after(7)).isEmpty();
-        assertThat(cutOff.after(1)).containsExactly(entry("web", Cause.NO_MAJORITY));
+    void aSoundClusterAsksFewQuestionsAndOnlyOneNodeAsksAboutASilentOne() {
+        ModelCluster cluster = ModelCluster.of("c1" + " m".repeat(20));
+        cluster.nodes().forEach(node -> node.questions = 0);
+        assertThat(cluster.run(10).node("c1").questions).isEqualTo(30);
 
-        Scene majority = new Scene("web", USUAL).silent("m1");
-        majority.downing.protectSingletons(7);
-        assertThat(majority.after(8)).containsExactly(entry("m1", Cause.SILENT));
+        cluster.pause(20, "m7").run(10);
+        assertThat(cluster.nodes().filter(node -> node.questions > 0)).containsExactly(cluster.node("c1"));
     }
 
     @Test
-    void onlyOneNodeOfALargeClusterAsksAnything() {
-        String[] members = IntStream.range(100, 300)
-                .mapToObj(number -> (number < 103 ? "c" : "m") + number)
-                .toArray(String[]::new);
-        int questions = 0;
-        for (String self : members) {
-            Scene scene = new Scene(self, members).silent("m299");
-            scene.after(1);
-            questions += self.equals("m299") ? 0 : scene.last.toAsk().size();
-        }
-
-        assertThat(questions).isEqualTo(3);
-    }
-
-    @Test
-    void withTheShippedTimesAControllersProofLapsesBeforeItsNodeIsDowned() {
+    void withTheShippedTimesAControllersLeaseLapsesBeforeItsNodeIsDowned() {
         Config shipped = NodeMain.withDefaults(ConfigFactory.empty());
-        ClusterSettings.Removal removal = ClusterSettings.fromConfig(shipped).removal();
 
         assertThat(shipped.getDuration("akka.cluster.failure-detector.acceptable-heartbeat-pause")
-                        .plus(removal.dead())
+                        .plus(ClusterSettings.fromConfig(shipped).removal().dead())
                         .toMillis())
-                .isGreaterThanOrEqualTo(Confirmations.HOLDS_MILLIS);
-        assertThat(new Downing.Patience(
-                        (int) removal.dead().toSeconds(), (int) removal.silent().toSeconds(), (int)
-                                removal.silentController().toSeconds()))
-                .isEqualTo(ModelNode.PATIENCE);
-    }
-
-    /** The cluster as one node sees it. Downed members stay in it unchanged. */
-    private static final class Scene {
-        final Downing<String> downing;
-        Voters<String> voters;
-        Contact whenSilent = Contact.UNREACHABLE;
-        Verdict<String> last = new Verdict<>(Map.of(), Set.of(), Set.of(), false);
-
-        private final String self;
-        private final List<Node<String>> members = new ArrayList<>();
-        private final Set<Report<String>> reports = new HashSet<>();
-        private final Set<String> silent = new HashSet<>();
-        private final Set<String> dead = new HashSet<>();
-        private final Map<String, Boolean> successorsInCluster = new HashMap<>();
-
-        Scene(String self, String... names) {
-            this.self = self;
-            this.downing = new Downing<>(self, ModelNode.PATIENCE);
-            for (String name : names) {
-                members.add(new Node<>(name, 1, name.startsWith("c"), name.startsWith("m"), Downing.Status.UP));
-            }
-            this.voters = new Voters<>(
-                    members.stream()
-                            .filter(Node::isController)
-                            .map(Node::address)
-                            .collect(Collectors.toSet()),
-                    true);
-        }
-
-        Scene silent(String... names) {
-            silent.addAll(List.of(names));
-            silent.forEach(name -> reports.add(new Report<>(self, name)));
-            return this;
-        }
-
-        Scene dead(String... names) {
-            dead.addAll(List.of(names));
-            return silent(names);
-        }
-
-        Scene restarted(String name, boolean isInCluster) {
-            dead.remove(name);
-            successorsInCluster.put(name, isInCluster);
-            return this;
-        }
-
-        Scene broken(String one, String other) {
-            reports.addAll(List.of(new Report<>(one, other), new Report<>(other, one)));
-            return this;
-        }
-
-        /** All members that are downed within so many ticks. */
-        Map<String, Cause> after(int ticks) {
-            Map<String, Cause> downed = new HashMap<>();
-            for (int tick = 0; tick < ticks; tick++) {
-                last = downing.tick(new View<>(members, reports, voters));
-                downed.putAll(last.toDown());
-                last.toConnect()
-                        .forEach(name -> downing.connected(name, dead.contains(name) ? Contact.REFUSED : whenSilent));
-                last.toAsk().stream()
-                        .filter(name -> !silent.contains(name))
-                        .forEach(name -> downing.answered(name, 1, true));
-                successorsInCluster.forEach((name, isInCluster) -> downing.answered(name, 2, isInCluster));
-            }
-            return downed;
-        }
+                .isGreaterThanOrEqualTo(PoolLease.HOLDS_MILLIS);
     }
 }

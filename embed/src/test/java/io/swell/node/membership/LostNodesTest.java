@@ -17,21 +17,23 @@ import org.junit.jupiter.api.io.TempDir;
 /** The first of three seed nodes starts alone, and the others refuse connections. */
 class LostNodesTest {
 
-    private static final CompletableFuture<Void> LISTED = new CompletableFuture<>();
+    private static final CompletableFuture<Void> GROWN = new CompletableFuture<>();
 
-    /** Notes its first call. */
+    /** Notes its first order. */
     public static final class Empty implements NodeProvider {
 
         public Empty(NodePoolConfig pool) {}
 
         @Override
         public NodeListing list() {
-            LISTED.complete(null);
+
             return new NodeListing(0, List.of());
         }
 
         @Override
-        public void growTo(int count) {}
+        public void growTo(int count) {
+            GROWN.complete(null);
+        }
 
         @Override
         public void remove(String id) {}
@@ -50,7 +52,7 @@ class LostNodesTest {
                 "akka.cluster.seed-node-timeout = 200ms",
                 "swell.cluster.state-folder = \"" + folder + "\"",
                 "swell.node-pools.general { provider = \"" + Empty.class.getName()
-                        + "\", resources.cpu = 1, max-nodes = 1 }")) {
+                        + "\", resources.cpu = 1, min-nodes = 1, max-nodes = 1 }")) {
             node.await("/deployments", status -> status.body()
                     .at("/nodes/pools/0/troubles/0")
                     .asText()
@@ -59,7 +61,7 @@ class LostNodesTest {
                             .status())
                     .isEqualTo(400);
             assertThat(node.post("/lost-nodes", "{\"nodes\": []}").status()).isEqualTo(400);
-            assertThat(LISTED).isNotDone();
+            assertThat(GROWN).isNotDone();
 
             ManagedNode.Answer answer =
                     node.post("/lost-nodes", "{\"nodes\": [\"%s\", \"%s\"]}".formatted(nodes.get(1), nodes.get(2)));
@@ -67,10 +69,10 @@ class LostNodesTest {
             assertThat(answer.body().path("hasMajority").asBoolean())
                     .as("%s", answer)
                     .isTrue();
-            assertThat(LISTED).succeedsWithin(Duration.ofMinutes(1));
+            assertThat(GROWN).succeedsWithin(Duration.ofMinutes(1));
             assertThat(folder.resolve("node-" + ports.get(0) + ".voters"))
                     .content()
-                    .contains("lost akka://swell@" + nodes.get(1));
+                    .contains("lost " + nodes.get(1));
         }
     }
 }

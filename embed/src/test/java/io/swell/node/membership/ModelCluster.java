@@ -1,283 +1,320 @@
 package io.swell.node.membership;
 
-import io.swell.node.membership.Downing.Report;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.swell.node.NodeMain;
+import io.swell.node.membership.Downing.Cause;
 import io.swell.node.membership.Founding.Contact;
-import io.swell.node.membership.ModelNode.Member;
-import io.swell.node.membership.ModelNode.Status;
+import io.swell.node.membership.Majority.Kind;
+import io.swell.node.membership.MemberView.Status;
+import io.swell.shared.protocol.SeedCommand.Standing;
+import io.swell.shared.protocol.SeedCommand.TellCluster;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Controller nodes, which are the seed nodes, and three nodes of an application, a second at a time. The decisions are Swell's own classes.
- * Akka's failure detector, gossip, leader, joining and quarantine are a model, as are the actors around the decisions.
+ * A cluster in virtual time, a second at a time, with the shipped timeouts. The decisions are Swell's own classes; Akka and the network are a
+ * model. Each second it checks that no singleton runs twice, and that at most one controller may terminate machines.
+ *
+ * <p>Hosts named c… are controller nodes and the seed nodes, m… machines of a pool, r… other nodes with replicas, and w… callers. Hosts named
+ * p… are pods with all roles, which find each other by discovery.
  */
 final class ModelCluster {
 
-    static final int APPLICATIONS = 3;
+    static final int FOR_GOOD = 1_000_000;
 
-    /** The shipped times for five nodes, in seconds. */
-    private static final int STABLE_AFTER = 7;
-
+    private static final MembershipSettings SHIPPED =
+            MembershipSettings.of(NodeMain.withDefaults(ConfigFactory.empty()));
     private static final int REMOVAL_MARGIN = 12;
+    private static final int NAME_CACHE = 30;
 
-    private static final int SETTLING = 5;
+    /** A singleton that wakes from a pause runs until its node has found out that it was removed. */
+    private static final int AFTER_PAUSE = 15;
 
-    /** The process at each address; controller nodes first. A supervisor restarts one that exits. */
-    final List<ModelNode> nodes = new ArrayList<>();
+    /** A machine, on which a supervisor keeps one node running. */
+    static final class Host {
+        final String name;
+        final Kind kind;
+        final boolean hasReplicas;
+        final boolean isInPool;
+        final boolean hasSingletons;
+        String address;
+        LastCluster disk = LastCluster.UNKNOWN;
+        long resolvesAt;
+        boolean isOfOlderVersion;
 
-    final List<Integer> seeds;
+        private Host(String name, boolean hasSingletons) {
+            this.name = name;
+            this.address = name + ":25520";
+            this.hasReplicas = name.matches("[mrp].*");
+            this.kind = name.matches("[cp].*") ? Kind.CONTROLLER : hasReplicas ? Kind.REPLICA : Kind.CALLER;
+            this.isInPool = name.startsWith("m");
+            this.hasSingletons = hasSingletons;
+        }
 
-    /** The addresses of the processes that have exited by themselves. */
-    final List<Integer> exits = new ArrayList<>();
+        TellCluster inItsVersion(TellCluster said) {
+            return isOfOlderVersion
+                    ? new TellCluster(
+                            said.answerer(),
+                            said.members(),
+                            said.founded(),
+                            said.standing()
+                                    .map(it -> new Standing(
+                                            it.hasMajority(),
+                                            it.lost(),
+                                            it.isBare(),
+                                            Optional.empty(),
+                                            Optional.empty())),
+                            said.isStranger())
+                    : said;
+        }
+    }
 
-    /** Whether a controller calls providers only with the proof of a majority. */
-    boolean needsProof = true;
+    private record Cut(BiPredicate<String, String> links, Contact contact) {}
 
-    int mostProviderCallers;
-    int mostSingletons;
+    final List<String> seeds;
+    final SplittableRandom random;
+    final ModelCloud cloud = new ModelCloud(this);
 
-    private final SplittableRandom random;
-    private final boolean hasSingletons;
-    private BiPredicate<Integer, Integer> isCut = (one, other) -> false;
-    private Contact whenCut = Contact.UNREACHABLE;
-    private long now;
+    /** By host, why it was first downed. */
+    final Map<String, Cause> downed = new TreeMap<>();
+
+    /** The hosts whose node lost its membership while it ran. */
+    final List<String> removed = new ArrayList<>();
+
+    int formed;
+    long now;
+
+    private final Map<String, ModelNode> nodes = new TreeMap<>();
+    private final List<Cut> cuts = new ArrayList<>();
+    private final List<String> story = new ArrayList<>();
+    private final String singletons;
+
+    /** The nodes on which the singleton has started. */
+    private final Set<ModelNode> holders = new LinkedHashSet<>();
+
     private long uids;
 
-    /** Starts the nodes, and lets them form a cluster. */
-    ModelCluster(int controllers, boolean hasSingletons, SplittableRandom random) {
+    /**
+     * Starts the hosts, and runs until they are one cluster.
+     *
+     * @param hosts their names, with spaces between them
+     * @param singletons the first letters of those that have singletons
+     */
+    ModelCluster(String hosts, String singletons, SplittableRandom random) {
         this.random = random;
-        this.hasSingletons = hasSingletons;
-        this.seeds = IntStream.range(0, controllers).boxed().toList();
-        for (int address = 0; address < controllers + APPLICATIONS; address++) {
-            nodes.add(process(address, LastCluster.of(Set.of()), random.nextInt(5)));
+        this.singletons = singletons;
+        List<String> names = List.of(hosts.split(" +", -1));
+        this.seeds = names.stream()
+                .filter(name -> name.startsWith("c"))
+                .map(name -> name + ":25520")
+                .toList();
+        cloud.needed = (int) names.stream().filter(name -> name.startsWith("m")).count();
+        note(hosts + "; singletons on " + singletons);
+        names.stream().filter(name -> !name.startsWith("m")).forEach(name -> add(name, random.nextInt(4)));
+        assertThat(run(45).isOneCluster()).as("%s", this).isTrue();
+        assertThat(cloud.machines()).hasSize(cloud.needed);
+    }
+
+    static ModelCluster of(String hosts) {
+        return new ModelCluster(hosts, "", new SplittableRandom(1));
+    }
+
+    MembershipSettings settingsOf(Host host) {
+        return new MembershipSettings(
+                seeds,
+                SHIPPED.search(),
+                SHIPPED.certain(),
+                SHIPPED.founding(),
+                SHIPPED.downing(),
+                true,
+                true,
+                host.kind == Kind.CONTROLLER && cloud.needed > 0);
+    }
+
+    Stream<ModelNode> nodes() {
+        return nodes.values().stream();
+    }
+
+    List<String> names() {
+        return List.copyOf(nodes.keySet());
+    }
+
+    ModelNode node(String name) {
+        return requireNonNull(nodes.get(name), name);
+    }
+
+    Optional<ModelNode> at(String address) {
+        return nodes().filter(node -> node.host.address.equals(address)).findAny();
+    }
+
+    ModelCluster add(String name, int startSeconds) {
+        start(new Host(name, singletons.contains(name.substring(0, 1))), startSeconds);
+        return this;
+    }
+
+    private void start(Host host, int seconds) {
+        note(host.address + " starts in " + seconds + " s");
+        Optional.ofNullable(nodes.put(host.name, new ModelNode(this, host, ++uids, now + seconds)))
+                .ifPresent(ModelNode::end);
+    }
+
+    /** A pod that has left is replaced by one with another address. */
+    void startAgain(Host host, boolean wasRemoved) {
+        if (wasRemoved) {
+            removed.add(host.name);
+        } else if (seeds.isEmpty()) {
+            move(host.name);
         }
-        run(30);
+        start(host, random.nextInt(2, 10));
     }
 
-    private ModelNode process(int address, LastCluster<Integer> disk, int startSeconds) {
-        ModelNode node = new ModelNode(address, ++uids, seeds, disk, now + startSeconds);
-        if (hasSingletons && !node.isController) {
-            node.downing.protectSingletons(STABLE_AFTER);
+    ModelCluster kill(int awaySeconds, String... names) {
+        Stream.of(names).forEach(name -> start(node(name).host, awaySeconds));
+        return this;
+    }
+
+    ModelCluster restart(String name) {
+        note(name + " gets SIGTERM");
+        node(name).leave();
+        return this;
+    }
+
+    /** The hosts vanish, also from the lists of provider and platform. */
+    ModelCluster destroy(String... names) {
+        note("gone: " + List.of(names));
+        Stream.of(names).forEach(name -> requireNonNull(nodes.remove(name)).end());
+        return this;
+    }
+
+    ModelCluster loseDisk(String name) {
+        note(name + " loses its disk");
+        node(name).host.disk = LastCluster.UNKNOWN;
+        return kill(3, name);
+    }
+
+    /** The node returns with another IP address. A seed node keeps its name, for which the others have the old address cached. */
+    ModelCluster move(String name) {
+        note(name + " moves");
+        Host host = node(name).host;
+        if (seeds.contains(host.address)) {
+            host.resolvesAt = now + NAME_CACHE;
+        } else {
+            host.address = name + "-" + uids + ":25520";
         }
-        return node;
+        return kill(3, name);
     }
 
-    /** @param rejects whether a firewall refuses the connections, as if no process listened */
-    void cut(BiPredicate<Integer, Integer> links, boolean rejects) {
-        isCut = (one, other) -> links.test(one, other) || links.test(other, one);
-        whenCut = rejects ? Contact.REFUSED : Contact.UNREACHABLE;
+    ModelCluster pause(int seconds, String... names) {
+        note(List.of(names) + " pause for " + seconds + " s");
+        Stream.of(names).forEach(name -> node(name).pausedUntil = now + seconds);
+        return this;
     }
 
-    void heal() {
-        cut((one, other) -> false, false);
+    /** @param contact whether the firewall rejects or drops */
+    ModelCluster cutOff(Contact contact, String... names) {
+        List<String> side = List.of(names);
+        note("cut off: " + side + " " + contact);
+        cuts.add(new Cut((one, other) -> side.contains(one) != side.contains(other), contact));
+        return this;
     }
 
-    void pause(int address, int seconds) {
-        nodes.get(address).pausedUntil = now + seconds;
+    ModelCluster breakLink(String from, String to) {
+        List<String> ends = List.of(from, to);
+        note("broken link: " + ends);
+        cuts.add(new Cut(
+                (one, other) -> !one.equals(other) && ends.contains(one) && ends.contains(other), Contact.UNREACHABLE));
+        return this;
     }
 
-    void kill(int address, int awaySeconds, boolean losesDisk) {
-        ModelNode node = nodes.get(address);
-        node.hasEnded = true;
-        boolean remembers = node.isController && !losesDisk;
-        nodes.set(address, process(address, remembers ? node.quorum.memory() : LastCluster.of(Set.of()), awaySeconds));
+    /** Also ends all pauses. */
+    ModelCluster heal() {
+        note("healed");
+        cuts.clear();
+        nodes().forEach(node -> node.pausedUntil = Math.min(node.pausedUntil, now));
+        return this;
     }
 
-    private void exit(ModelNode node, boolean wasRemoved) {
-        if (!node.hasEnded) {
-            if (wasRemoved) {
-                node.quorum.removed();
+    /** {@link Contact#SILENT} if the network lets a connection through. */
+    Contact contact(Host from, Host to) {
+        for (Cut cut : cuts) {
+            if (cut.links().test(from.name, to.name)) {
+                return cut.contact();
             }
-            exits.add(node.address);
-            kill(node.address, random.nextInt(2, 10), false);
         }
+        return now < to.resolvesAt && !from.equals(to) ? Contact.UNREACHABLE : Contact.SILENT;
     }
 
-    void run(int seconds) {
-        int calmSeconds = 0;
+    ModelCluster run(int seconds) {
         for (int second = 0; second < seconds; second++) {
             now++;
-            calmSeconds = calmSeconds > SETTLING || isCalm() ? calmSeconds + 1 : 0;
-            if (calmSeconds > SETTLING && second < seconds - SETTLING) {
-                continue; // nothing would change
+            List.copyOf(nodes.values()).stream().filter(ModelNode::runs).forEach(ModelNode::tick);
+            if (cloud.needed > 0) {
+                oldest(ModelNode::isController).toList().forEach(cloud::scale);
+                requireAtMostOne("controllers with a majority", scalers());
             }
-            for (ModelNode node : List.copyOf(nodes)) {
-                if (runs(node) && node.isMember()) {
-                    asMember(node);
-                } else if (runs(node)) {
-                    joinOrForm(node);
-                }
-            }
-            mostProviderCallers = Math.max(mostProviderCallers, providerCallers());
-            mostSingletons = Math.max(mostSingletons, (int) nodes.stream()
-                    .filter(node -> runs(node) && !node.isController && node.isOldestOfItsKind())
-                    .filter(node -> now - node.lastRemovalAt >= REMOVAL_MARGIN)
-                    .count());
+            oldest(node -> node.host.hasSingletons)
+                    .filter(node -> now - node.gossip.lastRemovalAt >= REMOVAL_MARGIN)
+                    .forEach(holders::add);
+            requireAtMostOne(
+                    "singletons",
+                    holders.stream()
+                            .filter(node ->
+                                    node.runs() && node.gossip.is(Status.UP) && now - node.pausedUntil >= AFTER_PAUSE)
+                            .toList());
+        }
+        return this;
+    }
+
+    private void requireAtMostOne(String what, List<ModelNode> found) {
+        if (found.size() > 1) {
+            throw new AssertionError(what + ": " + found + "\n" + this);
         }
     }
 
-    private boolean isCalm() {
-        return nodes.stream().allMatch(node -> nodes.stream().allMatch(other -> talk(node, other))) && isOneCluster();
+    private Stream<ModelNode> oldest(Predicate<ModelNode> kind) {
+        return nodes().filter(node -> node.runs() && kind.test(node) && node.gossip.isOldestOf(kind));
     }
 
-    int providerCallers() {
-        return (int) nodes.stream()
-                .filter(node -> runs(node) && node.isController && node.isOldestOfItsKind())
-                .filter(node -> !needsProof || now * 1_000 < node.confirmations.provedUntilMillis(node.quorum))
-                .count();
+    /** The controllers that run, and may terminate machines if there is a pool. */
+    List<ModelNode> scalers() {
+        return oldest(ModelNode::isController)
+                .filter(node -> cloud.needed == 0
+                        || node.membership.lease().at(node.millis()).doubt().isEmpty())
+                .toList();
     }
 
     boolean isOneCluster() {
-        return nodes.stream()
-                .allMatch(node -> node.members.keySet().equals(Set.copyOf(nodes))
-                        && node.members().allMatch(member -> member.status() == Status.UP));
+        Set<ModelNode> running = nodes().filter(ModelNode::listens).collect(Collectors.toSet());
+        return running.stream()
+                .allMatch(node -> node.gossip.is(Status.UP)
+                        && node.gossip.members.keySet().equals(running));
     }
 
-    private boolean runs(ModelNode node) {
-        return !node.hasEnded && now >= node.startsAt && now >= node.pausedUntil;
-    }
-
-    private boolean receives(ModelNode from, ModelNode to) {
-        return from.equals(to)
-                || (runs(from) && runs(to) && !isCut.test(from.address, to.address) && !to.removed.contains(from));
-    }
-
-    private boolean talk(ModelNode one, ModelNode other) {
-        return receives(one, other) && receives(other, one);
-    }
-
-    private Contact contact(ModelNode from, int address) {
-        ModelNode to = nodes.get(address);
-        if (isCut.test(from.address, address)) {
-            return whenCut;
-        }
-        if (!talk(from, to)) {
-            return now < to.startsAt ? Contact.REFUSED : Contact.SILENT;
-        }
-        return to.isMember() ? Contact.IN_CLUSTER : Contact.OUTSIDE;
-    }
-
-    private void joinOrForm(ModelNode node) {
-        Map<Integer, Contact> contacts = new HashMap<>();
-        seeds.stream().filter(seed -> seed != node.address).forEach(seed -> contacts.put(seed, contact(node, seed)));
-        for (ModelNode other : nodes) {
-            boolean asks =
-                    node.isController && other.isMember() && other.reachable().noneMatch(it -> it.isController);
-            if (asks && talk(node, other) && !contacts.containsValue(Contact.IN_CLUSTER)) {
-                contacts.put(other.address, Contact.IN_CLUSTER);
-            }
-        }
-        List<ModelNode> ways = nodes.stream()
-                .filter(other -> contacts.get(other.address) == Contact.IN_CLUSTER)
-                .toList();
-        if (node.founding.isDue(contacts, now * 1_000)) {
-            node.founded = now * 10 + node.address;
-            node.members.put(node, new Member(node, Status.UP, 1));
-        } else if (!ways.isEmpty()) {
-            ModelNode through = ways.get(random.nextInt(ways.size()));
-            if (through.members.keySet().stream().anyMatch(member -> member.address == node.address)) {
-                through.down(node.address);
-            } else {
-                through.members.put(node, new Member(node, Status.JOINING, Integer.MAX_VALUE));
-                node.takeGossipOf(through, now);
-                node.removed.clear(); // it has no quarantines of its own
-                node.founded = through.founded;
-            }
-        }
-    }
-
-    private void asMember(ModelNode node) {
-        node.detectFailures(other -> talk(node, other), now);
-        for (ModelNode other : node.members().map(Member::node).toList()) {
-            if (talk(node, other) && other.members.containsKey(node) && node.members.containsKey(other)) {
-                node.takeGossipOf(other, now);
-            }
-        }
-        lead(node);
-        resolve(node);
-        for (int voter : node.confirmations.toAsk(node.quorum.present(), now * 1_000)) {
-            if (contact(node, voter) == Contact.IN_CLUSTER && node.members.containsKey(nodes.get(voter))) {
-                node.confirmations.confirmed(voter, now * 1_000);
-            }
-        }
-        seeds.stream().map(nodes::get).forEach(seed -> compareClusters(node, seed));
-        boolean isAdmitted =
-                node.members().noneMatch(member -> node.equals(member.node()) && member.status() == Status.JOINING);
-        node.members()
-                .map(Member::node)
-                .filter(member ->
-                        !isAdmitted && member.isController && talk(node, member) && !member.members.containsKey(node))
-                .filter(member -> node.sightings.isCertain(-member.uid, now * 1_000))
-                .findAny()
-                .ifPresent(unaware -> node.down(node.address));
-        boolean isTold = nodes.stream().anyMatch(teller -> teller.removed.contains(node) && receives(teller, node));
-        if (isTold || node.members().anyMatch(member -> node.equals(member.node()) && member.status() == Status.DOWN)) {
-            exit(node, true);
-        }
-    }
-
-    /** Akka's leader acts only when no member is unreachable but the downed ones, and all others know the same. */
-    private void lead(ModelNode node) {
-        Set<Integer> reported = node.reports(observer -> observer.status() != Status.DOWN).stream()
-                .map(Report::subject)
-                .collect(Collectors.toSet());
-        List<Member> staying =
-                node.members().filter(member -> member.status() != Status.DOWN).toList();
-        boolean hasConverged = staying.stream()
-                .allMatch(member -> !reported.contains(member.node().address)
-                        && (member.status() == Status.JOINING
-                                || member.node().members.equals(node.members)));
-        if (hasConverged && !staying.isEmpty() && node.equals(staying.get(0).node())) {
-            Set<ModelNode> downed = new HashSet<>(node.members.keySet());
-            staying.forEach(member -> downed.remove(member.node()));
-            node.remove(downed, now);
-            node.members.replaceAll((it, member) -> member.status() == Status.JOINING
-                    ? new Member(it, Status.UP, (int) now * 10 + it.address)
-                    : member);
-        }
-    }
-
-    private void resolve(ModelNode node) {
-        Downing.Verdict<Integer> verdict = node.downing.tick(node.observe());
-        verdict.toDown().keySet().forEach(node::down);
-        verdict.toConnect().forEach(address -> node.downing.connected(address, contact(node, address)));
-        for (int address : verdict.toAsk()) {
-            ModelNode other = nodes.get(address);
-            if (talk(node, other)) {
-                node.downing.answered(address, other.uid, other.isMember());
-            }
-        }
-    }
-
-    /** The asker and the seed node both learn of the other's cluster. */
-    private void compareClusters(ModelNode node, ModelNode seed) {
-        if (talk(node, seed) && seed.isMember()) {
-            hear(node, seed);
-            hear(seed, node);
-        }
-    }
-
-    private void hear(ModelNode node, ModelNode other) {
-        if (node.members.containsKey(other)) {
-            node.sightings.end(other.uid);
-        } else if (node.sightings.isCertain(other.uid, now * 1_000)
-                && node.side().givesUpFor(other.side())) {
-            exit(node, !node.side().isAwaitedBy(other.side()));
-        }
+    void note(String event) {
+        story.add(now + " s: " + event);
     }
 
     @Override
     public String toString() {
-        return nodes.stream()
-                .map(node -> node + " sees " + node.members.values())
-                .collect(Collectors.joining("\n"));
+        Stream<String> views = nodes().map(node -> now + " s: " + node + " sees "
+                + node.gossip.members.values().stream()
+                        .map(it -> it.process() + " " + it.status())
+                        .toList());
+        return Stream.concat(story.stream(), views)
+                .collect(Collectors.joining("\n"))
+                .replace(":25520", "");
     }
 }

@@ -1,199 +1,232 @@
 package io.swell.node.membership;
 
-import io.swell.node.membership.Downing.Report;
-import io.swell.node.membership.OtherClusters.Side;
-import java.time.Duration;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
+import io.swell.controller.pools.ListedMachines;
+import io.swell.node.membership.Downing.Cause;
+import io.swell.node.membership.Founding.Contact;
+import io.swell.node.membership.Majority.Kind;
+import io.swell.node.membership.MemberView.Status;
+import io.swell.node.membership.ModelCluster.Host;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.SeedCommand.Profile;
+import io.swell.shared.protocol.SeedCommand.TellCluster;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** One process of a {@link ModelCluster}: Swell's rules, and a model of what Akka's membership knows in it. */
-final class ModelNode {
+/** One actor system of a {@link ModelCluster}. It runs Swell's {@link NodeMembership}, in the place of {@link SeedNodes}. */
+final class ModelNode implements MembershipActions {
 
-    enum Status {
-        JOINING,
-        UP,
-        DOWN
-    }
+    /** Akka stops a node after so long, even if the cluster has not let it leave. */
+    private static final int SECONDS_TO_LEAVE = 15;
 
-    /** @param upNumber lower for an older member */
-    record Member(ModelNode node, Status status, int upNumber) {
-        Member later(Member other) {
-            return new Member(
-                    node,
-                    status.compareTo(other.status) >= 0 ? status : other.status,
-                    Math.min(upNumber, other.upNumber));
+    private static final int SECONDS_TO_BOOTSTRAP = 5;
+
+    final Host host;
+    final ProcessId process;
+    final NodeMembership membership;
+    final ModelGossip gossip = new ModelGossip(this);
+    long pausedUntil = -1_000;
+    int questions;
+    List<String> awaited = List.of();
+
+    private final ModelCluster cluster;
+    private final long startsAt;
+    private final List<Runnable> results = new ArrayList<>();
+    private String wayIn = "";
+    private long leavesSince = Long.MAX_VALUE;
+    private boolean hasEnded;
+
+    ModelNode(ModelCluster cluster, Host host, long uid, long startsAt) {
+        this.cluster = cluster;
+        this.host = host;
+        this.process = new ProcessId(host.address, uid);
+        this.startsAt = startsAt;
+        Profile profile =
+                Profile.of(isController(), host.kind == Kind.REPLICA, host.isInPool ? "general/" + host.name : "");
+        this.membership = new NodeMembership(
+                new NodeMembership.Identity(process, "akka://swell@", profile),
+                cluster.settingsOf(host),
+                host.disk,
+                this);
+        if (host.hasSingletons) {
+            membership.protectSingletons(0);
         }
     }
 
-    /** The members that one failure detector misses. */
-    private record Missed(long version, Set<ModelNode> members) {}
-
-    static final Downing.Patience PATIENCE = new Downing.Patience(7, 90, 20);
-    private static final int SECONDS_TO_DETECT = 3;
-
-    final int address;
-    final long uid;
-    final boolean isController;
-    final long startsAt;
-    final Quorum<Integer> quorum;
-    final Founding<Integer> founding;
-    final Confirmations<Integer> confirmations;
-    final Downing<Integer> downing;
-    final Sightings<Long> sightings = new Sightings<>(Duration.ofSeconds(22));
-    final Map<ModelNode, Member> members = new TreeMap<>(
-            Comparator.<ModelNode>comparingInt(node -> node.address).thenComparingLong(node -> node.uid));
-
-    /** Removed members, whose messages Akka drops. */
-    final Set<ModelNode> removed = new HashSet<>();
-
-    long pausedUntil;
-    long founded;
-    long lastRemovalAt;
-    boolean hasEnded;
-
-    private final Map<ModelNode, Missed> missed = new HashMap<>();
-    private final Map<ModelNode, Integer> silentSeconds = new HashMap<>();
-
-    ModelNode(int address, long uid, List<Integer> seeds, LastCluster<Integer> disk, long startsAt) {
-        this.address = address;
-        this.uid = uid;
-        this.isController = seeds.contains(address);
-        this.startsAt = startsAt;
-        this.quorum = new Quorum<>(address, seeds, disk);
-        this.founding = new Founding<>(seeds, address, disk, Founding.Patience.of(Duration.ofSeconds(5)));
-        this.confirmations = new Confirmations<>(address);
-        this.downing = new Downing<>(address, PATIENCE);
+    boolean isController() {
+        return host.kind == Kind.CONTROLLER;
     }
 
     boolean isMember() {
-        return !members.isEmpty();
+        return !gossip.members.isEmpty();
     }
 
-    Stream<Member> members() {
-        return members.values().stream();
+    boolean listens() {
+        return !hasEnded && cluster.now >= startsAt;
     }
 
-    void detectFailures(Predicate<ModelNode> answers, long now) {
-        silentSeconds.keySet().retainAll(members.keySet());
-        members.keySet()
-                .forEach(node -> silentSeconds.compute(
-                        node, (same, seconds) -> answers.test(node) ? 0 : seconds == null ? 1 : seconds + 1));
-        missed.put(
-                this,
-                new Missed(
-                        now,
-                        members.keySet().stream()
-                                .filter(node -> silentSeconds.getOrDefault(node, 0) >= SECONDS_TO_DETECT)
-                                .collect(Collectors.toSet())));
+    boolean runs() {
+        return listens() && cluster.now >= pausedUntil;
     }
 
-    void takeGossipOf(ModelNode other, long now) {
-        other.members.forEach((node, member) -> members.merge(node, member, Member::later));
-        other.missed.forEach(
-                (node, its) -> missed.merge(node, its, (one, two) -> one.version > two.version ? one : two));
-        remove(other.removed, now);
+    private boolean reaches(ModelNode other) {
+        return runs() && other.runs() && cluster.contact(host, other.host) == Contact.SILENT;
     }
 
-    void remove(Set<ModelNode> nodes, long now) {
-        lastRemovalAt = removed.addAll(nodes) ? now : lastRemovalAt;
-        members.keySet().removeAll(removed);
-        missed.keySet().removeAll(removed);
+    boolean talksTo(ModelNode other) {
+        return reaches(other)
+                && other.reaches(this)
+                && !gossip.quarantined.contains(other)
+                && !other.gossip.quarantined.contains(this);
     }
 
-    void down(int member) {
-        members.replaceAll((node, it) -> node.address == member ? new Member(node, Status.DOWN, it.upNumber) : it);
+    void end() {
+        hasEnded = true;
     }
 
-    /** @param observers whose reports count */
-    Set<Report<Integer>> reports(Predicate<Member> observers) {
-        Set<Report<Integer>> reports = new HashSet<>();
-        missed.forEach((observer, its) -> {
-            for (ModelNode subject : its.members) {
-                Member member = members.get(observer);
-                if (member != null && observers.test(member) && members.containsKey(subject)) {
-                    reports.add(new Report<>(observer.address, subject.address));
+    void leave() {
+        leavesSince = cluster.now;
+        gossip.mark(process.address(), Status.LEAVING);
+    }
+
+    void tick() {
+        boolean hasLeft = leavesSince != Long.MAX_VALUE
+                && (!gossip.is(Status.LEAVING) || cluster.now - leavesSince >= SECONDS_TO_LEAVE);
+        if (hasLeft || gossip.is(Status.DOWN)) {
+            cluster.startAgain(host, !hasLeft);
+            return;
+        }
+        if (isMember()) {
+            gossip.tick(cluster.now);
+        } else {
+            join();
+        }
+        membership.observe(gossip.view(), millis());
+        membership.tick(millis());
+        while (!results.isEmpty()) {
+            results.remove(0).run();
+        }
+        for (ModelNode removed : gossip.quarantined) {
+            if (reaches(removed)) {
+                removed.membership.quarantinedBy(process);
+                if (!removed.gossip.quarantined.contains(this) && !gossip.members.containsKey(removed)) {
+                    removed.membership.toldOfRemoval(removed.process);
                 }
             }
-        });
-        return reports;
+        }
     }
 
-    Stream<ModelNode> reachable() {
-        Set<Integer> reported =
-                reports(any -> true).stream().map(Report::subject).collect(Collectors.toSet());
-        return members()
-                .filter(member -> member.status != Status.DOWN)
-                .map(Member::node)
-                .filter(node -> equals(node) || !reported.contains(node.address));
+    /** Without seed nodes as Cluster Bootstrap does: the first pod forms a cluster if all answer, and none is in one. */
+    private void join() {
+        List<ModelNode> known = cluster.nodes()
+                .filter(node -> cluster.seeds.isEmpty()
+                        || cluster.seeds.contains(node.host.address)
+                        || node.host.address.equals(wayIn))
+                .filter(ModelNode::listens)
+                .toList();
+        List<ModelNode> ways = known.stream()
+                .filter(node -> node.isMember() && !node.gossip.is(Status.DOWN) && talksTo(node))
+                .toList();
+        if (!ways.isEmpty()) {
+            ModelGossip through = ways.get(cluster.random.nextInt(ways.size())).gossip;
+            if (!through.mark(process.address(), Status.DOWN)) {
+                through.add(this, Status.JOINING, Integer.MAX_VALUE);
+                gossip.take(through, cluster.now);
+            }
+        } else if (cluster.seeds.isEmpty()
+                && known.indexOf(this) == 0
+                && known.stream().allMatch(this::talksTo)
+                && cluster.now - startsAt >= SECONDS_TO_BOOTSTRAP) {
+            formCluster();
+        }
     }
 
-    /** As {@link VoterWatch} does. */
-    Downing.View<Integer> observe() {
-        Set<Integer> up = addresses(member -> member.node.isController && member.status == Status.UP);
-        quorum.awaitsRemovalOf(addresses(member -> member.node.isController && member.status == Status.DOWN));
-        quorum.observe(up, addresses(member -> !member.node.isController && member.status != Status.DOWN));
-        up.addAll(quorum.voters());
-        return new Downing.View<>(
-                members()
-                        .map(it -> new Downing.Node<>(
-                                it.node.address,
-                                it.node.uid,
-                                it.node.isController,
-                                !it.node.isController,
-                                it.status == Status.JOINING
-                                        ? Downing.Status.CHANGING
-                                        : Downing.Status.valueOf(it.status.name())))
-                        .toList(),
-                reports(any -> true),
-                new Downing.Voters<>(up, true));
-    }
-
-    private Set<Integer> addresses(Predicate<Member> which) {
-        return members()
-                .filter(which)
-                .map(member -> member.node.address)
-                .collect(Collectors.toCollection(HashSet::new));
-    }
-
-    /** Whether a singleton for the nodes of its kind belongs here. */
-    boolean isOldestOfItsKind() {
-        return members()
-                .filter(member -> member.node.isController == isController && member.upNumber < Integer.MAX_VALUE)
-                .min(Comparator.comparing(Member::upNumber))
-                .filter(oldest -> equals(oldest.node) && oldest.status == Status.UP)
-                .isPresent();
-    }
-
-    Side side() {
-        boolean hasController = reachable().anyMatch(node -> node.isController);
-        return new Side(
-                members.size(),
-                hasController ? founded : ClusterAge.WITHOUT_CONTROLLER,
-                quorum.hasMajority(),
-                members().allMatch(member -> member.node.isController));
+    long millis() {
+        return cluster.now * 1_000;
     }
 
     @Override
-    public boolean equals(Object other) {
-        return this == other;
+    public void ask(String node, TellCluster own, long nowMillis) {
+        questions++;
+        results.add(() -> cluster.at(node)
+                .filter(this::talksTo)
+                .ifPresent(other -> membership.answered(
+                        other.host.inItsVersion(other.membership.asked(host.inItsVersion(own), nowMillis)),
+                        nowMillis,
+                        nowMillis)));
     }
 
-    /** The same in each run of a seed. */
     @Override
-    public int hashCode() {
-        return Long.hashCode(uid);
+    public void connect(String node) {
+        Contact contact = cluster.at(node)
+                .map(other -> {
+                    Contact network = cluster.contact(host, other.host);
+                    return network == Contact.SILENT && !other.listens() ? Contact.REFUSED : network;
+                })
+                .orElse(Contact.UNREACHABLE);
+        results.add(() -> membership.connected(node, contact, millis()));
+    }
+
+    @Override
+    public void listMachines() {
+        results.add(() -> membership.listed(ListedMachines.of(List.of(cluster.cloud.list())), millis()));
+    }
+
+    @Override
+    public void listHosts() {
+        results.add(() -> membership.listedHosts(
+                cluster.nodes()
+                        .filter(pod -> cluster.seeds.isEmpty())
+                        .map(node -> MemberView.hostOf(node.host.address))
+                        .collect(Collectors.toSet()),
+                millis()));
+    }
+
+    @Override
+    public void joinThrough(String member) {
+        wayIn = member;
+    }
+
+    @Override
+    public void formCluster() {
+        cluster.note(this + " forms a cluster");
+        cluster.formed++;
+        gossip.add(this, Status.UP, 1);
+    }
+
+    @Override
+    public void down(String member, Cause cause) {
+        cluster.note(this + " downs " + member + ": " + cause);
+        cluster.downed.putIfAbsent(MemberView.hostOf(member), cause);
+        gossip.mark(member, Status.DOWN);
+    }
+
+    @Override
+    public void giveUpForOtherCluster(boolean discardsState) {
+        cluster.note(this + " gives up for another cluster");
+        cluster.removed.add(host.name);
+        leave();
+    }
+
+    @Override
+    public void save(LastCluster last) {
+        host.disk = last;
+    }
+
+    @Override
+    public void warnOfNoFounding(Collection<String> nodes) {
+        cluster.note(this + " awaits " + nodes);
+        awaited = List.copyOf(nodes);
+    }
+
+    @Override
+    public void warnOfNoMajority(Collection<String> missing) {
+        warnOfNoFounding(missing);
     }
 
     @Override
     public String toString() {
-        return address + "#" + uid;
+        return process.toString();
     }
 }

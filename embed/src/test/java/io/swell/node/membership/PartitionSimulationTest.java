@@ -2,119 +2,125 @@ package io.swell.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.node.membership.Founding.Contact;
 import io.swell.testsupport.Seeds;
+import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A {@link ModelCluster} under random partitions, broken links, pauses, kills and lost disks. */
+/**
+ * Draws clusters, and two faults at a time. {@link ModelCluster} checks each second that no singleton runs twice, and {@link ModelCloud} that no
+ * serving machine is terminated before it is replaced.
+ */
 class PartitionSimulationTest {
 
-    private static final int FAULTS = 6;
-    private static final int SECONDS_TO_HEAL = 300;
-
     @Test
-    void noTwoClustersCallAProviderAndOneClusterIsLeft() {
-        Seeds.check(80, random -> {
-            ModelCluster cluster = playAnyFaults(new ModelCluster(3, false, random), random);
-
-            assertThat(cluster.mostProviderCallers).isOne();
-            assertHealed(cluster);
-        });
+    void aMinuteAfterAnyTwoFaultsOneControllerScales() {
+        Seeds.check(80, random -> playTwoFaults(withPool(random.nextInt(1, 4), random.nextInt(1, 6), "", random)));
     }
 
     @Test
-    void aSingleControllerNodeFindsItsClusterAfterAnyFaults() {
-        Seeds.check(40, random -> assertHealed(playAnyFaults(new ModelCluster(1, false, random), random)));
+    void noSingletonRunsTwice() {
+        Seeds.check(
+                80,
+                random -> playTwoFaults(withPool(
+                        random.nextInt(1, 4), random.nextInt(2, 6), random.nextBoolean() ? "m" : "cmw", random)));
     }
 
     @Test
-    void withoutTheProofTheSameFaultsLetTwoClustersCallAProvider() {
-        assertThat(LongStream.rangeClosed(1, 200)).anyMatch(seed -> {
-            SplittableRandom random = new SplittableRandom(seed);
-            ModelCluster cluster = new ModelCluster(3, false, random);
-            cluster.needsProof = false;
-            return playAnyFaults(cluster, random).mostProviderCallers > 1;
-        });
+    void identicalPodsWithoutVolumesNeedNoOperator() {
+        Seeds.check(40, random -> playTwoFaults(new ModelCluster(named("p", random.nextInt(1, 7)), "", random)));
     }
 
+    /** A removal is the only way in which membership ends a JVM or its replicas. */
     @Test
-    void noNodeOfTheApplicationExitsWhateverHappensToTheControllerNodes() {
-        Seeds.check(80, random -> {
-            int controllers = random.nextBoolean() ? 1 : 3;
-            ModelCluster cluster = new ModelCluster(controllers, false, random);
-            for (int fault = 0; fault < FAULTS; fault++) {
-                for (int controller : cluster.seeds) {
-                    switch (random.nextInt(3)) {
-                        case 0 -> cluster.kill(controller, random.nextInt(2, 300), random.nextBoolean());
-                        case 1 -> cluster.pause(controller, random.nextInt(200));
-                        default -> {}
-                    }
-                }
-                cluster.pause(controllers + random.nextInt(ModelCluster.APPLICATIONS), random.nextInt(61));
-                cluster.run(random.nextInt(70, 200));
+    void noNodeOfTheApplicationIsRemovedWhateverHappensToTheControllerNodes() {
+        Seeds.check(40, random -> {
+            int controllers = random.nextInt(1, 4);
+            ModelCluster cluster = withPool(controllers, controllers + random.nextInt(1, 3), "", random);
+            for (int fault = 0; fault < 2; fault++) {
+                strike(cluster, cluster.names().subList(0, controllers));
+                cluster.run(Seeds.between(random, 0, 25));
             }
-            cluster.run(300 + SECONDS_TO_HEAL);
+            assertHeals(cluster);
 
-            assertThat(cluster.exits).allMatch(cluster.seeds::contains);
-            assertHealed(cluster);
+            assertThat(cluster.removed).as("%s", cluster).allMatch(name -> name.startsWith("c"));
+            assertThat(cluster.cloud.terminated).isEmpty();
         });
     }
 
-    @Test
-    void aProgramsOwnSingletonNeverRunsOnTwoSides() {
-        Seeds.check(40, random -> assertThat(playPartitions(true, random).mostSingletons)
-                .isOne());
+    private static ModelCluster withPool(int controllers, int machines, String singletons, SplittableRandom random) {
+        return new ModelCluster(
+                String.join(" ", named("c", controllers), named("w", random.nextInt(4)), named("m", machines)),
+                singletons,
+                random);
     }
 
-    @Test
-    void aSingletonThatWentUnnoticedWouldRunOnTwoSides() {
-        assertThat(LongStream.rangeClosed(1, 100))
-                .anyMatch(seed -> playPartitions(false, new SplittableRandom(seed)).mostSingletons > 1);
+    private static String named(String letter, int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(number -> letter + number)
+                .collect(Collectors.joining(" "));
     }
 
-    private static ModelCluster playPartitions(boolean isNoticed, SplittableRandom random) {
-        ModelCluster cluster = new ModelCluster(random.nextInt(1, 4), isNoticed, random);
-        for (int fault = 0; fault < FAULTS; fault++) {
-            cutAnyhow(cluster, random);
-            cluster.run(random.nextInt(5, 150));
-        }
-        return cluster;
-    }
-
-    private static ModelCluster playAnyFaults(ModelCluster cluster, SplittableRandom random) {
-        for (int fault = 0; fault < FAULTS; fault++) {
-            cutAnyhow(cluster, random);
-            cluster.run(random.nextInt(20));
-            for (int address = 0; address < cluster.nodes.size(); address++) {
-                switch (random.nextInt(8)) {
-                    case 0, 1 -> cluster.kill(address, random.nextInt(2, 40), random.nextInt(4) == 0);
-                    case 2 -> cluster.pause(address, random.nextInt(150));
-                    default -> {}
-                }
+    private static void playTwoFaults(ModelCluster cluster) {
+        SplittableRandom random = cluster.random;
+        for (int fault = 0; fault < 2; fault++) {
+            List<String> names = cluster.names();
+            switch (random.nextInt(10)) {
+                case 0 ->
+                    destroyMost(
+                            cluster,
+                            cluster.seeds.isEmpty() ? names.subList(0, names.size() - 1) : cluster.cloud.machines());
+                case 1 ->
+                    destroyMost(
+                            cluster,
+                            names.stream().filter(name -> name.startsWith("w")).toList());
+                case 2 -> names.forEach(name -> cluster.kill(random.nextInt(2, 30), name));
+                case 3, 4 -> strike(cluster, names.subList(0, Math.max(1, cluster.seeds.size())));
+                default -> strike(cluster, names);
             }
-            cluster.run(random.nextInt(5, 150));
+            cluster.run(Seeds.between(random, 0, 25));
         }
-        cluster.heal();
-        cluster.run(150 + SECONDS_TO_HEAL);
-        return cluster;
+        assertHeals(cluster);
     }
 
-    /** No cut, two sides, or one broken link. */
-    private static void cutAnyhow(ModelCluster cluster, SplittableRandom random) {
-        int size = cluster.nodes.size();
-        int side = random.nextInt(1 << size);
-        int from = random.nextInt(size);
-        int to = random.nextInt(size);
-        switch (random.nextInt(4)) {
-            case 0 -> cluster.heal();
-            case 1 -> cluster.cut((one, other) -> one == from && other == to && from != to, random.nextBoolean());
-            default -> cluster.cut((one, other) -> (side >> one & 1) != (side >> other & 1), random.nextBoolean());
+    private static void destroyMost(ModelCluster cluster, List<String> hosts) {
+        hosts.stream().limit(hosts.size() / 2 + cluster.random.nextLong(1, 3)).forEach(cluster::destroy);
+    }
+
+    private static void strike(ModelCluster cluster, List<String> hosts) {
+        SplittableRandom random = cluster.random;
+        String one = hosts.get(random.nextInt(hosts.size()));
+        String[] some = hosts.stream()
+                .filter(host -> host.equals(one) || random.nextInt(3) == 0)
+                .toArray(String[]::new);
+        switch (random.nextInt(8)) {
+            case 0 -> cluster.cutOff(Contact.REFUSED, some);
+            case 1 -> cluster.cutOff(Contact.UNREACHABLE, some);
+            case 2 -> cluster.breakLink(one, hosts.get(random.nextInt(hosts.size())));
+            case 3 -> Stream.of(some).forEach(cluster::restart);
+            case 4 -> cluster.kill(random.nextInt(2, 30), some);
+            case 5 -> cluster.move(one);
+            case 6 -> cluster.loseDisk(one);
+            default -> cluster.pause(random.nextInt(150), one);
         }
     }
 
-    private static void assertHealed(ModelCluster cluster) {
-        assertThat(cluster.isOneCluster()).as("one cluster:%n%s", cluster).isTrue();
-        assertThat(cluster.providerCallers()).isOne();
+    private static void assertHeals(ModelCluster cluster) {
+        cluster.run(cluster.random.nextInt(30, 200)).heal().run(60);
+        assertThat(cluster.scalers()).as("controllers that scale:%n%s", cluster).hasSize(1);
+
+        BooleanSupplier isWell =
+                () -> cluster.isOneCluster() && cluster.cloud.machines().size() >= cluster.cloud.needed;
+        for (int second = 0; second < 300 && !isWell.getAsBoolean(); second++) {
+            cluster.run(1);
+        }
+        assertThat(isWell.getAsBoolean())
+                .as("one cluster with all its machines:%n%s", cluster)
+                .isTrue();
     }
 }

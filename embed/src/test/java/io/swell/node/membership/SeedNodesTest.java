@@ -48,8 +48,8 @@ class SeedNodesTest {
             assertThat(founded(asking)).isPositive();
             return null;
         });
-        formClusterOfItsOwn(restarted);
 
+        formClusterOfItsOwn(restarted);
         watch(restarted, List.of(address(other)));
 
         assertThat(restarted.system().getWhenTerminated().toCompletableFuture()).succeedsWithin(Duration.ofSeconds(60));
@@ -76,7 +76,11 @@ class SeedNodesTest {
                             if (question instanceof AskCluster ask) {
                                 ask.replyTo()
                                         .tell(new TellCluster(
-                                                new ProcessId("127.0.0.1:1", 1), 4, 0, Optional.empty(), true));
+                                                ProcessId.of(address(other).toString(), 1),
+                                                4,
+                                                0,
+                                                Optional.empty(),
+                                                true));
                             }
                             return Behaviors.same();
                         }),
@@ -89,8 +93,7 @@ class SeedNodesTest {
             restarted
                     .system()
                     .systemActorOf(
-                            SeedNodes.create(
-                                    settings(List.of(first, address(restarted), address(other))), voters -> {}),
+                            SeedNodes.create(settings(List.of(first, address(restarted), address(other)))),
                             SeedNodes.NAME,
                             Props.empty());
 
@@ -102,18 +105,21 @@ class SeedNodesTest {
     }
 
     private static void watch(ActorTestKit node, List<Address> seeds) {
-        node.system().systemActorOf(SeedNodes.create(settings(seeds), voters -> {}), SeedNodes.NAME, Props.empty());
+        node.system().systemActorOf(SeedNodes.create(settings(seeds)), SeedNodes.NAME, Props.empty());
     }
 
-    private static SeedNodes.Settings settings(List<Address> seeds) {
+    private static MembershipSettings settings(List<Address> seeds) {
         Duration patience = Duration.ofMillis(1_500);
-        return new SeedNodes.Settings(
-                seeds,
+        return new MembershipSettings(
+                seeds.stream()
+                        .map(seed -> MembershipSettings.nameOf(seed.toString()))
+                        .toList(),
                 Duration.ofMillis(100),
                 Duration.ofMillis(300),
                 new Patience(patience, patience, patience),
+                new Downing.Patience(7, 90, 20, 7),
                 true,
-                Optional.empty(),
+                true,
                 false);
     }
 

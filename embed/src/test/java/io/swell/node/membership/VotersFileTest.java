@@ -2,19 +2,20 @@ package io.swell.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.Address;
+import io.swell.shared.protocol.SeedCommand.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class VotersFileTest {
 
-    private static final Address ONE = new Address("akka", "swell", "node1", 25520);
-    private static final Address OTHER = new Address("akka", "swell", "node2", 25520);
+    private static final String SELF = "node1:25520";
+    private static final Profile CONTROLLER = Profile.of(true, false, "");
 
     @TempDir
     private Path folder;
@@ -22,52 +23,52 @@ class VotersFileTest {
     @Test
     void remembersTheMembers() {
         Path file = folder.resolve("new").resolve("node-25520.voters");
-        new VotersFile(file).write(LastCluster.of(Set.of(OTHER, ONE)));
+        LastCluster last = new LastCluster(
+                Map.of(
+                        "node2:25520",
+                        CONTROLLER,
+                        "[::4]:25520",
+                        Profile.of(false, true, "general/i 4").withSingletons()),
+                Set.of("node3:25520"));
+        new VotersFile(file).write(last);
 
-        assertThat(new VotersFile(file).read()).isEqualTo(LastCluster.of(Set.of(ONE, OTHER)));
+        assertThat(new VotersFile(file).read(SELF)).isEqualTo(last);
         assertThat(file)
                 .content()
-                .isEqualTo(
+                .isEqualToNormalizingNewlines(
                         """
-                swell-voters 1
-                akka://swell@node1:25520
-                akka://swell@node2:25520
+                swell-voters 3
+                [::4]:25520 replica singletons machine general/i 4
+                node2:25520 controller
+                lost node3:25520
                 end
                 """);
     }
 
     @Test
-    void remembersLostNodesAndItsOwnRemovalInVersionTwo() {
-        Path file = folder.resolve("node-25520.voters");
-        LastCluster<Address> last = new LastCluster<>(Set.of(ONE), Set.of(OTHER), true);
-        new VotersFile(file).write(last);
+    void readsTheOlderVersionsWithAddressesOfAkkaAndPekko() throws IOException {
+        String voters = "akka://swell@node1:25520\npekko://swell@node2:25520\n";
+        Path file = Files.writeString(folder.resolve("voters"), "swell-voters 1\n" + voters + "end\n");
+        assertThat(new VotersFile(file).read(SELF).members()).isEqualTo(Map.of("node2:25520", CONTROLLER));
+        assertThat(new VotersFile(file).read("moved:25520").members()).isEmpty();
 
-        assertThat(new VotersFile(file).read()).isEqualTo(last);
-        assertThat(file)
-                .content()
-                .isEqualTo("swell-voters 2\nakka://swell@node1:25520\nlost akka://swell@node2:25520\nremoved\nend\n");
-    }
-
-    @Test
-    void readsAddressesOfAkkaAndPekko() throws IOException {
-        Path file = Files.writeString(
-                folder.resolve("voters"), "swell-voters 1\nakka://swell@node1:25520\npekko://swell@node2:25520\nend\n");
-
-        assertThat(new VotersFile(file).read()).isEqualTo(LastCluster.of(Set.of(ONE, OTHER)));
+        Files.writeString(file, "swell-voters 2\n" + voters + "lost akka://swell@node3:25520\nremoved\nend\n");
+        assertThat(new VotersFile(file).read(SELF))
+                .isEqualTo(new LastCluster(Map.of("node2:25520", CONTROLLER), Set.of("node3:25520")));
     }
 
     @Test
     void knowsNoMembersIfTheFileIsMissingOrCannotBeRead() throws IOException {
         Path file = folder.resolve("node-25520.voters");
-        assertThat(new VotersFile(file).read().voters()).isEmpty();
+        assertThat(new VotersFile(file).read(SELF).members()).isEmpty();
         for (String content : List.of(
                 "",
                 "end",
-                "swell-voters 1\nakka://swell@node1:25520\n",
-                "swell-voters 3\nakka://swell@node1:25520\nend\n",
+                "swell-voters 3\nnode2:25520\n",
+                "swell-voters 4\nakka://swell@node2:25520\nend\n",
                 "swell-voters 1\nnode one\nend\n")) {
             Files.writeString(file, content);
-            assertThat(new VotersFile(file).read().voters()).as(content).isEmpty();
+            assertThat(new VotersFile(file).read(SELF).members()).as(content).isEmpty();
         }
     }
 }

@@ -57,11 +57,12 @@ class OwnSingletonsTest {
         appender.start();
         resolver.addAppender(appender);
         resolver.setLevel(Level.WARN);
-        ActorSystem<?> controller = node("roles = [controller]");
+        // On a host of the same name, the refused connections would prove that it has ended.
+        ActorSystem<?> controller = node("localhost", "roles = [controller]");
         String joining = "seed-nodes = [\"" + Cluster.get(controller).selfAddress() + "\"], roles = ";
-        ActorSystem<?> plain = node(joining + "[handle]");
-        ActorSystem<?> withSingleton = node(joining + "[handle]");
-        ActorSystem<?> withShards = node(joining + "[shards]");
+        ActorSystem<?> plain = node("127.0.0.1", joining + "[handle]");
+        ActorSystem<?> withSingleton = node("127.0.0.1", joining + "[handle]");
+        ActorSystem<?> withShards = node("127.0.0.1", joining + "[shards]");
 
         Behavior<String> idle = Behaviors.empty();
         ClusterSingleton.get(withSingleton)
@@ -88,14 +89,14 @@ class OwnSingletonsTest {
     }
 
     /** @param cluster settings under {@code akka.cluster} */
-    private ActorSystem<?> node(String cluster) {
+    private ActorSystem<?> node(String host, String cluster) {
         ActorSystem<?> system = NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString(
                 """
-                akka.remote.artery.canonical.port = 0
+                akka.remote.artery.canonical { hostname = "%s", port = 0 }
                 akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
                 akka.cluster { %s }
                 """
-                        .formatted(cluster))));
+                        .formatted(host, cluster))));
         systems.add(system);
         CompletableFuture<Boolean> up = new CompletableFuture<>();
         Runnable complete = () -> up.complete(true);

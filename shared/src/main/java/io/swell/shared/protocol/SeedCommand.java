@@ -8,8 +8,7 @@ import java.util.Optional;
 /**
  * The messages with which nodes find out whether a cluster is running, and whether they are in the same one.
  *
- * <p>{@code founded} is the time at which the cluster was formed, in milliseconds since 1970: 0 from nodes of version 0.1,
- * which do not send it, and -1 if it is not known yet. {@code standing} is empty from nodes up to version 0.3.
+ * <p>{@code founded} is the time at which the cluster was formed, in milliseconds since 1970, or -1 if it is not known yet.
  */
 public sealed interface SeedCommand {
 
@@ -26,7 +25,7 @@ public sealed interface SeedCommand {
      * The answer.
      *
      * @param members of the cluster of the node that answers, itself included; 0 if it is in none
-     * @param isStranger whether that cluster lacks the node that asked; false from version 0.5
+     * @param isStranger whether that cluster lacks the node that asked
      */
     record TellCluster(ProcessId answerer, int members, long founded, Optional<Standing> standing, boolean isStranger)
             implements SeedCommand, WireMessage {}
@@ -34,11 +33,50 @@ public sealed interface SeedCommand {
     /**
      * Whether the sender's cluster is the real one, as far as the sender knows.
      *
-     * @param hasMajority whether most of the nodes that can run the controller are its members
+     * @param hasMajority whether the members that it reaches are a majority
      * @param lost Akka addresses of nodes that an operator has declared lost for good
-     * @param isBare whether it has only controller nodes, which run no replicas and could join another cluster; false from version 0.5
+     * @param isBare whether it has only controller nodes, which run no replicas and could join another cluster
+     * @param profile empty from version 0.6, as is {@code evidence}
      */
-    record Standing(boolean hasMajority, List<String> lost, boolean isBare) {}
+    record Standing(
+            boolean hasMajority,
+            List<String> lost,
+            boolean isBare,
+            Optional<Profile> profile,
+            Optional<Evidence> evidence) {}
+
+    /**
+     * What others need to know of a node once it no longer answers.
+     *
+     * @param hasReplicas whether it has a vote for its replicas; false for a controller node
+     * @param machine {@code pool/id}; empty outside pools
+     * @param hasSingletons whether the program has singletons or shards there
+     * @param isDiscoverable whether the platform lists its host
+     */
+    record Profile(
+            boolean isController, boolean hasReplicas, String machine, boolean hasSingletons, boolean isDiscoverable) {
+
+        public static Profile of(boolean isController, boolean hasReplicas, String machine) {
+            return new Profile(isController, hasReplicas, machine, false, false);
+        }
+
+        public Profile withSingletons() {
+            return new Profile(isController, hasReplicas, machine, true, isDiscoverable);
+        }
+
+        public Profile onPlatform() {
+            return new Profile(isController, hasReplicas, machine, hasSingletons, true);
+        }
+    }
+
+    /**
+     * What a node adds to the count of a majority.
+     *
+     * @param backs from a node that waits to join, the member whose side gets the vote of its last process; otherwise empty
+     * @param isQuarantined whether a member has quarantined it
+     * @param machines in a question, those of silent members; in the answer, those of them that their provider no longer lists
+     */
+    record Evidence(String backs, boolean isQuarantined, List<String> machines) {}
 
     /** Tells a process that the cluster has removed it. */
     record TellRemoved(ProcessId removed) implements SeedCommand, WireMessage {}

@@ -281,9 +281,19 @@ final class WireSamples {
                         5,
                         seed,
                         1_760_000_000_000L,
-                        Optional.of(new SeedCommand.Standing(true, List.of("akka://swell@node3:25520"), true))),
+                        Optional.of(new SeedCommand.Standing(
+                                true,
+                                List.of("akka://swell@node3:25520"),
+                                true,
+                                Optional.of(new SeedCommand.Profile(true, true, "general/m1", true, true)),
+                                Optional.of(new SeedCommand.Evidence("node1:25520", true, List.of("general/m2")))))),
                 new SeedCommand.TellCluster(
-                        PROCESS, 0, -1, Optional.of(new SeedCommand.Standing(false, List.of(), false)), true),
+                        PROCESS,
+                        0,
+                        -1,
+                        Optional.of(
+                                new SeedCommand.Standing(false, List.of(), false, Optional.empty(), Optional.empty())),
+                        true),
                 new SeedCommand.TellRemoved(PROCESS),
                 new ReplicaCommand.DeclineSlot(handle),
                 new LargeMessage.Request(
