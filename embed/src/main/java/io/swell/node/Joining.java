@@ -112,7 +112,7 @@ public final class Joining {
      * Treats a node that a quarantine keeps from joining as removed. Akka quarantines a connection if its handshake
      * times out just as the other node starts, and only a new actor system ends that.
      */
-    static void giveUpIfQuarantined(ActorSystem<?> system) {
+    public static void giveUpIfQuarantined(ActorSystem<?> system) {
         Runnable check = () -> {
             Cluster cluster = Cluster.get(system);
             if (!cluster.isTerminated() && isOutside(cluster)) {

@@ -29,7 +29,6 @@ import io.swell.handle.statistics.CallEvent;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.management.ControllerClient;
 import io.swell.node.management.ManagementEndpoint;
-import io.swell.node.membership.SwellDowningProvider;
 import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.providers.ProcessPools;
 import io.swell.node.requests.RequestBook;
@@ -151,9 +150,6 @@ public final class ProcessParts implements HandleRegistry {
                         parts.happened(deployment, wasLoaded ? CallEvent.KEY_HIT : CallEvent.KEY_MISS));
         SampleCall.runInBackground(system);
         Joining.warnIfOutside(system);
-        if (SwellDowningProvider.isConfigured(config)) {
-            Joining.giveUpIfQuarantined(system);
-        }
         OtherToolkitWatch.start(system);
         MissingRoles.warnAfterJoining(system);
         DifferingFile.warn(system, settings.deployments(), parts.controller, parts.directory);

@@ -6,6 +6,7 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
 import io.swell.controller.pools.PoolGate;
+import io.swell.node.Joining;
 import io.swell.node.remoting.MovedHosts;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.protocol.SeedCommand;
@@ -75,6 +76,7 @@ public final class ClusterFormation extends ExtensionId<ClusterFormation.Started
                     MembershipSettings.of(system.settings().config());
             if (settings.isSwells()) {
                 MovedHosts.watch(system);
+                Joining.giveUpIfQuarantined(system); // the quarantine may come before the program starts Swell
             }
             PoolGate.get(system).guardWith(() -> PoolLease.NONE.at(0)); // until the actor has started
             return new Started(system.systemActorOf(SeedNodes.create(settings), SeedNodes.NAME, Props.empty()));
