@@ -258,7 +258,7 @@ public final class ProcessParts implements HandleRegistry {
                 : Optional.empty();
         RequestBookActor.start(system, requests);
         ServiceTimesActor.start(system, servedForHistory);
-        servers.connect(new Servers.Links(system, process, controller, pusher, directory, this));
+        servers.connect(new Servers.Links(system, process, pusher, directory, this));
         QueueWorkers.get(system).connect(pusher, this::slotUsed);
         this.management = settings.management().enabled()
                 ? Optional.of(ManagementEndpoint.start(system, settings, controller, this::outsideCalls))

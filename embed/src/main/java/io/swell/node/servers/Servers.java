@@ -27,7 +27,6 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.ServerGauge;
-import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
@@ -52,7 +51,6 @@ public final class Servers {
     public record Links(
             ActorSystem<?> system,
             ProcessId process,
-            ActorRef<ControllerCommand> controller,
             ActorRef<PusherCommand> pusher,
             ActorRef<DirectoryCommand> directory,
             HandleRegistry registry) {}
