@@ -24,7 +24,7 @@ public record ClusterSettings(int size, boolean joinsItself, Optional<Path> stat
      *
      * @param dead if its port refuses connections
      * @param silent if it does not answer
-     * @param silentController the same for a controller node without the role {@code replica}
+     * @param silentController the same for a controller node without the role {@code replica}, and for a caller that holds up another node
      */
     public record Removal(Duration dead, Duration silent, Duration silentController) {
 
