@@ -15,6 +15,8 @@ import java.util.List;
 /** Measures one node of a server in virtual time, with the {@link OpenRequests} and the {@link ServerGauge} of a real node. */
 final class PlayedServer implements ServingNode.Filter {
 
+    final LoadMeter meter;
+
     private final HandleId id;
     private final ProcessId process;
     private final double sloWait;
@@ -32,7 +34,7 @@ final class PlayedServer implements ServingNode.Filter {
         this.pusher = pusher;
         this.now = startedAt;
         this.readAt = startedAt;
-        LoadMeter meter = new LoadMeter(nanos());
+        this.meter = new LoadMeter(nanos());
         this.requests = new OpenRequests<>(meter, this::nanos, () -> pusher.hurry(config.id(), now));
         pusher.register(id, meter);
     }

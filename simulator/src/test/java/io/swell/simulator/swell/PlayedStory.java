@@ -1,5 +1,7 @@
 package io.swell.simulator.swell;
 
+import static java.util.Objects.requireNonNull;
+
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.slots.CallUse;
@@ -7,23 +9,30 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadMeter;
+import io.swell.shared.load.PoolUse;
+import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.simulator.Conditions;
 import io.swell.simulator.Cores;
 import io.swell.simulator.swell.Story.Code;
 import io.swell.simulator.swell.Story.Incident;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Plays a {@link Story} against the controller's autoscaler, with calls that can fail. A node has four CPUs and starts in 40 s, a replica
- * starts in 2 s, and a call times out after the default of 60 s.
+ * starts in 2 s, and a call times out after the default of 60 s. A server is behind a balancer that takes turns; its nodes serve
+ * from their start until they have had no replica for a minute.
  */
 final class PlayedStory {
 
@@ -32,6 +41,7 @@ final class PlayedStory {
     private static final double REPLICA_START = 2;
     private static final double TIMEOUT = 60;
     private static final double SLO = 0.5;
+    private static final double KEEP_EMPTY = 60;
 
     static final class Call {
         final double arrivedAt;
@@ -40,6 +50,10 @@ final class PlayedStory {
         final boolean isInvalid;
         double endedAt = Double.POSITIVE_INFINITY;
         boolean isAnswered;
+        int number;
+
+        /** What Swell can see of its waits. */
+        double waited;
 
         Call(double arrivedAt, double cpu, double wait, boolean isInvalid) {
             this.arrivedAt = arrivedAt;
@@ -80,7 +94,9 @@ final class PlayedStory {
         }
 
         void giveBack() {
-            if (waiting.isEmpty()) {
+            if (story.has(Incident.LEAK, now)) {
+                after(story.incidentEnd() - now + 1e-3, this::giveBack);
+            } else if (waiting.isEmpty()) {
                 free++;
             } else {
                 waiting.remove().accept(true);
@@ -92,6 +108,15 @@ final class PlayedStory {
         final Pool pool = new Pool();
         final SmoothedUse use = new SmoothedUse();
         final double readyAt;
+
+        /** Of a server. */
+        final ArrayDeque<Call> waitingForThread = new ArrayDeque<>();
+
+        @Nullable
+        PlayedServer server;
+
+        double neededAt;
+        boolean isSealed;
         int replicas;
         int calls;
         int computing;
@@ -102,6 +127,7 @@ final class PlayedStory {
         double waitingForPool;
 
         Node(double readyAt) {
+            this.neededAt = readyAt;
             this.readyAt = readyAt;
         }
 
@@ -115,12 +141,47 @@ final class PlayedStory {
             return story.residentHeap(now) + calls * story.heapPerCall();
         }
 
-        HostUse measure() {
+        void serve() {
+            PlayedServer counted = requireNonNull(server);
+            while (!waitingForThread.isEmpty()
+                    && (calls < Conditions.POD_THREADS || now - waitingForThread.element().arrivedAt > TIMEOUT)) {
+                Call call = waitingForThread.remove();
+                counted.begin(call.number, clock());
+                if (calls < Conditions.POD_THREADS) {
+                    compute(call, new Replica(this, 0));
+                } else {
+                    call.endedAt = now;
+                    counted.end(call.number, TIMEOUT, true, clock());
+                }
+            }
+        }
+
+        void sample() {
+            requireNonNull(server)
+                    .sample(
+                            new PoolUse(Conditions.POD_THREADS, calls, waitingForThread.size()),
+                            story.code() == Code.POOL
+                                    ? List.of(new PoolUse(story.size(), story.size() - pool.free, pool.waiting.size()))
+                                    : List.of(),
+                            clock());
+        }
+
+        ServerUse report() {
+            return requireNonNull(server).report(takeUse(), CPUS, replicas > 0);
+        }
+
+        Cores.Use takeUse() {
             count(0);
-            HostUse.Share share = use.add(new Cores.Use(cpuSeconds, cpuWaitSeconds, callSeconds), id, replicas, CPUS);
-            cpuSeconds = 0;
+            Cores.Use taken = new Cores.Use(
+                    story.isServer() ? Math.min(CPUS, cpuSeconds) : cpuSeconds, cpuWaitSeconds, callSeconds);
+            cpuSeconds -= taken.cpu();
             cpuWaitSeconds = 0;
             callSeconds = 0;
+            return taken;
+        }
+
+        HostUse measure() {
+            HostUse.Share share = use.add(takeUse(), id, replicas, CPUS);
             int waiting = story.isPerNode()
                     ? pool.waiting.size()
                     : PlayedStory.this.replicas.stream()
@@ -150,7 +211,6 @@ final class PlayedStory {
             this.node = node;
             this.pool = story.isPerNode() ? node.pool : new Pool();
             this.readyAt = readyAt;
-            node.replicas++;
         }
     }
 
@@ -160,6 +220,7 @@ final class PlayedStory {
     final StringBuilder log = new StringBuilder();
 
     private final Story story;
+    private final DeploymentConfig config;
     private final DeploymentId id;
     private final Autoscaler autoscaler;
     private final LoadMeter meter = new LoadMeter(0);
@@ -170,7 +231,15 @@ final class PlayedStory {
     private final ArrayDeque<Call> queue = new ArrayDeque<>();
     private final List<Node> nodes = new ArrayList<>();
     private final List<Replica> replicas = new ArrayList<>();
+    private final CalmDay day = new CalmDay();
+
+    /** The nodes that the autoscaler has asked for, by the second. */
+    private final List<Integer> wanted = new ArrayList<>(List.of(1));
+
+    private final int replicasPerNode;
     private double now;
+    private double skipped;
+    private int turn;
     private long order;
     private int slots;
     private int failed;
@@ -178,13 +247,14 @@ final class PlayedStory {
     PlayedStory(Story story, String setting) {
         SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(
                         """
-                        swell.deployments.it.max-ongoing-requests = %s
+                        swell.deployments.it { server = %s, max-ongoing-requests = %s }
                         swell.deployments.it.autoscaling { max-replicas = 40, slo.wait = 500ms, stop-at-bottleneck = %s }
                         """
-                                .formatted(setting, story.stopsAtBottleneck()))
+                                .formatted(story.isServer(), setting, story.stopsAtBottleneck()))
                 .withFallback(ConfigFactory.defaultReference()));
-        DeploymentConfig config = settings.deployments().get(0);
+        this.config = settings.deployments().get(0);
         this.story = story;
+        this.replicasPerNode = story.isServer() ? 1 : CPUS;
         this.id = config.id();
         this.noise = new SplittableRandom(story.seed());
         this.pusher = new SimulatedPusher(id, meter, 1, settings.metricsPusher(), 0.3);
@@ -192,11 +262,11 @@ final class PlayedStory {
         autoscaler.load().admit(SimulatedPusher.PROCESS, true, true);
         autoscaler.deploy(config, 0);
         nodes.add(new Node(0));
-        replicas.add(new Replica(nodes.get(0), 0));
+        place(nodes.get(0), 0);
         drawCalls();
         after(0, this::control);
         after(1, this::measure);
-        while (events.element().at() < Story.SECONDS + TIMEOUT) {
+        while (events.element().at() < story.seconds() + TIMEOUT) {
             Event next = events.remove();
             now = next.at();
             next.action().run();
@@ -209,7 +279,7 @@ final class PlayedStory {
 
     private void drawCalls() {
         SplittableRandom random = new SplittableRandom(story.seed());
-        for (double at = 1; at < Story.SECONDS; at += random.nextExponential() / story.rateAt(at)) {
+        for (double at = 1; at < story.seconds(); at += random.nextExponential() / story.rateAt(at)) {
             double size = 0.5 + 0.5 * random.nextExponential();
             calls.add(new Call(
                     at,
@@ -226,15 +296,29 @@ final class PlayedStory {
     private void arrive(int index) {
         if (index < calls.size()) {
             after(Math.max(0, calls.get(index).arrivedAt - now), () -> {
-                meter.queued(nanos());
-                queue.add(calls.get(index));
-                assign();
-                if (!queue.isEmpty()) {
-                    pusher.mustWait(id, now, running());
+                if (story.isServer()) {
+                    balance(index);
+                } else {
+                    meter.queued(nanos());
+                    queue.add(calls.get(index));
+                    assign();
+                    if (!queue.isEmpty()) {
+                        pusher.mustWait(id, clock(), running());
+                    }
                 }
                 arrive(index + 1);
             });
         }
+    }
+
+    private void balance(int index) {
+        Node node;
+        do {
+            node = nodes.get(turn++ % nodes.size());
+        } while (node.server == null || node.isSealed);
+        calls.get(index).number = index;
+        node.waitingForThread.add(calls.get(index));
+        node.serve();
     }
 
     private void assign() {
@@ -245,6 +329,7 @@ final class PlayedStory {
         for (Replica free = queue.isEmpty() ? null : leastBusy();
                 free != null;
                 free = queue.isEmpty() ? null : leastBusy()) {
+            meter.assigned(nanos(), now - queue.element().arrivedAt > SLO);
             compute(queue.remove(), free);
         }
     }
@@ -261,7 +346,7 @@ final class PlayedStory {
 
     private void compute(Call call, Replica replica) {
         Node node = replica.node;
-        meter.assigned(nanos(), now - call.arrivedAt > SLO);
+        call.waited = now - call.arrivedAt;
         replica.calls++;
         node.count(1);
         boolean isOutOfMemory = node.heap() > 1;
@@ -270,18 +355,29 @@ final class PlayedStory {
             node.computing--;
             node.cpuSeconds += call.cpu;
             node.cpuWaitSeconds += seconds - call.cpu;
+            waited(call, seconds - call.cpu);
             if (isOutOfMemory || call.isInvalid) {
                 end(call, replica, false);
             } else if (List.of(Code.POOL, Code.LOCK, Code.QUOTA, Code.NESTED).contains(story.code())) {
-                withConnection(replica.pool, done -> use(call, replica, done), isWell -> end(call, replica, isWell));
+                withConnection(
+                        call, replica.pool, done -> use(call, replica, done), isWell -> end(call, replica, isWell));
             } else {
                 use(call, replica, isWell -> end(call, replica, isWell));
             }
         });
     }
 
-    private void withConnection(Pool pool, Consumer<Consumer<Boolean>> work, Consumer<Boolean> then) {
+    private void waited(Call call, double seconds) {
+        if (!story.isServer() && call.waited <= SLO && call.waited + seconds > SLO) {
+            meter.late(nanos());
+        }
+        call.waited += seconds;
+    }
+
+    private void withConnection(Call call, Pool pool, Consumer<Consumer<Boolean>> work, Consumer<Boolean> then) {
+        double askedAt = now;
         pool.take(isTaken -> {
+            waited(call, story.waitsUnseen() ? 0 : now - askedAt);
             if (isTaken) {
                 work.accept(isWell -> {
                     pool.giveBack();
@@ -299,9 +395,9 @@ final class PlayedStory {
             return;
         }
         double stalled = story.has(Incident.STALL, now) ? story.incidentEnd() - now : 0;
-        after(stalled + call.wait * (story.has(Incident.SLOWDOWN, now) ? 5 : 1), () -> {
+        after(stalled + call.wait * (story.has(Incident.SLOWDOWN, now) ? Story.SLOWER : 1), () -> {
             if (story.code() == Code.NESTED) {
-                withConnection(replica.pool, done -> after(0.001, () -> done.accept(true)), then);
+                withConnection(call, replica.pool, done -> after(0.001, () -> done.accept(true)), then);
             } else {
                 then.accept(true);
             }
@@ -313,39 +409,101 @@ final class PlayedStory {
         call.isAnswered = isAnswered;
         replica.calls--;
         replica.node.count(-1);
-        if (isAnswered) {
+        failed += isAnswered ? 0 : 1;
+        if (replica.node.server != null) {
+            replica.node.server.end(call.number, call.waited, !isAnswered, clock());
+            replica.node.serve();
+        } else if (isAnswered) {
             meter.completed(nanos());
         } else {
-            failed++;
+
             meter.failed(nanos());
         }
         assign();
     }
 
     private void measure() {
-        List<HostUse> uses = nodes.stream()
+        Map<DeploymentId, CallUse> use = CallUse.of(nodes.stream()
+                .filter(node -> !story.isServer())
                 .map(Node::measure)
-                .filter(use -> use.deployments().get(0).replicas() > 0)
-                .toList();
-        autoscaler.observeUse(CallUse.of(uses));
+                .filter(host -> host.deployments().get(0).replicas() > 0)
+                .toList());
+        autoscaler.observeUse(use);
+        List<ServerUse> reports = servers().map(Node::report).toList();
+        reports.forEach(report -> autoscaler.observeServer(report, nanos() / 1_000));
+        wanted.add(wantedNodes());
+        if (story.age() == Story.Age.DAY && now <= Story.DAY_AT) {
+            day.record(
+                    Stream.concat(Stream.of(meter), servers().map(node -> requireNonNull(node.server).meter))
+                            .toList(),
+                    use,
+                    reports,
+                    nanos());
+            if (now == Story.DAY_AT) {
+                day.play(autoscaler, id, pusher, now);
+                skipped = CalmDay.SECONDS;
+                servers().forEach(Node::sample);
+                servers().forEach(Node::report); // that of the whole day is dropped
+            }
+        }
         log.append((int) now + " s: " + running() + " of " + autoscaler.target(id) + " replicas, " + slots + " slots ("
                 + autoscaler.of(id).slots().limit() + " "
                 + autoscaler.of(id).slots().reach() + "), "
-                + nodes.stream().mapToInt(node -> node.calls).sum() + " run, " + queue.size() + " queued, " + failed
-                + " failed, " + nodes.size() + " nodes for "
+                + nodes.stream().mapToInt(node -> node.calls).sum() + " run, "
+                + (queue.size()
+                        + servers()
+                                .mapToInt(node -> node.waitingForThread.size())
+                                .sum()) + " queued, " + failed
+                + " failed, " + openNodes() + " nodes for "
                 + autoscaler.of(id).need().replicas() + " replicas, "
                 + autoscaler.explain(id, nanos() / 1_000).reason() + "\n");
         after(1, this::measure);
     }
 
+    /** A sealed node reports until it has ended. */
+    private Stream<Node> servers() {
+        return nodes.stream()
+                .filter(node -> node.server != null && (node.calls > 0 || now - node.neededAt < 2 * KEEP_EMPTY));
+    }
+
+    private int wantedNodes() {
+        return (autoscaler.of(id).need().replicas() + replicasPerNode - 1) / replicasPerNode;
+    }
+
+    private long openNodes() {
+        return story.isServer() ? nodes.stream().filter(node -> !node.isSealed).count() : nodes.size();
+    }
+
+    private void runServers() {
+        for (Node node : nodes) {
+            if (node.server == null && node.readyAt <= now) {
+                node.server = new PlayedServer(config, nodes.indexOf(node), pusher, clock() - 0.1);
+            }
+            node.neededAt = node.replicas > 0 ? now : node.neededAt;
+            node.isSealed |= now - node.neededAt > KEEP_EMPTY;
+        }
+        servers().forEach(node -> {
+            node.serve();
+            node.sample();
+        });
+    }
+
+    private void place(Node node, double readyAt) {
+        replicas.add(new Replica(node, readyAt));
+        node.replicas++;
+    }
+
     private void control() {
-        if (pusher.dueAt() <= now) {
-            pusher.push(now, autoscaler.load());
+        if (story.isServer()) {
+            runServers();
+        }
+        if (pusher.dueAt() <= clock()) {
+            pusher.push(clock(), autoscaler.load());
         }
         autoscaler.observeRunning(id, running());
         autoscaler.decide(nanos() / 1_000);
         slots = autoscaler.of(id).slots().present();
-        while (nodes.size() * CPUS < autoscaler.of(id).need().replicas()) {
+        while (openNodes() < wantedNodes()) {
             nodes.add(new Node(now + NODE_START));
         }
         while (replicas.size() > Math.max(1, autoscaler.target(id))) {
@@ -354,9 +512,10 @@ final class PlayedStory {
         for (Node node : nodes) {
             while (replicas.size() < autoscaler.target(id)
                     && node.readyAt <= now
-                    && node.replicas < CPUS
+                    && !node.isSealed
+                    && node.replicas < replicasPerNode
                     && node.heap() < 0.8) {
-                replicas.add(new Replica(node, now + REPLICA_START));
+                place(node, now + (story.isServer() ? 0 : REPLICA_START));
             }
         }
         assign();
@@ -367,8 +526,18 @@ final class PlayedStory {
         return (int) replicas.stream().filter(each -> each.readyAt <= now).count();
     }
 
+    /** The autoscaler's time, in seconds. */
+    private double clock() {
+        return now + skipped;
+    }
+
     private long nanos() {
-        return Math.round(now * 1e9);
+        return SimulatedPusher.nanos(clock());
+    }
+
+    /** The most nodes that the autoscaler has asked for between two times. */
+    int mostNodes(double from, double to) {
+        return Collections.max(wanted.subList((int) from, (int) to + 1));
     }
 
     /** Of the calls that arrived from then on. */

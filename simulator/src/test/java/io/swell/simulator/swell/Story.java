@@ -1,9 +1,10 @@
 package io.swell.simulator.swell;
 
+import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A service, its load, and one bad minute. The load rises to its full rate within the first {@code rampSeconds}.
+ * A service or a server, its load, and one bad minute. The load rises to its full rate within the first {@code rampSeconds}.
  *
  * @param waitSeconds for which a call holds its dependency, on average
  * @param size of a pool or quota
@@ -12,6 +13,8 @@ import java.util.SplittableRandom;
  * @param heapPerCall share of a node's heap
  */
 record Story(
+        boolean isServer,
+        Age age,
         Code code,
         Incident incident,
         double rate,
@@ -47,16 +50,62 @@ record Story(
         SLOWDOWN,
         OUTAGE,
         BURST,
-        FULL_CACHE
+        FULL_CACHE,
+        /** Calls keep their connections, on new nodes too, until the pools take them back. */
+        LEAK
     }
 
-    static final int INCIDENT_AT = 300;
-    static final int SECONDS = 600;
+    /** Of the policy when the incident begins. */
+    enum Age {
+        MINUTE(60),
+        /** A {@link CalmDay} is put in at {@link #DAY_AT}. */
+        DAY(400);
 
-    static Story draw(long seed) {
+        final int incidentAt;
+
+        Age(int incidentAt) {
+            this.incidentAt = incidentAt;
+        }
+    }
+
+    /** A minute after the longest ramp. */
+    static final int DAY_AT = 310;
+
+    /** How many times as long the dependency takes in a slowdown. */
+    static final int SLOWER = 5;
+
+    /** Without a limit on its threads, other code would fail for its own reasons. */
+    private static final List<Code> OF_SERVERS =
+            List.of(Code.WAITING, Code.COMPUTING, Code.MIXED, Code.POOL, Code.POOL);
+
+    /** Time for several nodes to start one after the other. */
+    private static final double LASTING_SECONDS = 150;
+
+    static Story ofService(long seed, Age age) {
         SplittableRandom random = new SplittableRandom(seed);
         Code code = Code.values()[random.nextInt(Code.values().length)];
-        Incident incident = Incident.values()[random.nextInt(Incident.values().length)];
+        return draw(false, age, code, Incident.values()[random.nextInt(Incident.LEAK.ordinal())], random, seed);
+    }
+
+    /** Twenty seeds in a row give each kind of code each incident. */
+    static Story ofServer(long seed, Age age) {
+        Incident incident = List.of(Incident.STALL, Incident.SLOWDOWN, Incident.OUTAGE, Incident.BURST)
+                .get((int) (seed % 4));
+        return draw(
+                true,
+                age,
+                OF_SERVERS.get((int) (seed % OF_SERVERS.size())),
+                incident,
+                new SplittableRandom(seed),
+                seed);
+    }
+
+    static Story ofLeak(long seed, Age age) {
+        return draw(seed % 2 == 1, age, Code.POOL, Incident.LEAK, new SplittableRandom(seed), seed);
+    }
+
+    private static Story draw(
+            boolean isServer, Age age, Code code, Incident incident, SplittableRandom random, long seed) {
         double wait =
                 switch (code) {
                     case COMPUTING -> 0.001;
@@ -69,20 +118,23 @@ record Story(
                     case COMPUTING, LOCK, NESTED -> between(random, 0.5, 3);
                     default -> between(random, 2, 40);
                 };
+        boolean lasts = incident == Incident.LEAK || (isServer && incident == Incident.SLOWDOWN);
         return new Story(
+                isServer,
+                age,
                 code,
                 incident,
                 Math.min(150, concurrency / (cpu + wait)),
                 cpu,
                 wait,
                 code == Code.LOCK ? 1 : code == Code.NESTED ? 10 : (int) between(random, 8, 30),
-                code == Code.POOL && random.nextBoolean(),
+                code == Code.POOL && (isServer || random.nextBoolean()),
                 code == Code.LOCK ? 1e6 : code == Code.NESTED || random.nextInt(3) == 0 ? 30 : between(random, 1, 5),
                 code == Code.MEMORY ? between(random, 0.003, 0.02) : 0,
                 random.nextInt(4) == 0 ? between(random, 0.005, 0.1) : 0,
-                between(random, 10, 250),
-                between(random, 5, 40),
-                random.nextInt(4) == 0,
+                Math.min(between(random, 10, 250), age.incidentAt / 1.6),
+                lasts ? LASTING_SECONDS : between(random, 5, 40),
+                random.nextInt(4) == 0 && !isServer,
                 seed);
     }
 
@@ -93,11 +145,13 @@ record Story(
 
     /** Whether calls wait at a lock, or in a pool that hosts do not recognise by its stack. A third of the pools are such. */
     boolean waitsUnseen() {
-        return code == Code.LOCK || ((code == Code.POOL || code == Code.NESTED) && seed % 3 == 0);
+        return code == Code.LOCK || ((code == Code.POOL || code == Code.NESTED) && seed % 3 == 0 && !isServer);
     }
 
     Story withoutIncident() {
         return new Story(
+                isServer,
+                age,
                 code,
                 Incident.NONE,
                 rate,
@@ -114,12 +168,21 @@ record Story(
                 seed);
     }
 
+    double incidentAt() {
+        return age.incidentAt;
+    }
+
+    /** Until then calls arrive. */
+    double seconds() {
+        return incidentEnd() + 240;
+    }
+
     double incidentEnd() {
-        return INCIDENT_AT + incidentSeconds;
+        return incidentAt() + incidentSeconds;
     }
 
     boolean has(Incident kind, double now) {
-        return incident == kind && now >= INCIDENT_AT && now < incidentEnd();
+        return incident == kind && now >= incidentAt() && now < incidentEnd();
     }
 
     double rateAt(double now) {
@@ -129,7 +192,7 @@ record Story(
     /** The share of a node's heap that is not the calls'. A cache fills within half a minute, and stays. */
     double residentHeap(double now) {
         return incident == Incident.FULL_CACHE
-                ? 0.15 + 0.45 * Math.max(0, Math.min(1, (now - INCIDENT_AT) / 30))
+                ? 0.15 + 0.45 * Math.max(0, Math.min(1, (now - incidentAt()) / 30))
                 : 0.15;
     }
 }
