@@ -43,13 +43,7 @@ final class CheckedFiles {
 
     /** The same for commands that only decide or simulate: they run no handler, and so need none. */
     static List<DeploymentConfig> deploymentsWithoutHandlers(Path file, PrintStream err) {
-        List<DeploymentConfig> deployments = deployments(file, CheckedFiles::policyProblems, err);
-        deployments.stream()
-                .filter(each -> each.isServer() && each.measuresSlots())
-                .forEach(server -> err.println("note: " + server.id()
-                        + " is a server, whose nodes measure their own capacity; set max-ongoing-requests to the number that"
-                        + " `swell status` shows, and resources.cpu to a node's"));
-        return deployments;
+        return deployments(file, CheckedFiles::policyProblems, err);
     }
 
     private static List<DeploymentConfig> deployments(

@@ -30,6 +30,9 @@ final class TraceCells {
 
     private static final Set<String> NOTHING = Set.of("", "-", "nan", "null", "na", "n/a", "undefined", "no data");
 
+    /** What becomes of the mean of no requests. */
+    private static final Set<String> DIVIDED_BY_ZERO = Set.of("#div/0!", "inf", "+inf", "infinity");
+
     /** A dashboard shortens 1200 to "1.2 K", also in front of a unit. */
     private static final Pattern THOUSANDS = Pattern.compile("(?<=\\d)\\h?[kK]\\b");
 
@@ -101,11 +104,11 @@ final class TraceCells {
 
     private DoubleSupplier mean(Column column, double unit) {
         DoubleSupplier time = bounded(column, cell -> seconds(cell, unit), ServiceLaw.LONGEST_SERVICE, " s");
-        return () -> isEmpty(column) ? Double.NaN : time.getAsDouble();
+        return () -> isOneOf(NOTHING, column) || isOneOf(DIVIDED_BY_ZERO, column) ? Double.NaN : time.getAsDouble();
     }
 
-    private boolean isEmpty(Column column) {
-        return NOTHING.contains(table.cell(column.index()).toLowerCase(Locale.ROOT));
+    private boolean isOneOf(Set<String> words, Column column) {
+        return words.contains(table.cell(column.index()).toLowerCase(Locale.ROOT));
     }
 
     private static CellValue withoutThousands(String cell) {
@@ -150,7 +153,7 @@ final class TraceCells {
                 column.meaning() == Meaning.TOTAL ? LARGEST_TOTAL : MOST_REQUESTS,
                 "");
         return () -> {
-            if (!isEmpty(column)) {
+            if (!isOneOf(NOTHING, column)) {
                 return number.getAsDouble();
             }
             if (!hasNothing) {

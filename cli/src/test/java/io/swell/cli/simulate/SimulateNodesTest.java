@@ -83,6 +83,43 @@ class SimulateNodesTest {
     }
 
     @Test
+    void allFleetsOfAServerHaveItsConnectionPool() throws IOException {
+        Path config = Files.writeString(
+                folder.resolve("web.conf"),
+                """
+                swell.node-pools.general { resources.cpu = 2, max-nodes = 9 }
+                swell.deployments.shop { server = true, autoscaling { max-replicas = 9, slo.wait = 500ms } }
+                """);
+        Path table = Files.writeString(folder.resolve("t.csv"), "minute,requests,avg_ms\n0,1800,400\n1,1800,400\n");
+        String flags =
+                "simulate --cold-start 1s --node-start 9s --baseline fixed --bottleneck 8/node --balancer least-busy";
+
+        assertThat(CommandRun.of(flags, "--config", config, "--trace", table)
+                        .output()
+                        .toString())
+                .containsPattern("smallest fixed fleet +2 nodes")
+                .contains("200 threads and 8 connections", "picks the least busy node");
+        assertThat(simulate("--node-start 5s --balancer least-busy", "web=" + table)
+                        .refusal())
+                .contains("--balancer", "server = true");
+    }
+
+    @Test
+    void requestsFailAtTheirTimeout() throws IOException {
+        String overload = "web=" + load("web", 60, 12);
+        String flags = "--node-start 5s --baseline none --set max-replicas=1";
+        JsonNode usual = played(flags, overload).at("/deployments/web");
+        JsonNode patient = played(flags + " --timeout none", overload).at("/deployments/web");
+
+        assertThat(usual.get("waitMax").asDouble()).isCloseTo(60, within(1e-6));
+        assertThat(usual.get("timedOut").asInt())
+                .as("720 less four a second for 120 s")
+                .isCloseTo(240, within(5));
+        assertThat(patient.get("timedOut").asInt()).isZero();
+        assertThat(simulate(flags + " --timeout 100ms", overload).refusal()).contains("--timeout", "longer than");
+    }
+
+    @Test
     void requestsThatFillTheHeapNeedMoreReplicasWithAuto() throws IOException {
         String steady = "web=" + load("web", 60, 5, 240, 40);
         String flags =

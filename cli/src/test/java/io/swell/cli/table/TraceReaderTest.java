@@ -93,7 +93,7 @@ class TraceReaderTest {
                 "@timestamp per minute;Count of records;Average of duration_ms\n14.03.2025 09:00;1.200;200,0\n14.03.2025 09:01;600;1500,0",
                 "timestamp [UTC];count_;avg_duration\n3/14/2025, 9:00:00.000 AM;1200;200.0001\n3/14/2025, 9:01:00.000 AM;600;1500",
                 "_time,service,count,avg(response_time)\n2025-03-14T09:00:00.000+0100,shop,1200,0.2\n2025-03-14T09:01:00.000+0100,shop,600,1.5",
-                "minute,Throughput (rpm),Response time in ms\n0,1200,200\n1,600,1500\n2,0,NaN",
+                "minute,Throughput (rpm),Response time in ms\n0,1200,200\n1,600,1500\n2,0,NaN\n3,0,#DIV/0!",
                 "time,Requests (Sum),Server response time (Avg)\n0,600,\n30,600,200\n60,300,1500\n90,300,",
                 "time,requests_total,latency_s\n0,5000,0.2\n60,6200,1.5\n120,6800,9"
             })

@@ -107,6 +107,7 @@ public record Replayer(
                 configuration,
                 bottleneck.isEmpty()
                         ? Trust.of(load, configured, ranCost, ranLate, isUnchanged)
+                                .given(present)
                         : Trust.atBottleneck(bottleneck),
                 freed(configured, changed));
     }

@@ -1,5 +1,7 @@
 package io.swell.simulator.replay;
 
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.simulator.Conditions;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +74,7 @@ public record Trust(String level, String sentence) {
         if (isUnchanged && missesLate) {
             return say(
                     NONE,
-                    "This load cannot tell: %.1f %% of the requests were late, but %.1f %% in the replay, which leaves out overloaded machines, full nodes, timeouts and overrides.",
+                    "This load cannot tell: %.1f %% of the requests were late, but %.1f %% in the replay, which leaves out overloaded machines, full nodes, connection pools and overrides.",
                     100 * ranLate,
                     100 * replayed.late());
         }
@@ -94,6 +96,16 @@ public record Trust(String level, String sentence) {
                 NONE,
                 "This deployment has a bottleneck: " + diagnosis
                         + ". A replay would promise throughput that more replicas do not bring.");
+    }
+
+    /** The load of a server does not say how many connections its nodes have. */
+    Trust given(DeploymentConfig config) {
+        return config.isServer() && config.measuresSlots()
+                ? new Trust(
+                        level.equals(GOOD) ? ROUGH : level,
+                        sentence + " A node is replayed with " + Conditions.POD_THREADS
+                                + " threads and without its connection pool.")
+                : this;
     }
 
     /** Whether figures about other settings mean anything. */
