@@ -42,6 +42,7 @@ final class PlayedStory {
     private static final double TIMEOUT = 60;
     private static final double SLO = 0.5;
     private static final double KEEP_EMPTY = 60;
+    private static final boolean IS_LOGGED = System.getProperty("transcript") != null;
 
     static final class Call {
         final double arrivedAt;
@@ -216,7 +217,7 @@ final class PlayedStory {
 
     final List<Call> calls = new ArrayList<>();
 
-    /** A line for each second. */
+    /** A line for each second, if a transcript is written. */
     final StringBuilder log = new StringBuilder();
 
     private final Story story;
@@ -446,17 +447,20 @@ final class PlayedStory {
                 servers().forEach(Node::report); // that of the whole day is dropped
             }
         }
-        log.append((int) now + " s: " + running() + " of " + autoscaler.target(id) + " replicas, " + slots + " slots ("
-                + autoscaler.of(id).slots().limit() + " "
-                + autoscaler.of(id).slots().reach() + "), "
-                + nodes.stream().mapToInt(node -> node.calls).sum() + " run, "
-                + (queue.size()
-                        + servers()
-                                .mapToInt(node -> node.waitingForThread.size())
-                                .sum()) + " queued, " + failed
-                + " failed, " + openNodes() + " nodes for "
-                + autoscaler.of(id).need().replicas() + " replicas, "
-                + autoscaler.explain(id, nanos() / 1_000).reason() + "\n");
+        if (IS_LOGGED) {
+            log.append(
+                    (int) now + " s: " + running() + " of " + autoscaler.target(id) + " replicas, " + slots + " slots ("
+                            + autoscaler.of(id).slots().limit() + " "
+                            + autoscaler.of(id).slots().reach() + "), "
+                            + nodes.stream().mapToInt(node -> node.calls).sum() + " run, "
+                            + (queue.size()
+                                    + servers()
+                                            .mapToInt(node -> node.waitingForThread.size())
+                                            .sum()) + " queued, " + failed
+                            + " failed, " + openNodes() + " nodes for "
+                            + autoscaler.of(id).need().replicas() + " replicas, "
+                            + autoscaler.explain(id, nanos() / 1_000).reason() + "\n");
+        }
         after(1, this::measure);
     }
 
