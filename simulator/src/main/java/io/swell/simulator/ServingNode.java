@@ -17,7 +17,7 @@ public final class ServingNode {
         /** A request has left the server's queue. */
         default void begin(int request, double now) {}
 
-        /** @param waited for a thread, a CPU or one of the node's connections, in seconds */
+        /** A request has ended. It has {@code waited} so many seconds for a thread, a CPU or one of the node's connections. */
         default void end(int request, double waited, boolean hasFailed, double now) {}
     }
 

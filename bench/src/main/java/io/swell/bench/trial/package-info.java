@@ -1,4 +1,4 @@
-/** A team's first load test, on real JVMs. */
+/** Internal. A team's first load test, on real JVMs. */
 @NullMarked
 package io.swell.bench.trial;
 

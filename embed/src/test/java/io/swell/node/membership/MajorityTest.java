@@ -24,7 +24,7 @@ class MajorityTest {
             for (int number = random.nextInt(2, 9); number > 0; number--) {
                 String name = "node" + number;
                 int side = number <= 2 ? number : random.nextInt(3); // 0 for the dead
-                voters.add(new Voter(name, Kind.values()[random.nextInt(3)], random.nextInt(8) > 0));
+                voters.add(new Voter(name, List.of(Kind.values()).get(random.nextInt(3)), random.nextInt(8) > 0));
                 one.put(
                         name,
                         side == 1 ? Presence.HERE : side == 0 && random.nextBoolean() ? Presence.ENDED : Presence.AWAY);
@@ -55,8 +55,10 @@ class MajorityTest {
     /** Each letter is a controller node, a node with replicas, or a caller. */
     private static boolean wins(String here, String away) {
         List<Voter> voters = IntStream.range(0, here.length() + away.length())
-                .mapToObj(at ->
-                        new Voter(Integer.toString(at), Kind.values()["crw".indexOf((here + away).charAt(at))], true))
+                .mapToObj(at -> new Voter(
+                        Integer.toString(at),
+                        List.of(Kind.values()).get("crw".indexOf((here + away).charAt(at))),
+                        true))
                 .toList();
         return Majority.isHere(voters, at -> Integer.parseInt(at) < here.length() ? Presence.HERE : Presence.AWAY);
     }

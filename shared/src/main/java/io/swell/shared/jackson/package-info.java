@@ -1,4 +1,4 @@
-/** The parts of Jackson that Swell needs, but keeps off an application's class path. */
+/** Internal. The parts of Jackson that Swell needs, but keeps off an application's class path. */
 @NullMarked
 package io.swell.shared.jackson;
 

@@ -1,4 +1,4 @@
-/** What a node keeps when it replaces its actor system. */
+/** Internal. What a node keeps when it replaces its actor system. */
 @NullMarked
 package io.swell.shared.lasting;
 

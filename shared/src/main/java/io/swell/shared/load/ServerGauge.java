@@ -141,7 +141,7 @@ public final class ServerGauge {
         return most;
     }
 
-    /** @param seconds since the previous reading */
+    /** How full the node was in the {@code seconds} since the previous reading. */
     public Reading read(Totals requests, Cpu cpu, double seconds) {
         waitingForCpu = cpu.waiting();
         processors = cpu.offered();

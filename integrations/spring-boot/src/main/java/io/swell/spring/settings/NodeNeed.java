@@ -15,7 +15,11 @@ public final class NodeNeed {
 
     private NodeNeed() {}
 
-    /** @throws io.swell.shared.config.InvalidConfiguration if what is under {@code swell} is wrong */
+    /**
+     * Whether this run needs a node.
+     *
+     * @throws io.swell.shared.config.InvalidConfiguration if what is under {@code swell} is wrong
+     */
     public static boolean exists(ApplicationContext context, Config config) {
         SwellSettings settings = SwellSettings.fromConfig(config);
         SpringSettings.Servers servers = SpringSettings.serversOf(config);
