@@ -44,6 +44,7 @@ class ArchitectureTest {
                 "io.swell.controller.load",
                 "io.swell.controller.bottleneck",
                 "io.swell.controller.slots",
+                "io.swell.controller.throughput",
                 "io.swell.controller.nodes",
                 "io.swell.controller.pace",
                 "io.swell.controller.decision",

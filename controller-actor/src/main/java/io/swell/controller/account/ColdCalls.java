@@ -1,6 +1,6 @@
 package io.swell.controller.account;
 
-import io.swell.controller.load.Totals;
+import io.swell.controller.throughput.Totals;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

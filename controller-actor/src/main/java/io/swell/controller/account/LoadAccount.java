@@ -2,7 +2,6 @@ package io.swell.controller.account;
 
 import io.swell.controller.bottleneck.BottleneckWatch;
 import io.swell.controller.bottleneck.Finding;
-import io.swell.controller.load.Totals;
 import io.swell.controller.slots.AutoSlots;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.slots.Capacity;
@@ -15,6 +14,7 @@ import io.swell.controller.slots.SlotConfig;
 import io.swell.controller.slots.SlotLimit;
 import io.swell.controller.slots.Slowdown;
 import io.swell.controller.slots.Step;
+import io.swell.controller.throughput.Totals;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

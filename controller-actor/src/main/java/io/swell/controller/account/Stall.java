@@ -1,10 +1,10 @@
 package io.swell.controller.account;
 
-import io.swell.controller.load.Totals;
-import io.swell.controller.load.Window;
 import io.swell.controller.slots.Silence;
 import io.swell.controller.slots.Step;
 import io.swell.controller.slots.UsualTime;
+import io.swell.controller.throughput.Totals;
+import io.swell.controller.throughput.Window;
 
 /**
  * Follows a time in which a deployment answers nothing, as when a partner hangs or connections have leaked. The calls that pile up are no

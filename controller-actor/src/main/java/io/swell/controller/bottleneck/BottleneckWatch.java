@@ -1,8 +1,8 @@
 package io.swell.controller.bottleneck;
 
-import io.swell.controller.load.Totals;
-import io.swell.controller.load.Window;
 import io.swell.controller.slots.UsualTime;
+import io.swell.controller.throughput.Totals;
+import io.swell.controller.throughput.Window;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.swell.controller.bottleneck;
 
-import io.swell.controller.load.Totals;
-import io.swell.controller.load.Window;
+import io.swell.controller.throughput.Totals;
+import io.swell.controller.throughput.Window;
 
 /**
  * Double-checks a suspected bottleneck that no {@link Experiment} has confirmed. Heavier requests look the same, so it limits nothing

@@ -1,6 +1,6 @@
 package io.swell.controller.bottleneck;
 
-import io.swell.controller.load.Window;
+import io.swell.controller.throughput.Window;
 
 /**
  * The measurements that show a bottleneck: with more concurrency, each request took longer.

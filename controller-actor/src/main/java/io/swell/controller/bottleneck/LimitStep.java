@@ -1,6 +1,6 @@
 package io.swell.controller.bottleneck;
 
-import io.swell.controller.load.Window;
+import io.swell.controller.throughput.Window;
 
 /**
  * Measures a deployment under one limit on its concurrency. It is the step of every experiment, whether that limits replicas or slots.

@@ -1,7 +1,7 @@
 package io.swell.controller.bottleneck;
 
-import io.swell.controller.load.Totals;
-import io.swell.controller.load.Window;
+import io.swell.controller.throughput.Totals;
+import io.swell.controller.throughput.Window;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

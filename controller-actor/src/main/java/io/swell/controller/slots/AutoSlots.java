@@ -1,6 +1,6 @@
 package io.swell.controller.slots;
 
-import io.swell.controller.load.Window;
+import io.swell.controller.throughput.Window;
 import io.swell.shared.load.Part;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.swell.controller.slots;
 
-import io.swell.controller.load.Window;
+import io.swell.controller.throughput.Window;
 
 /** How a deployment's calls have spent their time in about the last 20 s of load: on a CPU, waiting for one, or waiting for anything else. */
 public final class CallProfile {

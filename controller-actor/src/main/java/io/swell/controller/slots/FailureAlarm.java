@@ -1,6 +1,6 @@
 package io.swell.controller.slots;
 
-import io.swell.controller.load.Window;
+import io.swell.controller.throughput.Window;
 
 /**
  * Notices when more calls fail than usual. It adds up the failures beyond a tolerated share (Page's CUSUM test), so a flood shows within a

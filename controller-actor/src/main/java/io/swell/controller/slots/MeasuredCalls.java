@@ -1,6 +1,6 @@
 package io.swell.controller.slots;
 
-import io.swell.controller.load.Window;
+import io.swell.controller.throughput.Window;
 import io.swell.shared.load.Part;
 import io.swell.shared.load.ServerCpu;
 import io.swell.shared.load.ServerGauge;

@@ -1,7 +1,7 @@
 package io.swell.controller.slots;
 
-import io.swell.controller.load.Window;
 import io.swell.controller.slots.SlotTrial.Verdict;
+import io.swell.controller.throughput.Window;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

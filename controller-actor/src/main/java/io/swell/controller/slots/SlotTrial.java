@@ -1,6 +1,6 @@
 package io.swell.controller.slots;
 
-import io.swell.controller.load.Window;
+import io.swell.controller.throughput.Window;
 
 /**
  * Finds out whether calls wait for each other, by changing the slots. Behind a full pool or a lock, the time of a call follows the

@@ -1,6 +1,6 @@
 package io.swell.controller.slots;
 
-import io.swell.controller.load.Window;
+import io.swell.controller.throughput.Window;
 
 /** How long a deployment's calls usually take at its replicas. Everything that asks whether calls are slow compares with this. */
 public final class UsualTime {

@@ -3,10 +3,10 @@ package io.swell.controller.status;
 import io.swell.controller.account.LoadAccount;
 import io.swell.controller.decision.ReplicaNeed;
 import io.swell.controller.decision.WorkerTraits;
-import io.swell.controller.load.Window;
 import io.swell.controller.slots.AutoSlots;
 import io.swell.controller.slots.CallProfile;
 import io.swell.controller.slots.Capacity;
+import io.swell.controller.throughput.Window;
 import io.swell.shared.config.DeploymentConfig;
 
 /** Explains a replica's slots to operators, and says where a fixed number costs much. */

@@ -2,7 +2,7 @@ package io.swell.controller.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.load.Totals;
+import io.swell.controller.throughput.Totals;
 import org.junit.jupiter.api.Test;
 
 /** One of two replicas warms up. A call usually takes 10 ms. */

@@ -2,10 +2,10 @@ package io.swell.controller.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.load.Totals;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.controller.slots.Slowdown;
+import io.swell.controller.throughput.Totals;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -2,7 +2,7 @@ package io.swell.controller.bottleneck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.load.Totals;
+import io.swell.controller.throughput.Totals;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
-import io.swell.controller.load.Totals;
-import io.swell.controller.load.Window;
+import io.swell.controller.throughput.Totals;
+import io.swell.controller.throughput.Window;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.swell.controller.load;
+package io.swell.controller.throughput;
 
 /**
  * The throughput, concurrency and response time of one deployment during some seconds. Means follow from Little's law, so no request

@@ -1,4 +1,4 @@
-package io.swell.controller.load;
+package io.swell.controller.throughput;
 
 /**
  * The cumulative counters of one deployment at one instant, from which throughput and concurrency are computed. The first five values
