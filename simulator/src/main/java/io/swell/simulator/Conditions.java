@@ -223,8 +223,8 @@ public record Conditions(
      * a replica's processors, and without CPU times the default. A server has its threads, unless it has a limit.
      */
     public static int slots(DeploymentConfig config, Trace trace) {
-        if (config.isServer() && config.measuresSlots()) {
-            return POD_THREADS;
+        if (config.isServer()) {
+            return config.measuresSlots() ? POD_THREADS : config.maxOngoingRequests();
         }
         return config.measuresSlots() && trace.hasCpu()
                 ? filling(trace, cpuOf(config), config.maxOngoingRequests())

@@ -23,15 +23,20 @@ import org.junit.jupiter.api.Test;
 /** Each node of the server has one CPU and ten connections. A request holds a connection for half a second, so 20 a second fill a node. */
 class SimulatedServerTest {
 
-    private static final SwellSettings SETTINGS = SwellSettings.fromConfig(ConfigFactory.parseString(
-                    """
-                    swell.node-pools.general { resources.cpu = 1, max-nodes = 20, start-time = 30s }
-                    swell.deployments.shop { server = true, autoscaling { max-replicas = 20, slo.wait = 500ms } }
-                    """)
-            .withFallback(ConfigFactory.defaultReference()));
+    private static final SwellSettings SETTINGS = settings("auto");
 
     private static final DeploymentConfig SHOP = SETTINGS.deployments().get(0);
     private static final Backend POOL = new Backend(10, Double.POSITIVE_INFINITY, Backend.Scope.NODE);
+
+    private static SwellSettings settings(String limit) {
+        return SwellSettings.fromConfig(ConfigFactory.parseString(
+                        """
+                        swell.node-pools.general { resources.cpu = 1, max-nodes = 20, start-time = 30s }
+                        swell.deployments.shop { server = true, max-ongoing-requests = %s, autoscaling { max-replicas = 20, slo.wait = 500ms } }
+                        """
+                                .formatted(limit))
+                .withFallback(ConfigFactory.defaultReference()));
+    }
 
     private static Trace steady(int perSecond) {
         Trace.Builder requests = new Trace.Builder();
@@ -84,8 +89,9 @@ class SimulatedServerTest {
     @Test
     void theOtherFleetsHaveItsConnectionsOrItsLimit() {
         Trace trace = steady(50);
-        for (Conditions node : List.of(
-                conditions(trace, POOL), conditions(trace, Backend.UNLIMITED).withSlots(10))) {
+        DeploymentConfig limited = settings("10").deployments().get(0);
+        Conditions withLimit = Conditions.of(limited, SETTINGS, trace, Duration.ofSeconds(1), Duration.ofMillis(500));
+        for (Conditions node : List.of(conditions(trace, POOL), withLimit.withWarmReplicas(1))) {
             OtherFleets others = new OtherFleets(
                     List.of(new ClusterSimulation.Load(SHOP, trace, node)),
                     SETTINGS.nodePools(),
