@@ -35,6 +35,7 @@ final class ControllerLine {
                 : askNow(timeout, question);
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     private <T> CompletionStage<T> askNow(Duration timeout, Function<ControllerClient, CompletionStage<T>> question) {
         CompletableFuture<T> answer = question.apply(new ControllerClient(node.system(), controller.get(), timeout))
                 .toCompletableFuture()
