@@ -36,7 +36,8 @@ public final class LoadTrial implements Bench {
                 cluster.awaitFirstNode();
                 (part.endsWith("pauses") ? pauses(part, cluster, shoppers) : wave(part, cluster, shoppers))
                         .forEach(report::must);
-                report.line(part + ": " + shoppers.outcome());
+                report.must(Must.atMost(part + ": failed requests", "", 0, shoppers.failed()));
+                report.line(part + ": " + shoppers.answered() + " requests were answered");
             } catch (IOException e) {
                 throw new BenchFailure("cannot run the part " + part, e);
             }

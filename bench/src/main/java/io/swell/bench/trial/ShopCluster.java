@@ -74,7 +74,7 @@ final class ShopCluster implements AutoCloseable {
                         "-D" + ShopNode.PORTS + "=" + portFolder,
                         "-D" + ShopNode.IS_WEB + "=" + isWeb,
                         "-Dserver.address=127.0.0.1",
-                        "-Dserver.port=0",
+                        "-Dserver.port=" + BenchNode.freePort(),
                         "-Dserver.tomcat.threads.max=" + SLOTS));
         swell = Swell.node(BenchNode.config(BenchNode.freePort(), seed, "handle", settings))
                 .start();

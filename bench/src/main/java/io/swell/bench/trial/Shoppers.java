@@ -73,6 +73,9 @@ final class Shoppers implements AutoCloseable {
             answered.increment();
         } catch (IOException | RuntimeException e) {
             failed.increment();
+            if (failed() == 1) {
+                log("a request failed: " + e);
+            }
         } finally {
             connections.release();
         }
@@ -111,8 +114,12 @@ final class Shoppers implements AutoCloseable {
                 "%4.0f s, pool of %d: %s%n", seconds(), cluster.pool.pids().size(), event);
     }
 
-    String outcome() {
-        return answered + " requests were answered, and " + failed + " failed";
+    long answered() {
+        return answered.sum();
+    }
+
+    int failed() {
+        return failed.intValue();
     }
 
     @Override

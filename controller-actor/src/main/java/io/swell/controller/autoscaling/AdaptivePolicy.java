@@ -147,9 +147,10 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     private void observe(AdaptiveSizing its, Interval interval, double allowed) {
         sized = its.observe(interval);
         if (account != null) {
-            // Late calls are divided between slots and CPUs by where calls wait. An overload says nothing about the
-            // usual waits.
-            boolean isOverloaded = interval.waiting() > interval.running();
+            // Late calls are divided between slots and CPUs by where calls wait.
+            // An overload or a full pool says nothing about CPUs.
+            boolean isOverloaded = interval.waiting() > interval.running()
+                    || account.capacity().use().poolSlots() > 0;
             double forCpu = isOverloaded ? 0 : account.capacity().use().waitingForCpu();
             double ofCpu = forCpu > 0 ? forCpu / (forCpu + interval.waiting() / interval.weight()) : 0;
             account.headroom().observe(interval.seconds(), interval.ended(), interval.late(), ofCpu, allowed);

@@ -7,7 +7,7 @@ package io.swell.controller.slots;
  */
 public final class CpuHeadroom {
     /** Of the allowed late calls, for all causes together. The rest is for surprises. */
-    private static final double AIM = 0.75;
+    private static final double AIM = 2 / 3.0;
 
     /** What is left for waits for a CPU even if bursts and queues spend the whole allowance. */
     private static final double LEAST_AIM = 0.1;

@@ -11,8 +11,10 @@ import java.util.Objects;
  *
  * <pre>
  * load       rate × cost                            {@link ArrivalRate}, {@link CallCost}; at least the replicas that stay busy
- * trend      the load's rise during one start       {@link ColdStart}; at most a quarter of the load, or up to an earlier wave
+ * trend      the load's rise during one start       {@link ColdStart}; at most a quarter of the load
+ *                                                   below an earlier wave: twice the rise, up to the height of that wave
  * queue      waiting requests × cost / start        at most half the load, or half a replica, or the replicas that already run
+ *                                                   late for 5 s: at least those that run, and one more while it grows
  * reserve    caution × (3 σ + drift)
  *            drift = 10 % × load × √(start / 1 min), less the trend
  *            σ = √(load × cost / (2 window))        the scatter of random arrivals; window = a call's time + 2 slo.wait
@@ -57,6 +59,8 @@ public final class AdaptiveSizing {
     private int maxReplicas;
     private double now;
     private double adoptedUntil;
+    private double lateSeconds;
+    private double meanWaiting;
     private Need need = Need.NONE;
 
     private double restoredHeadroom = 1;
@@ -116,14 +120,22 @@ public final class AdaptiveSizing {
         double load = Math.max(ofRate, cost.lastingBusy());
         double expected = waves.expected(now).repeated();
         double ceiling = load < expected ? expected : Math.max(load + MOST_TREND * load, waves.highest());
-        double trend = Math.min(rate.rise() * each, ceiling - load);
+        double trend = Math.min((load < waves.highest() ? 2 : 1) * rate.rise() * each, ceiling - load);
         double drift = Math.max(0, DRIFT * load * Math.sqrt(start.seconds() / 60) - trend);
         double reserve = allowance.caution(allowedShare, now) * (scatter(load) + drift);
         double waiting =
                 interval.isStalled() || interval.waitingNow() == 0 ? 0 : interval.waitingNow() / interval.weight();
         double toDrain =
                 Math.min(interval.waitingNow() / slots, waiting * each / Math.max(MOMENT_SECONDS, start.seconds()));
-        double most = Math.max(MOST_CATCH_UP * Math.max(1, load), interval.replicas() - load - trend - reserve);
+        double spare = interval.replicas() - load - trend - reserve;
+        boolean isLate = waiting > 0 && (lateSeconds > 0 || interval.late() > 0);
+        lateSeconds = isLate ? lateSeconds + interval.seconds() : 0;
+        meanWaiting += (waiting - meanWaiting) * Math.min(1, 2 * interval.seconds() / MOMENT_SECONDS);
+        if (lateSeconds > MOMENT_SECONDS / 2) {
+            // The queue proves that the replicas are full, whatever the cost says.
+            toDrain = Math.max(toDrain, spare + (waiting > meanWaiting ? 0.1 : 0));
+        }
+        double most = Math.max(MOST_CATCH_UP * Math.max(1, load), spare);
         return new Need(2 * ofRate < load ? 0 : rate.mean(), load, trend, Math.min(toDrain, most), reserve);
     }
 

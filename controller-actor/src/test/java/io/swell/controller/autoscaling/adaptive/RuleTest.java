@@ -102,6 +102,19 @@ class RuleTest {
     }
 
     @Test
+    void aLateQueueKeepsItsReplicasAndGetsAnotherIfItGrows() {
+        load(600, 1);
+        lateShare = 1;
+        see(600, 25, 25, 5, 30);
+        assertThat(target).isEqualTo(2);
+
+        for (int waiting = 30; waiting < 60; waiting++) {
+            see(1, 60, 59, 12, waiting);
+        }
+        assertThat(target).isEqualTo(3);
+    }
+
+    @Test
     void aStallAddsNothing() {
         load(600, 0.5);
         pace = Pace.STALLED;
