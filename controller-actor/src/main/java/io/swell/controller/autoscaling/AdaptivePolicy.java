@@ -34,6 +34,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     private @Nullable AdaptiveSizing sizing;
     private int maxReplicas;
     private int wanted;
+    private boolean waitsForNode;
     private long seenMicros;
     private long seenIntegral;
     private long seenArrivals;
@@ -77,6 +78,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     }
 
     void nodeStart(double seconds, boolean isWaiting) {
+        waitsForNode = isWaiting;
         if (sizing != null) {
             sizing.nodeStart(
                     seconds == 0 && account != null ? account.capacity().startSeconds() : seconds, isWaiting);
@@ -140,7 +142,10 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
             }
         }
         observe(its, interval(context, seconds), allowed);
-        wanted = Math.max(sized, Math.min(maxReplicas, atProvenSlots(its)));
+        int most = waitsForNode
+                ? Math.min(maxReplicas, context.running() + 1)
+                : maxReplicas; // slots grow sooner than nodes start
+        wanted = Math.max(sized, Math.min(most, atProvenSlots(its)));
         hasLearned = true;
     }
 
@@ -272,7 +277,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         }
         return its.sum(account != null && account.config().kind() == SlotConfig.Kind.SERVER ? "node" : "replica")
                 + (wanted > sized && account != null
-                        ? ", and " + wanted + " for " + its.concurrency() + " concurrent requests until more than "
+                        ? ", and " + wanted + " until more than "
                                 + account.capacity().proven() + " slots have proved themselves"
                         : "")
                 + (wanted >= maxReplicas ? ", at max-replicas" : "")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.load.RequestCounts;
+import io.swell.controller.slots.SlotConfig;
 import io.swell.controller.status.DecisionText;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,28 @@ class AdaptivePolicyTest {
             timeline.at(second).decide();
         }
         assertThat(timeline.state().target()).isZero();
+    }
+
+    @Test
+    void unprovenSlotsLetOnlyOneReplicaWaitForANode() {
+        DeploymentScaler state = of(deployment().bounds(1, 50)).state();
+        state.account().reconfigure(new SlotConfig(200, SlotConfig.Kind.AUTO, 0));
+        for (long second = 0; second <= 40; second++) {
+            state.nodeStart(60, second > 30);
+            state.decide(new Observation(
+                    second * 1_000_000,
+                    0,
+                    5,
+                    second * 5_000_000,
+                    1,
+                    Coverage.complete(1),
+                    new Counts(30 * second, 5 * second, 0)));
+            if (second == 30) {
+                assertThat(state.target()).isGreaterThan(5);
+            }
+        }
+
+        assertThat(state.target()).isEqualTo(2);
     }
 
     private record Counts(long arrivals, long ends, long lateWaits) implements RequestCounts {}
