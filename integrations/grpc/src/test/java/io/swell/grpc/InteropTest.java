@@ -128,7 +128,9 @@ class InteropTest {
     private static void run(Method method, Cases cases) {
         cases.setUp();
         try {
-            assertTimeoutPreemptively(Duration.ofMinutes(2), () -> ReflectionSupport.invokeMethod(method, cases));
+            assertTimeoutPreemptively(Duration.ofMinutes(2), () -> {
+                ReflectionSupport.invokeMethod(method, cases);
+            });
         } finally {
             cases.tearDown();
         }
