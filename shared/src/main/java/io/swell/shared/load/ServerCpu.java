@@ -18,7 +18,6 @@ public final class ServerCpu {
     private static final double LASTING = 1.0 / 3;
 
     private final double[] fill = new double[READINGS];
-    private final double[] besideRequests = new double[READINGS];
     private int next;
 
     /**
@@ -28,14 +27,8 @@ public final class ServerCpu {
      */
     double read(ServerGauge.Cpu cpu, double open) {
         double used = Math.max(cpu.used(), cpu.ofThreads());
-        double ofRequests = Math.min(used, MOST_PER_REQUEST * open);
         fill[next] = Math.min(1, used / (ServerGauge.FULL * cpu.offered()));
-        besideRequests[next] = used - ofRequests;
         next = (next + 1) % READINGS;
-        return ofRequests + (mean(fill) >= LASTING ? mean(besideRequests) : 0);
-    }
-
-    private static double mean(double[] readings) {
-        return Arrays.stream(readings).sum() / READINGS;
+        return Arrays.stream(fill).sum() >= LASTING * READINGS ? used : Math.min(used, MOST_PER_REQUEST * open);
     }
 }

@@ -117,7 +117,7 @@ class ServerGaugeTest {
                 .as("a start on a large machine")
                 .isZero();
         assertThat(computeWithoutRequests(60, 0.05)).isZero();
-        assertThat(computeWithoutRequests(30, 1.8)).isCloseTo(1, within(0.01));
+        assertThat(computeWithoutRequests(12, 1.8)).isCloseTo(1, within(0.01));
         assertThat(computeWithoutRequests(60, 0.9)).isCloseTo(0.5, within(0.01));
         assertThat(computeWithoutRequests(15, 0.05)).isZero();
     }
