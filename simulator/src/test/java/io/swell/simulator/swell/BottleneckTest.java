@@ -172,7 +172,9 @@ class BottleneckTest {
         Run run = new Run(ADAPTIVE + STOP, callers(100, 120_000), new Backend(4, 300), coldStartSeconds);
 
         assertThat(run.targets(250, 300)).isSubsetOf(2, 3);
-        assertThat(run.targets(420, 421)).containsOnly(20);
+        // Callers in a loop hide their rate, and a queue adds only half of the load with each start.
+        int grown = 420 + 2 * coldStartSeconds;
+        assertThat(run.targets(grown, grown + 1)).containsOnly(20);
         assertThat(run.diagnosisChanges).hasSize(2);
     }
 

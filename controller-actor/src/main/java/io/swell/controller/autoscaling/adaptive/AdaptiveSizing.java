@@ -12,7 +12,7 @@ import java.util.Objects;
  * <pre>
  * load       rate × cost                            {@link ArrivalRate}, {@link CallCost}; at least the replicas that stay busy
  * trend      the load's rise during one start       {@link ColdStart}; at most a quarter of the load
- *                                                   below an earlier wave: twice the rise, up to the height of that wave
+ *                                                   below an earlier wave: up to its height, and a rise beyond 1.5 σ counts twice
  * queue      waiting requests × cost / start        at most half the load, or half a replica, or the replicas that already run
  *                                                   late for 5 s: at least those that run, and one more while it grows
  * reserve    caution × (3 σ + drift)
@@ -120,7 +120,9 @@ public final class AdaptiveSizing {
         double load = Math.max(ofRate, cost.lastingBusy());
         double expected = waves.expected(now).repeated();
         double ceiling = load < expected ? expected : Math.max(load + MOST_TREND * load, waves.highest());
-        double trend = Math.min((load < waves.highest() ? 2 : 1) * rate.rise() * each, ceiling - load);
+        double rise = rate.rise() * each;
+        boolean isReturning = load < waves.highest() && rise > scatter(load) / 2;
+        double trend = Math.min(isReturning ? 2 * rise : rise, ceiling - load);
         double drift = Math.max(0, DRIFT * load * Math.sqrt(start.seconds() / 60) - trend);
         double reserve = allowance.caution(allowedShare, now) * (scatter(load) + drift);
         double waiting =
@@ -131,8 +133,8 @@ public final class AdaptiveSizing {
         boolean isLate = waiting > 0 && (lateSeconds > 0 || interval.late() > 0);
         lateSeconds = isLate ? lateSeconds + interval.seconds() : 0;
         meanWaiting += (waiting - meanWaiting) * Math.min(1, 2 * interval.seconds() / MOMENT_SECONDS);
-        if (lateSeconds > MOMENT_SECONDS / 2) {
-            // The queue proves that the replicas are full, whatever the cost says.
+        if (lateSeconds > MOMENT_SECONDS / 2 && waiting > 0.9 * meanWaiting) {
+            // A queue that hardly shrinks proves that the replicas are full, whatever the cost says.
             toDrain = Math.max(toDrain, spare + (waiting > meanWaiting ? 0.1 : 0));
         }
         double most = Math.max(MOST_CATCH_UP * Math.max(1, load), spare);

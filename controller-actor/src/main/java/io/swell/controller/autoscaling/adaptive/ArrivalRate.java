@@ -29,7 +29,7 @@ final class ArrivalRate {
         mean = Math.max(present - chance, Math.min(present + chance, mean));
         double past = Math.max(TREND_SECONDS, startSeconds); // a trend is continued for no longer than it was seen
         earlier += (mean - earlier) * weight(seconds, past);
-        earlier = Math.min(earlier, mean + chance(mean, past)); // a fall must not hide the next rise
+
         rise = Math.max(0, mean - earlier - chance(mean, past)) * (startSeconds / past + 0.5);
     }
 

@@ -79,7 +79,10 @@ final class CallCost {
         Sums more = new Sums(busy * seconds, interval.calls() * seconds, ended);
         callsBefore = interval.calls();
         latest = latest.plus(more, 0);
-        dearerSeconds = interval.waitingNow() > 0 && latest.cost() > 2 * usual.cost() ? dearerSeconds + seconds : 0;
+        // Only until a replica is on its way: calls that have become dearer may be the beginning of a stall.
+        dearerSeconds = interval.waitingNow() > 0 && !interval.isStarting() && latest.cost() > 2 * usual.cost()
+                ? dearerSeconds + seconds
+                : 0;
         double lasting = window + AdaptiveSizing.MOMENT_SECONDS / 2;
         double faded = dearerSeconds > lasting
                 ? seconds / lasting
