@@ -60,7 +60,7 @@ public final class MeasuredCalls {
 
     /** What hosts have seen to be full. */
     Slowdown slowdown(int replicas, double cpuOfReplica) {
-        if (use.waitingForCpu() > MISLEADING_CPU_WAIT * use.calls()
+        if (use.waitingForCpu() > MISLEADING_CPU_WAIT * Math.max(1, use.calls())
                 || busyByCpu(use.calls(), cpuOfReplica) >= Math.max(1, replicas)) {
             return Slowdown.CPU;
         }
