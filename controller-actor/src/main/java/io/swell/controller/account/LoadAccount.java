@@ -221,6 +221,11 @@ public final class LoadAccount {
         return (hasQueue || capacity.isOnTrial()) && capacity.canGrow();
     }
 
+    /** Whether those slots would find a CPU, so that no node is needed. */
+    public boolean maySlotsClearQueue() {
+        return areSlotsGrowing() && slowdown() != Slowdown.CPU;
+    }
+
     /** Whether calls have waited for a measured slot for more than a moment. */
     public boolean hasLastingQueue() {
         return hasQueue && capacity instanceof AutoSlots auto && auto.isStuck();

@@ -10,7 +10,6 @@ import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.slots.AutoSlots;
 import io.swell.controller.slots.Capacity;
 import io.swell.controller.slots.SlotConfig;
-import io.swell.controller.slots.Slowdown;
 import io.swell.controller.throughput.Totals;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.OverlayConfig;
@@ -419,7 +418,7 @@ public final class DeploymentScaler {
                 ? ReplicaNeed.exactly(target)
                 : ReplicaNeed.of(
                         latest, target, overrides.rulesAt(latest.atMicros()).bounds(), budget != null);
-        if (account.areSlotsGrowing() && account.slowdown() != Slowdown.CPU) {
+        if (account.maySlotsClearQueue()) {
             return need.atMost(Math.max(1, account.replicas()));
         }
         return account.hasLastingQueue() ? need : need.atMost(Math.max(account.replicas(), policy.lastingReplicas()));

@@ -3,6 +3,7 @@ package io.swell.controller.nodes;
 import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.bottleneck.BottleneckWatch;
 import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.decision.ReplicaNeed;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.FleetSnapshot;
@@ -248,7 +249,15 @@ public final class NodeScaler {
 
     private int toBuyFor(DeploymentId id) {
         DeploymentConfig config = specs.config(id);
-        return config == null || !config.hosted() ? 0 : need(id, limitsOnNodes);
+        if (config == null || !config.hosted()) {
+            return 0;
+        }
+        int needed = need(id, limitsOnNodes);
+        DeploymentScaler scaler = autoscaler.of(id);
+        // Replicas that only bridge the growth of the slots are gone before they could move to a new node.
+        return scaler.account().maySlotsClearQueue()
+                ? Math.min(needed, Math.max(Math.max(1, scaler.need().least()), fleet.running(id) - fleet.outgrown(id)))
+                : needed;
     }
 
     /** The number for an outside scaler of a cluster without pools. It is not 0 while load could go unseen without a node. */
