@@ -12,7 +12,7 @@ import java.util.Objects;
  * <pre>
  * load       rate × cost                            {@link ArrivalRate}, {@link CallCost}; at least the replicas that stay busy
  * trend      the load's rise during one start       {@link ColdStart}; at most a quarter of the load
- *                                                   below an earlier wave: up to its height, and a rise beyond 1.5 σ counts twice
+ *                                                   in a second wave: twice the rise, up to the height of the first
  * queue      waiting requests × cost / start        at most half the load, or half a replica, or the replicas that already run
  *                                                   late for 5 s: at least those that run, and one more while it grows
  * reserve    caution × (3 σ + drift)
@@ -118,11 +118,7 @@ public final class AdaptiveSizing {
         double each = cost.replicaSeconds();
         double ofRate = rate.mean() * each;
         double load = Math.max(ofRate, cost.lastingBusy());
-        double expected = waves.expected(now).repeated();
-        double ceiling = load < expected ? expected : Math.max(load + MOST_TREND * load, waves.highest());
-        double rise = rate.rise() * each;
-        boolean isReturning = load < waves.highest() && rise > scatter(load) / 2;
-        double trend = Math.min(isReturning ? 2 * rise : rise, ceiling - load);
+        double trend = trend(load, rate.rise() * each);
         double drift = Math.max(0, DRIFT * load * Math.sqrt(start.seconds() / 60) - trend);
         double reserve = allowance.caution(allowedShare, now) * (scatter(load) + drift);
         double waiting =
@@ -139,6 +135,15 @@ public final class AdaptiveSizing {
         }
         double most = Math.max(MOST_CATCH_UP * Math.max(1, load), spare);
         return new Need(2 * ofRate < load ? 0 : rate.mean(), load, trend, Math.min(toDrain, most), reserve);
+    }
+
+    private double trend(double load, double rise) {
+        double expected = waves.expected(now).repeated();
+        if (load < expected) {
+            return Math.min(rise, expected - load);
+        }
+        double returning = waves.hasBegun(load) ? Math.min(2 * rise, waves.highest() - load) : 0;
+        return Math.max(returning, Math.min(rise, MOST_TREND * load));
     }
 
     /** Slots and the allowed wait even out what is shorter than this. Reports come once a second. */

@@ -76,7 +76,7 @@ final class Waves {
             open = Wave.NONE;
             trough = partHeight;
             isSudden = false;
-        } else if (partHeight > Math.max(open.height, RISE * trough)) {
+        } else if (partHeight > open.height && hasBegun(partHeight)) {
             open = wave(now, partHeight);
         }
         trough = Math.min(trough, partHeight);
@@ -97,6 +97,10 @@ final class Waves {
                 highestOfPart.rate() * repeated / height,
                 replicasFor.applyAsInt(repeated),
                 now + Math.min(MEMORY_SECONDS, Math.max(SHORTEST_WAIT_SECONDS, 2 * pause)));
+    }
+
+    boolean hasBegun(double load) {
+        return load > RISE * trough;
     }
 
     /** The height of the highest wave that is over. */
