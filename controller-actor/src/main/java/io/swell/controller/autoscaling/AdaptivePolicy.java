@@ -7,6 +7,7 @@ import io.swell.controller.autoscaling.adaptive.Interval.Pace;
 import io.swell.controller.slots.Fullness;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.controller.slots.SlotLimit;
+import io.swell.controller.slots.Slowdown;
 import io.swell.shared.config.AutoscalingConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,9 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     /** The reserve covers what measured slots lack of their reach beyond this share. */
     private static final double NEARLY = 0.8;
 
+    /** Replicas for unproven slots stay until their throughput is measured. Their removal then shows whether calls wait for a lock. */
+    private static final long UNPROVEN_HOLD_MICROS = 20_000_000;
+
     /** Null outside of a controller. */
     private @Nullable LoadAccount account;
 
@@ -35,6 +39,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     private int maxReplicas;
     private int wanted;
     private boolean waitsForNode;
+    private int forUnprovenSlots;
+    private long unprovenUntilMicros;
     private long seenMicros;
     private long seenIntegral;
     private long seenArrivals;
@@ -145,7 +151,14 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         int most = waitsForNode
                 ? Math.min(maxReplicas, context.running() + 1)
                 : maxReplicas; // slots grow sooner than nodes start
-        wanted = Math.max(sized, Math.min(most, atProvenSlots(its)));
+        boolean computes = account != null && account.slowdown() == Slowdown.CPU; // then they would need nodes
+        int forSlots = atProvenSlots(its);
+        forUnprovenSlots = computes ? 0 : Math.min(forUnprovenSlots, context.target());
+        if (forSlots >= forUnprovenSlots || context.nowMicros() >= unprovenUntilMicros) {
+            forUnprovenSlots = forSlots;
+            unprovenUntilMicros = context.nowMicros() + UNPROVEN_HOLD_MICROS;
+        }
+        wanted = Math.max(sized, Math.min(most, forUnprovenSlots));
         hasLearned = true;
     }
 

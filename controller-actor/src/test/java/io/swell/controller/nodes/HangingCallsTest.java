@@ -13,7 +13,9 @@ import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,6 +37,7 @@ class HangingCallsTest {
     private long ongoing;
     private long sequence;
     private int mostReplicas;
+    private final Set<String> details = new HashSet<>();
 
     HangingCallsTest() {
         cluster.platform().startMicros = Times.MINUTE;
@@ -70,6 +73,7 @@ class HangingCallsTest {
                     .forEach(it -> it.flaw = "a request hangs");
             report();
             mostReplicas = Math.max(mostReplicas, cluster.run(1).running("web"));
+            details.add(cluster.fleet.of(WEB).detail());
         }
     }
 
@@ -99,14 +103,16 @@ class HangingCallsTest {
         play(67);
         int found = cluster.running("web") + cluster.fleet.counts(WEB).starting();
 
-        play(1_200);
-
+        play(200);
         assertThat(cluster.autoscaler.target(WEB))
-                .as("the policy asks for more")
-                .isGreaterThan(2 * found);
+                .as("a stall adds one replica")
+                .isEqualTo(4);
+        cluster.scale("web", 20);
+        play(1_000);
+
         assertThat(mostReplicas).isLessThanOrEqualTo(found + Math.max(1, found / 5));
         assertThat(cluster.platform().machines).hasSizeLessThanOrEqualTo(found / 2 + 2);
-        assertThat(cluster.fleet.of(WEB).detail()).contains("replicas wait: none is added until a replica works");
+        assertThat(details).anyMatch(detail -> detail.contains("replicas wait: none is added until a replica works"));
         assertThat(cluster.fleet.of(WEB).health()).isEqualTo(DeploymentHealth.DEGRADED);
     }
 

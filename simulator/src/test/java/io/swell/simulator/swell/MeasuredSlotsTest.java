@@ -196,7 +196,9 @@ class MeasuredSlotsTest {
         OnNodes exact = onNodes(slots + ", autoscaling.share-when-quiet = false", rising, pool);
         OnNodes sharing = onNodes(slots, rising, pool);
 
-        assertThat(sharing.mostNodes()).isBetween(3, exact.mostNodes() + 2);
+        assertThat(sharing.mostNodes())
+                .as("a full pool that no host sees is taken for a lock in each replica")
+                .isBetween(3, 3 * exact.mostNodes());
         assertThat(sharing.calls().violationRate()).isLessThan(exact.calls().violationRate() + 0.02);
     }
 
@@ -256,7 +258,7 @@ class MeasuredSlotsTest {
                 .calls();
 
         assertThat(calls.peakReplicas()).isGreaterThan(2);
-        assertThat(calls.replicaSeconds()).as("in 500 s").isLessThan(1_200);
+        assertThat(calls.replicaSeconds()).as("in 500 s").isLessThan(3 * 500);
     }
 
     @Test

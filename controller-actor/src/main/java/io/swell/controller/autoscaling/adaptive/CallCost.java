@@ -68,7 +68,9 @@ final class CallCost {
         if (hasCalls && !isOverdue) {
             learn(interval, busy, window);
         }
-        double highest = Math.max(usual.cost(), contended * (1 - seconds / CONTENTION_MEMORY_SECONDS));
+        // The mean may be from before the slots were cut.
+        double atPresentSlots = Math.max(usual.cost(), callSeconds() * interval.weight() / slots);
+        double highest = Math.max(atPresentSlots, contended * (1 - seconds / CONTENTION_MEMORY_SECONDS));
         // At worst, a replica serves one call at a time.
         contended = interval.pace() == Pace.CONTENDED ? Math.min(highest, callSeconds()) : 0;
     }
