@@ -11,6 +11,7 @@ import io.swell.Swell;
 import io.swell.server.ServerRequest;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.HistoryCommand;
+import io.swell.shared.protocol.SeedCommand;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.testsupport.FreePorts;
 import io.swell.worker.Backlog;
@@ -38,7 +39,7 @@ class OneReportTest {
 
     private static final List<Object> MESSAGES = new CopyOnWriteArrayList<>();
 
-    /** Sees all of Swell's messages to and from the controller's node, except those for the history, which is another actor. */
+    /** Sees all of Swell's messages to and from the controller's node, except those for the history and for membership, which are other actors. */
     public static final class Tap extends RemoteInstrument {
         @Override
         public byte identifier() {
@@ -62,7 +63,9 @@ class OneReportTest {
         }
 
         private static void note(Object message) {
-            if (message instanceof WireMessage && !(message instanceof HistoryCommand)) {
+            if (message instanceof WireMessage
+                    && !(message instanceof HistoryCommand)
+                    && !(message instanceof SeedCommand)) {
                 MESSAGES.add(message);
             }
         }
