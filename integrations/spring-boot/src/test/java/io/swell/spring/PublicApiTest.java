@@ -14,13 +14,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The starter could have been written outside of this project. */
+/** The starter uses the API, like a library from outside of this project, and only a few internal types. */
 class PublicApiTest {
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(io\\.swell[a-z.]*)` \\| ([^|]+) \\|");
 
     /** The name of the method or constructor below a Javadoc comment that has the tag {@code @hidden}. */
     private static final Pattern HIDDEN = Pattern.compile("(?s)\\* @hidden\\b.*?\\*/.*?(?<![@\\w])(\\w+)\\(");
+
+    /** To tell whether a run needs a node, to end it within a shutdown hook, and to add HikariCP's waits to a call. */
+    private static final Set<String> INTERNAL =
+            Set.of("SwellSettings", "ManagementSettings", "Joining", "SystemEnd", "CallWaits");
 
     private final JavaClasses starter = new ClassFileImporter()
             .importUrl(
@@ -38,7 +42,7 @@ class PublicApiTest {
                         .filter(type -> !type.getPackageName().equals("io.swell.shared.config.properties"))
                         .distinct())
                 .hasSizeGreaterThan(10)
-                .allMatch(type -> isListed(type, api));
+                .allMatch(type -> isListed(type, api) || INTERNAL.contains(type.getSimpleName()));
     }
 
     @Test
