@@ -39,6 +39,8 @@ class ManualTest {
 
     /** Attributes of traces, observations, a package, files and Spring's keys, which look like keys. */
     private static final Set<String> NO_KEYS = Set.of(
+            "spring.http.converters.preferred-json-mapper",
+            "spring.netty.leak-detection",
             "spring.datasource.hikari.maximum-pool-size",
             "swell.deployment",
             "swell.client.calls",

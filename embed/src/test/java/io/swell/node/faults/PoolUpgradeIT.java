@@ -37,7 +37,8 @@ class PoolUpgradeIT {
         @Override
         public NodeListing list() throws IOException {
             try (Stream<Path> files = Files.list(machines)) {
-                List<Node> nodes = files.map(file -> new Node(file.getFileName().toString(), State.RUNNING))
+                List<Node> nodes = files.map(file -> file.getFileName().toString())
+                        .map(id -> new Node(id, id.equals("starting") ? State.STARTING : State.RUNNING))
                         .toList();
                 return new NodeListing(Math.max(count, nodes.size()), nodes);
             }

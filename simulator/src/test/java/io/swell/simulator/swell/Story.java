@@ -84,7 +84,8 @@ record Story(
     static Story ofService(long seed, Age age) {
         SplittableRandom random = new SplittableRandom(seed);
         Code code = Code.values()[random.nextInt(Code.values().length)];
-        return draw(false, age, code, Incident.values()[random.nextInt(Incident.LEAK.ordinal())], random, seed);
+        List<Incident> all = List.of(Incident.values());
+        return draw(false, age, code, all.get(random.nextInt(all.indexOf(Incident.LEAK))), random, seed);
     }
 
     /** Twenty seeds in a row give each kind of code each incident. */
