@@ -15,12 +15,11 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.web.embedded.EmbeddedWebServerFactoryCustomizerAutoConfiguration;
 import org.springframework.boot.autoconfigure.web.servlet.DispatcherServletAutoConfiguration;
 import org.springframework.boot.autoconfigure.web.servlet.ServletWebServerFactoryAutoConfiguration;
-import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.event.EventListener;
-import org.springframework.core.env.Environment;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
@@ -45,21 +44,17 @@ public class ShopNode {
         String order(long millis, long notBeforeEpochMillis);
     }
 
-    private final Environment environment;
-
-    ShopNode(Environment environment) {
-        this.environment = environment;
-    }
-
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws IOException {
         ChildCommands commands = new ChildCommands();
         System.setOut(System.err);
-        new SpringApplicationBuilder(ShopNode.class)
+        ApplicationContext context = new SpringApplicationBuilder(ShopNode.class)
                 .web(Boolean.getBoolean(IS_WEB) ? WebApplicationType.SERVLET : WebApplicationType.NONE)
                 .bannerMode(Banner.Mode.OFF)
                 .run(arguments);
         if (!Swell.isPoolProcess()) {
             commands.serve();
+        } else if (Boolean.getBoolean(IS_WEB)) {
+            showReadiness(context);
         }
     }
 
@@ -78,15 +73,19 @@ public class ShopNode {
         };
     }
 
-    @EventListener
-    void announce(AvailabilityChangeEvent<ReadinessState> readiness) throws IOException {
-        if (Swell.isPoolProcess() && Boolean.getBoolean(IS_WEB)) {
-            Path file = Path.of(System.getProperty(PORTS), environment.getRequiredProperty("local.server.port"));
-            if (readiness.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
+    /** Asks as a readiness probe does. */
+    private static void showReadiness(ApplicationContext context) throws IOException {
+        Path file =
+                Path.of(System.getProperty(PORTS), context.getEnvironment().getRequiredProperty("local.server.port"));
+        file.toFile().deleteOnExit();
+        ApplicationAvailability availability = context.getBean(ApplicationAvailability.class);
+        while (true) {
+            if (availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC) {
                 Files.writeString(file, "");
             } else {
                 Files.deleteIfExists(file);
             }
+            Rig.sleep(Duration.ofSeconds(1));
         }
     }
 }
