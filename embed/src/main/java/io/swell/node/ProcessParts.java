@@ -376,8 +376,15 @@ public final class ProcessParts implements HandleRegistry {
      */
     private CompletionStage<Done> makeWay() {
         QueueWorkers.get(system).leave();
+        // A waiting call that got the slot of an interrupted one would count as begun, and fail.
+        CompletionStage<Void> withdrawn = AskPattern.ask(
+                        pusher, MetricsPusherActor.GetHandles::new, ASK_LIMIT, system.scheduler())
+                .thenAccept(handles -> handles.refs()
+                        .forEach(handle -> handle.tell(new HandleActor.StopAccepting(false, system.ignoreRef()))));
         return drainHttp(IF_REMOVED)
-                .thenCombine(leaveHost(IF_REMOVED), (done, also) -> done)
+                .thenCombine(
+                        withdrawn.exceptionally(late -> null).thenCompose(done -> leaveHost(IF_REMOVED)),
+                        (done, also) -> done)
                 .exceptionally(late -> Done.getInstance())
                 .thenCompose(drained -> host.map(ref -> AskPattern.<HostCommand, Done>ask(
                                 ref, ReplicaHostActor.Abort::new, ABORT_LIMIT, system.scheduler()))
