@@ -1,0 +1,165 @@
+package io.swell.controller.verdict;
+
+import io.swell.controller.verdict.ServerSample.Condition;
+import io.swell.controller.verdict.Tally.Count;
+import io.swell.shared.protocol.ServerStatus.Verdict;
+import io.swell.shared.protocol.ServerStatus.VerdictTotals;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Books the nodes of one server beside those of a {@link ShadowPool} that follows Swell's advice. */
+final class ServerVerdict {
+
+    static final int MOST_BYTES = VerdictLedger.MOST_BYTES + Integer.BYTES + Float.BYTES;
+
+    /** Idle nodes report every 5 s. A longer time between two samples is a gap. */
+    private static final double LONGEST_SAMPLE_SECONDS = 15;
+
+    /** For so long the policy of a new controller holds the nodes that it finds. After a longer gap, Swell begins anew with them. */
+    private static final double TAKEOVER_SECONDS = 180;
+
+    /** No autoscaler takes a node back so soon, so the new node has replaced the one that goes. */
+    private static final long REPLACEMENT_MICROS = 60_000_000;
+
+    private static final double MEAN_SECONDS = 30;
+
+    /** From this utilization on, a queue is due to a lack of nodes. */
+    private static final double FULL = 0.85;
+
+    private final VerdictLedger ledger = new VerdictLedger();
+    private final Deque<Long> joinedMicros = new ArrayDeque<>();
+
+    private ShadowPool pool = new ShadowPool(0);
+    private @Nullable ServerSample previous;
+    private double sinceGapSeconds;
+    private int nodesBeforeGap;
+    private boolean isOverloaded;
+    private double meanBusy;
+    private double meanEndRate;
+    private double meanArrivalRate;
+
+    /** The highest lasting utilization of the real nodes. */
+    private double fullest;
+
+    void observe(ServerSample now, PoolTerms terms) {
+        ServerSample before = previous;
+        previous = now;
+        double seconds = before == null ? 0 : (now.atMicros() - before.atMicros()) / 1e6;
+        if (before == null || seconds > LONGEST_SAMPLE_SECONDS) {
+            resume(now);
+        } else {
+            ledger.add(tally(before, now, seconds), now.atMillis());
+            countStarts(before.nodes(), now, terms.startSeconds());
+        }
+        pool.resize(now.wanted(), terms);
+    }
+
+    /** Nothing is counted now. */
+    void pause(long nowMillis) {
+        previous = null;
+        ledger.expire(nowMillis);
+    }
+
+    private void resume(ServerSample now) {
+        boolean continues = !ledger.isEmpty() && now.atMillis() - ledger.lastMillis() < 1e3 * TAKEOVER_SECONDS;
+        pool = continues ? pool : new ShadowPool(now.nodes());
+        nodesBeforeGap = pool.serving();
+        sinceGapSeconds = 0;
+    }
+
+    private Tally tally(ServerSample before, ServerSample now, double seconds) {
+        double arrived =
+                Math.max(0, now.requests().arrived() - before.requests().arrived());
+        double ended = Math.max(0, now.requests().ended() - before.requests().ended());
+        double late = Math.max(0, now.requests().late() - before.requests().late());
+        boolean isStalled = now.condition() == Condition.STALLED;
+        boolean hasQueue = now.requests().queued() > 0;
+        isOverloaded =
+                !isStalled && (isOverloaded ? hasQueue || late > 0 : hasQueue && now.busy() >= FULL * now.nodes());
+        sinceGapSeconds += seconds;
+        meanBusy += (now.busy() - meanBusy) * seconds / MEAN_SECONDS;
+        meanEndRate += (ended - meanEndRate * seconds) / MEAN_SECONDS;
+        // A sample may hold two reports of a node, or none.
+        meanArrivalRate += (arrived / seconds - meanArrivalRate) * Math.min(1, seconds / 3);
+        fullest = Math.max(fullest, Math.min(meanBusy, now.busy()) / now.nodes());
+
+        Tally tally = new Tally()
+                .add(Count.SECONDS, seconds)
+                .add(Count.RAN_NODE_SECONDS, before.nodes() * seconds)
+                .add(Count.SWELL_NODE_SECONDS, pool.paid() * seconds)
+                .add(Count.REQUESTS, arrived)
+                .add(Count.LATE, late);
+        // Full nodes do not show how much more was asked of them.
+        double load = isOverloaded && meanEndRate > 0 ? meanArrivalRate * meanBusy / meanEndRate : now.busy();
+        pool.serve(isStalled ? 0 : load, seconds);
+        double lateAnyway = isOverloaded && pool.serving() > Math.min(load, now.nodes()) ? 0 : late;
+        tally.add(Count.SWELL_LATE, pool.waitSeconds() > now.allowedWaitSeconds() ? arrived : lateAnyway);
+        guess(now, late).ifPresent(why -> tally.add(why, seconds));
+        return tally;
+    }
+
+    private Optional<Count> guess(ServerSample now, double late) {
+        if ((isOverloaded && late > 0) || now.condition() == Condition.STALLED) {
+            return Optional.of(Count.OVERLOADED_SECONDS);
+        }
+        boolean holdsWhatItFound = sinceGapSeconds < TAKEOVER_SECONDS && now.wanted() > nodesBeforeGap;
+        if (holdsWhatItFound || now.condition() == Condition.INCOMPLETE) {
+            return Optional.of(Count.UNSURE_SECONDS);
+        }
+        boolean isUntried = meanBusy / Math.max(1, pool.serving()) > Math.max(FULL / 2, 2 * fullest);
+        return isUntried ? Optional.of(Count.UNTRIED_SECONDS) : Optional.empty();
+    }
+
+    /** The real nodes are paid while they start, too. A rollout would also have replaced Swell's nodes. */
+    private void countStarts(int nodesBefore, ServerSample now, double startSeconds) {
+        joinedMicros.removeIf(joined -> now.atMicros() - joined > REPLACEMENT_MICROS);
+        for (int nodes = nodesBefore; nodes < now.nodes(); nodes++) {
+            joinedMicros.add(now.atMicros());
+            ledger.addPast(Count.RAN_NODE_SECONDS, 1, startSeconds);
+        }
+        for (int nodes = nodesBefore; nodes > now.nodes() && !joinedMicros.isEmpty(); nodes--) {
+            double overlapSeconds = (now.atMicros() - joinedMicros.remove()) / 1e6;
+            ledger.addPast(
+                    Count.SWELL_NODE_SECONDS, (double) pool.serving() / now.nodes(), startSeconds + overlapSeconds);
+        }
+    }
+
+    boolean isEmpty() {
+        return ledger.isEmpty();
+    }
+
+    Verdict status(PoolTerms terms, boolean hasGoal, boolean withTimeline) {
+        Tally total = ledger.total();
+        double gapSeconds = Math.max(0, ledger.spanSeconds() - total.get(Count.SECONDS));
+        VerdictText text = new VerdictText(total, hasGoal);
+        return new Verdict(
+                text.sentence(),
+                text.notes(terms, gapSeconds),
+                new VerdictTotals(
+                        Math.rint(total.get(Count.SECONDS)),
+                        Math.rint(gapSeconds),
+                        Math.rint(total.guessedSeconds()),
+                        Math.rint(total.get(Count.RAN_NODE_SECONDS)),
+                        Math.rint(total.get(Count.SWELL_NODE_SECONDS)),
+                        Math.round(total.get(Count.REQUESTS)),
+                        Math.round(total.get(Count.LATE)),
+                        Math.round(total.get(Count.SWELL_LATE))),
+                withTimeline ? ledger.timeline() : List.of());
+    }
+
+    void write(ByteBuffer out) {
+        ledger.write(out.putChar((char) pool.serving()).putFloat((float) fullest));
+    }
+
+    static ServerVerdict read(ByteBuffer in) {
+        ServerVerdict verdict = new ServerVerdict();
+        verdict.pool = new ShadowPool(in.getChar());
+        verdict.fullest = in.getFloat();
+        verdict.ledger.read(in);
+        return verdict;
+    }
+}

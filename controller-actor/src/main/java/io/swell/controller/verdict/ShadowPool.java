@@ -1,0 +1,74 @@
+package io.swell.controller.verdict;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The nodes that Swell would run if its advice were followed. A node is paid from its request, serves after its start, stays for {@code
+ * keep-empty} once it is not wanted, and then drains. Load beyond the serving nodes forms one queue. Times are in seconds.
+ */
+final class ShadowPool {
+
+    /** A server's node stays for 15 s after it has failed its readiness probe, and then shuts down. */
+    static final double DRAIN_SECONDS = 20;
+
+    /** The usual timeout of load balancers: no queue gets longer. */
+    private static final double LONGEST_WAIT_SECONDS = 60;
+
+    private static final class ShadowNode {
+        final double servesFrom;
+        double lastWanted;
+
+        ShadowNode(double servesFrom) {
+            this.servesFrom = servesFrom;
+        }
+    }
+
+    /** Oldest first. */
+    private final List<ShadowNode> nodes = new ArrayList<>();
+
+    private final Deque<Double> drainEnds = new ArrayDeque<>();
+    private double now;
+    private double queuedNodeSeconds;
+
+    ShadowPool(int serving) {
+        while (nodes.size() < serving) {
+            nodes.add(new ShadowNode(0));
+        }
+    }
+
+    /** Lets time pass under a load that fills so many nodes. */
+    void serve(double load, double seconds) {
+        int serving = serving();
+        queuedNodeSeconds =
+                Math.max(0, Math.min(LONGEST_WAIT_SECONDS * serving, queuedNodeSeconds + (load - serving) * seconds));
+        now += seconds;
+        drainEnds.removeIf(end -> end <= now);
+    }
+
+    void resize(int wanted, PoolTerms terms) {
+        while (nodes.size() < wanted) {
+            nodes.add(new ShadowNode(now + terms.startSeconds()));
+        }
+        nodes.subList(0, wanted).forEach(node -> node.lastWanted = now);
+        while (nodes.size() > wanted && now - nodes.get(nodes.size() - 1).lastWanted >= terms.keepEmptySeconds()) {
+            nodes.remove(nodes.size() - 1);
+            drainEnds.add(now + DRAIN_SECONDS);
+        }
+    }
+
+    int serving() {
+        return (int) nodes.stream().filter(node -> node.servesFrom <= now).count();
+    }
+
+    int paid() {
+        return nodes.size() + drainEnds.size();
+    }
+
+    /** Of a request that arrives now. */
+    double waitSeconds() {
+        return queuedNodeSeconds / Math.max(1, serving());
+    }
+}

@@ -1,0 +1,68 @@
+package io.swell.controller.verdict;
+
+import java.nio.ByteBuffer;
+
+/** What a verdict counts in some period. */
+final class Tally {
+
+    /** Their order is part of the saved format. */
+    enum Count {
+        SECONDS,
+        RAN_NODE_SECONDS,
+        SWELL_NODE_SECONDS,
+        REQUESTS,
+        LATE,
+        SWELL_LATE,
+        /** The nodes were full or stalled. Their queue raises Swell's number, and callers that give up lower it. */
+        OVERLOADED_SECONDS,
+        /** Swell's nodes would have been far fuller than any were, so an unseen limit might have shown. */
+        UNTRIED_SECONDS,
+        /** A node did not report, or a new controller held the nodes that it found. */
+        UNSURE_SECONDS
+    }
+
+    private static final int COUNTS = Count.values().length;
+
+    static final int BYTES = COUNTS * Float.BYTES;
+
+    private final double[] counts = new double[COUNTS];
+
+    double get(Count count) {
+        return counts[count.ordinal()];
+    }
+
+    Tally add(Count count, double amount) {
+        counts[count.ordinal()] += amount;
+        return this;
+    }
+
+    Tally add(Tally other) {
+        for (int i = 0; i < COUNTS; i++) {
+            counts[i] += other.counts[i];
+        }
+        return this;
+    }
+
+    double guessedSeconds() {
+        return get(Count.OVERLOADED_SECONDS) + get(Count.UNTRIED_SECONDS) + get(Count.UNSURE_SECONDS);
+    }
+
+    /** At most 1, though a request may arrive in one period and be late in the next. */
+    double shareOfRequests(Count count) {
+        return Math.min(1, get(count) / Math.max(1, get(Count.REQUESTS)));
+    }
+
+    void write(ByteBuffer out) {
+        for (double count : counts) {
+            out.putFloat((float) count);
+        }
+    }
+
+    static Tally read(ByteBuffer in) {
+        Tally tally = new Tally();
+        for (int i = 0; i < COUNTS; i++) {
+            tally.counts[i] = in.getFloat();
+        }
+        return tally;
+    }
+}

@@ -1,0 +1,88 @@
+package io.swell.controller.verdict;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.ServerStatus.Verdict;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The verdicts of all servers, and the form in which they are saved for the next controller. No decision depends on them. */
+public final class Verdicts {
+
+    private static final byte FORMAT = 1;
+
+    /** All are saved in one message. */
+    private static final int MOST_SERVERS = 10;
+
+    private final Map<DeploymentId, ServerVerdict> verdicts = new LinkedHashMap<>();
+    private boolean hasNews;
+
+    /** Counts the time since the server's previous sample. */
+    public void observe(DeploymentId server, ServerSample sample, PoolTerms terms) {
+        if (verdicts.size() < MOST_SERVERS || verdicts.containsKey(server)) {
+            verdicts.computeIfAbsent(server, first -> new ServerVerdict()).observe(sample, terms);
+            hasNews = true;
+        }
+    }
+
+    /** Swell sizes the server now, or knows none of its nodes. */
+    public void pause(DeploymentId server, long nowMillis) {
+        verdicts.computeIfPresent(server, (same, verdict) -> {
+            verdict.pause(nowMillis);
+            return verdict.isEmpty() ? null : verdict;
+        });
+    }
+
+    /** Forgets the verdicts of all other deployments. */
+    public void retain(Collection<DeploymentId> servers) {
+        hasNews |= verdicts.keySet().retainAll(servers);
+    }
+
+    /** @param hasGoal whether the server has {@code slo.wait} */
+    public Optional<Verdict> of(DeploymentId server, PoolTerms terms, boolean hasGoal, boolean withTimeline) {
+        return Optional.ofNullable(verdicts.get(server))
+                .filter(verdict -> !verdict.isEmpty())
+                .map(verdict -> verdict.status(terms, hasGoal, withTimeline));
+    }
+
+    /** For {@link #restore}; empty if nothing has changed since the last call. */
+    public Optional<byte[]> takeChanged() {
+        if (!hasNews) {
+            return Optional.empty();
+        }
+        hasNews = false;
+        int mostBytes = verdicts.keySet().stream()
+                .mapToInt(server -> Character.BYTES + server.name().getBytes(UTF_8).length + ServerVerdict.MOST_BYTES)
+                .sum();
+        ByteBuffer out = ByteBuffer.allocate(2 + mostBytes).put(FORMAT).put((byte) verdicts.size());
+        verdicts.forEach((server, verdict) -> {
+            byte[] name = server.name().getBytes(UTF_8);
+            verdict.write(out.putChar((char) name.length).put(name));
+        });
+        return Optional.of(Arrays.copyOf(out.array(), out.position()));
+    }
+
+    /** Continues from an earlier controller. Returns false if the bytes are cut off or have a later format. */
+    public boolean restore(byte[] saved) {
+        ByteBuffer in = ByteBuffer.wrap(saved);
+        try {
+            if (in.get() != FORMAT) {
+                return false;
+            }
+            for (int left = in.get(); left > 0; left--) {
+                byte[] name = new byte[in.getChar()];
+                in.get(name);
+                verdicts.put(new DeploymentId(new String(name, UTF_8)), ServerVerdict.read(in));
+            }
+            return true;
+        } catch (BufferUnderflowException | IllegalArgumentException damaged) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package io.swell.controller.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.swell.controller.verdict.ServerSample.Condition;
+import io.swell.controller.verdict.ServerSample.Requests;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.ServerStatus.Verdict;
+import io.swell.shared.protocol.ServerStatus.VerdictTotals;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+
+/** Ten requests a second fill a node. It starts in 40 s, and is kept for 60 s. */
+class VerdictsTest {
+
+    private static final DeploymentId SHOP = new DeploymentId("shop");
+    private static final PoolTerms TERMS = new PoolTerms(1, 99, 0, 40, 60);
+    private static final int DAY = 86_400;
+
+    private Verdicts verdicts = new Verdicts();
+    private Requests requests = new Requests(0, 0, 0, 0);
+    private long second = 1_800_000_000;
+
+    private void run(int seconds, int nodes, int wanted, double load) {
+        int step = seconds < DAY ? 1 : 15;
+        long arrived = Math.round(10 * load * step);
+        double busy = Math.min(load, nodes);
+        for (long end = second + seconds; second < end; second += step) {
+            requests = new Requests(
+                    load > nodes ? 50 : 0,
+                    requests.arrived() + arrived,
+                    requests.ended() + Math.round(10 * busy * step),
+                    requests.late() + (load > nodes ? arrived : 0));
+            verdicts.observe(
+                    SHOP,
+                    new ServerSample(
+                            second * 1_000_000, second * 1_000, nodes, wanted, busy, requests, Condition.SOUND, 0.5),
+                    TERMS);
+        }
+    }
+
+    private void failOver(int seconds) {
+        byte[] saved = verdicts.takeChanged().orElseThrow();
+        verdicts = new Verdicts();
+        assertThat(verdicts.restore(saved)).isTrue();
+        requests = new Requests(0, 0, 0, 0);
+        second += seconds;
+    }
+
+    private Verdict verdict() {
+        return verdicts.of(SHOP, TERMS, true, true).orElseThrow();
+    }
+
+    private VerdictTotals totals() {
+        return verdict().totals();
+    }
+
+    @Test
+    void comparesTheHoursWithTheController() {
+        run(6 * DAY, 5, 3, 2);
+
+        assertThat(verdict().sentence())
+                .isEqualTo(
+                        "In 6 days your nodes ran for 720 hours, and 0 % of the requests were late. Swell would have run 576,"
+                                + " with its controller, and an estimated 0 % would have been late. Swell would cost 20 % less.");
+    }
+
+    @Test
+    void saysWhenItIsTooEarlyAndWhenSwellWouldCostMore() {
+        run(61, 2, 2, 1);
+        assertThat(verdict().sentence()).startsWith("It is too early for a verdict: 60 s");
+
+        run(540, 2, 2, 1);
+        assertThat(verdict().sentence())
+                .startsWith("In 10 minutes your nodes ran for 20 minutes")
+                .endsWith("cost 50 % more.");
+        assertThat(verdict().notes().get(0)).endsWith("Without it, Swell would cost the same.");
+    }
+
+    @Test
+    void aNodeOfSwellIsPaidUntilItHasDrainedAndServesOnlyAfterItsStart() {
+        run(1_001, 3, 1, 0.5);
+        assertThat(totals().swellNodeSeconds()).isEqualTo(1_000 + 2 * (60 + 20));
+
+        run(200, 3, 3, 2);
+        // The queue of 40 s takes another 40 s to clear.
+        assertThat(totals().swellLate()).isCloseTo(80 * 20, within(60L));
+        assertThat(totals().late()).isZero();
+    }
+
+    @Test
+    void theStartOfARealNodeIsPaidToo() {
+        run(100, 1, 1, 0.5);
+        run(101, 2, 1, 0.5);
+
+        assertThat(totals().ranNodeSeconds()).isEqualTo(100 + 40 + 200);
+    }
+
+    @Test
+    void aRolloutCostsBothSidesTheSame() {
+        run(100, 2, 2, 1);
+        run(5, 3, 2, 1);
+        run(100, 2, 2, 1);
+
+        assertThat(totals().swellNodeSeconds()).isEqualTo(totals().ranNodeSeconds());
+    }
+
+    @Test
+    void overloadedNodesMakeItAGuess() {
+        run(200, 2, 2, 1);
+        run(1_000, 2, 6, 3);
+
+        assertThat(totals().guessedSeconds()).isEqualTo(1_000);
+        assertThat(totals().swellLate()).isBetween(40 * 30L, 60 * 30L);
+        assertThat(verdict().sentence()).endsWith("mostly a guess.");
+        assertThat(verdict().timeline()).last().matches(step -> step.guessed() == 1 && step.late() == 1);
+    }
+
+    @Test
+    void aUtilizationThatNoNodeHasComeNearMakesItAGuess() {
+        run(600, 10, 2, 1.5);
+
+        assertThat(verdict().notes()).anyMatch(note -> note.contains("guess for 9 minutes in which its nodes"));
+    }
+
+    @Test
+    void theNextControllerContinuesAndNamesTheGap() {
+        run(601, 3, 1, 0.3);
+        failOver(44);
+        run(101, 3, 1, 0.3);
+
+        assertThat(totals()).isEqualTo(new VerdictTotals(700, 45, 0, 2_100, 700 + 160, 2_100, 0, 0));
+        assertThat(verdict().notes()).contains("Gaps of 45 s in all count on neither side.");
+    }
+
+    @Test
+    void aClockThatIsBehindLosesNothing() {
+        run(601, 3, 1, 0.3);
+        failOver(-DAY);
+        run(101, 3, 1, 0.3);
+
+        assertThat(totals().ranNodeSeconds()).isEqualTo(2_100);
+        assertThat(totals().gapSeconds()).isZero();
+    }
+
+    @Test
+    void keepsThirtyDaysInAFewKilobytes() {
+        run(40 * DAY, 9, 2, 1);
+        run(31 * DAY, 2, 2, 1);
+
+        assertThat(verdict().sentence()).startsWith("In 30 days").contains("50 % more");
+        assertThat(verdict().timeline()).hasSizeBetween(250, 254);
+        assertThat(verdicts.takeChanged().orElseThrow()).hasSizeLessThan(12_000);
+
+        verdicts.pause(SHOP, 1_000 * (second + 31 * DAY));
+        assertThat(verdicts.of(SHOP, TERMS, true, false)).isEmpty();
+    }
+
+    @Test
+    void refusesBytesThatAreCutOffOrOfALaterFormat() {
+        run(30, 1, 1, 0.5);
+        byte[] saved = verdicts.takeChanged().orElseThrow();
+
+        for (int length = 0; length < saved.length; length++) {
+            assertThat(new Verdicts().restore(Arrays.copyOf(saved, length))).isFalse();
+        }
+        saved[0]++;
+        assertThat(new Verdicts().restore(saved)).isFalse();
+    }
+}
