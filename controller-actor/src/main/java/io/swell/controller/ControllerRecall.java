@@ -44,6 +44,7 @@ final class ControllerRecall {
                 recall.nodePools();
             }
             recall.crashes();
+            recall.verdicts();
             return recall.policies(deployments.deployed(), () -> controller.apply(deployments));
         };
         return recall.shards(Kind.TARGET, () -> recall.shards(Kind.APPLIED, deploy));

@@ -66,6 +66,10 @@ final class NodeOrders {
         pools.forEach(
                 pool -> providers.put(pool.name(), ProviderActors.get(system).of(pool)));
         saved.nodePools().map(PoolMemory::read).ifPresent(scaler.planner()::restore);
+        if (!saved.verdicts().map(scaler.advice().verdicts()::restore).orElse(true)) {
+            log.warn(
+                    "Cannot read the saved verdict, which is damaged or of a later version of Swell; counting begins again.");
+        }
     }
 
     void take(Answered answered, long nowMicros) {
@@ -107,8 +111,9 @@ final class NodeOrders {
         }
     }
 
-    /** Saves start times and node-seconds for the next controller. */
+    /** Saves start times, node-seconds and verdicts for the next controller. */
     void save() {
+        scaler.advice().verdicts().takeChanged().ifPresent(saved::saveVerdicts);
         if (scaler.planner().hasPools()) {
             saved.saveNodePools(PoolMemory.write(scaler.planner().memory()));
         }

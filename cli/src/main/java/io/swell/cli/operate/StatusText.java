@@ -6,6 +6,7 @@ import io.swell.node.management.view.DeploymentView.Observed;
 import io.swell.node.management.view.DeploymentView.Order;
 import io.swell.node.management.view.DeploymentsView;
 import io.swell.shared.protocol.ClusterStatus.Performance;
+import io.swell.shared.protocol.ServerStatus;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -38,6 +39,8 @@ final class StatusText {
         }
         List<String> lines = new ArrayList<>(table(deployments, zone));
         deployments.forEach(each -> lines.addAll(troubles(each)));
+        deployments.forEach(
+                each -> verdict(each).stream().limit(1).forEach(line -> lines.add(each.name() + "'s " + line)));
         return lines;
     }
 
@@ -61,6 +64,21 @@ final class StatusText {
         lines.add("why: " + deployment.reason());
         if (!deployment.hosts().isEmpty()) {
             lines.add("on:  " + String.join(" ", deployment.hosts()));
+        }
+        lines.addAll(verdict(deployment));
+        return lines;
+    }
+
+    /** Its sentence, and then its notes; nothing if the deployment has no verdict. */
+    private static List<String> verdict(DeploymentView deployment) {
+        List<String> lines = new ArrayList<>();
+        ServerStatus server = deployment.server();
+        if (server != null) {
+            server.verdict().ifPresent(verdict -> {
+                lines.add(
+                        (server.advises() ? "verdict: " : "verdict before Swell took control: ") + verdict.sentence());
+                verdict.notes().forEach(note -> lines.add("  " + note));
+            });
         }
         return lines;
     }

@@ -146,6 +146,11 @@ public final class Autoscaler {
         });
     }
 
+    /** In milliseconds since 1970. Until {@link #wallTime} is called, monotonic time is taken to begin then. */
+    public long wallMillis(long nowMicros) {
+        return (wallOffsetMillis == UNKNOWN ? 0 : wallOffsetMillis) + Math.floorDiv(nowMicros, 1_000);
+    }
+
     /** Sets a manual order; null resumes autoscaling. */
     public void order(DeploymentId deployment, @Nullable ScalingOrder order, long nowMicros) {
         Scaled scaled = deployments.get(deployment);

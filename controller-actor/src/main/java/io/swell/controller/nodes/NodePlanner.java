@@ -31,6 +31,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.hosts.HostNode;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -142,6 +143,13 @@ public final class NodePlanner implements NodeSupply {
         pools.values()
                 .forEach(
                         pool -> pool.onlyRecommend(servers.stream().anyMatch(server -> pool.fits(server.resources()))));
+    }
+
+    /** The pool that would run such a replica, preferably one that Swell sizes. A pool without nodes may yet turn out to fit. */
+    Optional<Pool> poolFor(ResourceAmounts need) {
+        return pools.values().stream()
+                .filter(pool -> pool.fits(need) || pool.hosts().isEmpty())
+                .max(Comparator.comparing((Pool pool) -> pool.fits(need)).thenComparing(Pool::isOwn));
     }
 
     /** @param longest empty if no deployment runs on nodes */

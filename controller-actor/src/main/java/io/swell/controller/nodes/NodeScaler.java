@@ -64,6 +64,7 @@ public final class NodeScaler {
 
     private final NodesForLoad nodesForLoad;
     private final ServingNodes servers;
+    private final ServerAdvice advice;
 
     /** Limits on how many of the replicas that the load needs get nodes. The fleet then applies its limits on starts. */
     private final List<ToIntFunction<DeploymentId>> limitsOnNodes =
@@ -92,6 +93,7 @@ public final class NodeScaler {
         this.sampleMicros = nowMicros;
         this.nodesForLoad = new NodesForLoad(autoscaler, specs, planner, nowMicros);
         this.servers = new ServingNodes(autoscaler, fleet, specs);
+        this.advice = new ServerAdvice(autoscaler, fleet, planner);
         fleet.setReservations(reservations::forTarget);
         fleet.setCalls(id -> {
             DeploymentLoad load = autoscaler.load().find(id);
@@ -100,6 +102,10 @@ public final class NodeScaler {
         if (planner.hasPools()) {
             fleet.setSupply(planner);
         }
+    }
+
+    public ServerAdvice advice() {
+        return advice;
     }
 
     public NodePlanner planner() {
@@ -141,6 +147,7 @@ public final class NodeScaler {
         reservations.update(nowMicros);
         servers.update(nowMicros);
         planner.onlyRecommendFor(servers.recommending());
+        advice.update(servers.all(), nowMicros);
         fleet.forgoUnneeded(id -> need(id, List.of(this::usefulBeforeBottleneck)));
         if (!planner.hasPools() || (nowMicros < dueMicros && hostNews == fleet.hostNews())) {
             return List.of();

@@ -70,6 +70,10 @@ final class ServingNodes {
                 && (order == null || order.kind() != ScalingOrder.Kind.SCALE);
     }
 
+    List<DeploymentConfig> all() {
+        return servers;
+    }
+
     List<DeploymentConfig> recommending() {
         return recommending;
     }

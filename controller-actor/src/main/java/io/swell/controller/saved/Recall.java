@@ -97,6 +97,11 @@ public final class Recall {
         read(Kind.POLICY.key(SavedTexts.CRASHES), nodes);
     }
 
+    /** The same for the verdicts of servers. */
+    public void verdicts() {
+        read(Kind.POLICY.key(SavedTexts.VERDICTS), nodes);
+    }
+
     /** Names of the policies that have a state, by the key of its map. */
     private static Map<String, String> withState(Collection<DeploymentConfig> deployed) {
         return deployed.stream()

@@ -54,6 +54,9 @@ public final class SavedTexts {
     /** The suspects of crashes are saved in the same way. */
     static final String CRASHES = "swell-crashes";
 
+    /** So are the verdicts of servers. */
+    static final String VERDICTS = "swell-verdicts";
+
     /** In place of the time of an operator's command: the controller made the change by itself. */
     private static final long DECIDED = -1;
 
@@ -158,6 +161,11 @@ public final class SavedTexts {
         return kept(CRASHES);
     }
 
+    /** What other controllers have counted while they advised. */
+    public Optional<byte[]> verdicts() {
+        return kept(VERDICTS);
+    }
+
     private Optional<byte[]> kept(String name) {
         return Optional.ofNullable(read(Kind.POLICY).get(name))
                 .map(KeptState::parse)
@@ -171,6 +179,10 @@ public final class SavedTexts {
 
     public void saveCrashes(byte[] cases) {
         keep(CRASHES, cases);
+    }
+
+    public void saveVerdicts(byte[] verdicts) {
+        keep(VERDICTS, verdicts);
     }
 
     private void keep(String name, byte[] state) {

@@ -64,7 +64,10 @@ final class StateHandover {
 
     private CompletionStage<Done> writeAll() {
         List<String> single = List.of(
-                TermAcquisition.KEY.id(), Kind.POLICY.key(SavedTexts.NODE_POOLS), Kind.POLICY.key(SavedTexts.CRASHES));
+                TermAcquisition.KEY.id(),
+                Kind.POLICY.key(SavedTexts.NODE_POOLS),
+                Kind.POLICY.key(SavedTexts.CRASHES),
+                Kind.POLICY.key(SavedTexts.VERDICTS));
         return all(Stream.of(single, Kind.APPLIED.keys(), Kind.TARGET.keys())
                 .flatMap(Collection::stream)
                 .map(this::write));

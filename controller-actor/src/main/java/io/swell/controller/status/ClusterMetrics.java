@@ -9,6 +9,7 @@ import io.swell.controller.nodes.planning.NodeDemand;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.NodesStatus;
+import io.swell.shared.protocol.ServerStatus.VerdictTotals;
 import io.swell.shared.protocol.Term;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,7 @@ public record ClusterMetrics(
      * @param bottleneck what keeps more replicas from helping
      * @param slots requests that each replica takes
      * @param cpu processors that its replicas use
+     * @param verdict of a server for which Swell has advised
      */
     public record OfDeployment(
             DeploymentId deployment,
@@ -71,7 +73,8 @@ public record ClusterMetrics(
             QueueLimits queue,
             Optional<Bottleneck> bottleneck,
             int slots,
-            double cpu) {}
+            double cpu,
+            Optional<VerdictTotals> verdict) {}
 
     /** Why a target changed, and in which direction. */
     public record Cause(DecisionReason reason, boolean isUp) {}

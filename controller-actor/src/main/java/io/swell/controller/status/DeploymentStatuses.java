@@ -12,6 +12,7 @@ import io.swell.controller.fleet.FleetView;
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
+import io.swell.controller.nodes.ServerAdvice;
 import io.swell.controller.slots.ServerNodes;
 import io.swell.controller.throughput.Window;
 import io.swell.shared.config.DeploymentConfig;
@@ -23,6 +24,7 @@ import io.swell.shared.protocol.ClusterStatus.Explanation;
 import io.swell.shared.protocol.ClusterStatus.OrderStatus;
 import io.swell.shared.protocol.ClusterStatus.Performance;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
+import io.swell.shared.protocol.ServerStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -37,13 +39,20 @@ final class DeploymentStatuses {
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
     private final DeployedSpecs specs;
+    private final ServerAdvice advice;
     private final long wallOffsetMicros;
 
     /** @param wallOffsetMicros wall time less monotonic time */
-    DeploymentStatuses(Autoscaler autoscaler, ReplicaFleet fleet, DeployedSpecs specs, long wallOffsetMicros) {
+    DeploymentStatuses(
+            Autoscaler autoscaler,
+            ReplicaFleet fleet,
+            DeployedSpecs specs,
+            ServerAdvice advice,
+            long wallOffsetMicros) {
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.specs = specs;
+        this.advice = advice;
         this.wallOffsetMicros = wallOffsetMicros;
     }
 
@@ -52,6 +61,7 @@ final class DeploymentStatuses {
         DeploymentLoad load = autoscaler.load().load(config.id());
         FleetView view = fleet.of(config.id());
         DeploymentScaler scaler = autoscaler.of(config.id());
+        Optional<ServerStatus> server = advice.status(config, decisions > 0);
         String trouble = scaler.policyTrouble();
         String unit = scaler.queue().worker().jobOr("request");
         String nothingWorks = load.failuresInARow() < FAILURES_OF_NOTE
@@ -88,7 +98,7 @@ final class DeploymentStatuses {
                 performance(config, scaler.account(), nowMicros),
                 config.autoscaling().minReplicas() == config.autoscaling().maxReplicas(),
                 fleet.warming(config.id()),
-                ClusterStatus.MoreStatus.NONE);
+                ClusterStatus.MoreStatus.NONE.withServer(server));
     }
 
     private Optional<Performance> performance(DeploymentConfig config, LoadAccount account, long nowMicros) {

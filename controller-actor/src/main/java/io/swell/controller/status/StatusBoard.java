@@ -30,6 +30,7 @@ import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.RemovedAnswer;
+import io.swell.shared.protocol.ServerStatus;
 import io.swell.shared.protocol.StatusPage;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.routes.ReplicaPlace;
@@ -83,7 +84,7 @@ public final class StatusBoard {
         this.nodes = nodes;
         this.pools = new PoolStatuses(nodes.planner(), pools);
         this.specs = specs;
-        this.statuses = new DeploymentStatuses(autoscaler, fleet, specs, wallOffsetMicros);
+        this.statuses = new DeploymentStatuses(autoscaler, fleet, specs, nodes.advice(), wallOffsetMicros);
     }
 
     public void count(MetricsReport report, Receipt.Filed filed) {
@@ -171,7 +172,11 @@ public final class StatusBoard {
                 autoscaler.of(id).queue(),
                 Bottleneck.of(autoscaler.of(id).account().finding(), fleet.processors(id)),
                 autoscaler.of(id).slots().present(),
-                autoscaler.of(id).slots().use().cpu());
+                autoscaler.of(id).slots().use().cpu(),
+                nodes.advice()
+                        .status(config, false)
+                        .flatMap(ServerStatus::verdict)
+                        .map(ServerStatus.Verdict::totals));
     }
 
     /** What a deployment's fixed {@code max-ongoing-requests} costs; empty if that fits. */

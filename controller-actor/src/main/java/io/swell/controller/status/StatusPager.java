@@ -5,6 +5,7 @@ import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.ClusterStatus.Explanation;
 import io.swell.shared.protocol.ClusterStatus.ProcessStatus;
+import io.swell.shared.protocol.ServerStatus;
 import io.swell.shared.protocol.StatusPage.Cursor;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,8 @@ final class StatusPager {
     private static final int BYTES_PER_PERFORMANCE = 220;
     private static final int BYTES_PER_PROCESS = 70;
     private static final int BYTES_PER_HOST = 3;
+    private static final int BYTES_PER_VERDICT = 1_300;
+    private static final int BYTES_PER_VERDICT_STEP = 90;
 
     private final List<DeploymentStatus> deployments = new ArrayList<>();
     private final List<ProcessStatus> processes = new ArrayList<>();
@@ -121,6 +124,12 @@ final class StatusPager {
                 + bytes(status.explanation())
                 + status.performance()
                         .map(it -> BYTES_PER_PERFORMANCE + utf8(it.diagnosis()) + utf8(it.cpuAdvice()))
+                        .orElse(0)
+                + status.more()
+                        .server()
+                        .flatMap(ServerStatus::verdict)
+                        .map(it -> BYTES_PER_VERDICT
+                                + BYTES_PER_VERDICT_STEP * it.timeline().size())
                         .orElse(0)
                 + bytesOfDecisions(status);
     }

@@ -13,6 +13,7 @@ import io.swell.controller.status.ClusterMetrics;
 import io.swell.controller.status.ClusterMetrics.Cause;
 import io.swell.controller.status.ClusterMetrics.OfDeployment;
 import io.swell.shared.protocol.NodesStatus;
+import io.swell.shared.protocol.ServerStatus.VerdictTotals;
 import io.swell.shared.protocol.Term;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -100,7 +101,30 @@ final class ClusterMeters {
             new DeploymentFigure(
                     "swell.requests.late.allowed.ratio",
                     "Share of requests that may wait longer than slo.wait.",
-                    deployment -> deployment.promised().orElse(Double.NaN)));
+                    deployment -> deployment.promised().orElse(Double.NaN)),
+            ofVerdict(
+                    "swell.verdict.measured.seconds",
+                    "Time that the verdict covers, 30 days at most.",
+                    VerdictTotals::seconds),
+            ofVerdict(
+                    "swell.verdict.guessed.seconds",
+                    "The part of that time in which Swell's number is a guess.",
+                    VerdictTotals::guessedSeconds),
+            ofVerdict("swell.verdict.gap.seconds", "Time that the verdict lacks.", VerdictTotals::gapSeconds),
+            ofVerdict(
+                    "swell.verdict.ran.node.seconds",
+                    "Node-seconds that the server ran for.",
+                    VerdictTotals::ranNodeSeconds),
+            ofVerdict(
+                    "swell.verdict.advised.node.seconds",
+                    "Node-seconds that Swell would have run, without its controller.",
+                    VerdictTotals::swellNodeSeconds),
+            ofVerdict("swell.verdict.requests", "Requests that the verdict covers.", VerdictTotals::requests),
+            ofVerdict("swell.verdict.ran.late.requests", "Those that were late.", VerdictTotals::late),
+            ofVerdict(
+                    "swell.verdict.advised.late.requests",
+                    "An estimate of those that would have been late with Swell's nodes.",
+                    VerdictTotals::swellLate));
 
     private final MeterRegistry registry;
     private final List<Gauge> gauges = new ArrayList<>();
@@ -130,6 +154,13 @@ final class ClusterMeters {
                 .baseUnit("seconds")
                 .description("Time since the last load report of each node.")
                 .register(registry);
+    }
+
+    private static DeploymentFigure ofVerdict(String name, String description, ToDoubleFunction<VerdictTotals> value) {
+        return new DeploymentFigure(
+                name,
+                description,
+                deployment -> deployment.verdict().map(value::applyAsDouble).orElse(Double.NaN));
     }
 
     /** Not a number for a deployment that is called. */

@@ -150,7 +150,8 @@ class ManagementEndpointTest {
                         "explanation",
                         "deadJobs",
                         "performance",
-                        "fixed");
+                        "fixed",
+                        "server");
         JsonNode why = echo.path("explanation");
         assertThat(why.fieldNames()).toIterable().containsExactly("code", "headline", "cause", "summary");
         assertThat(why.path("headline").asText() + ": " + why.path("cause").asText())

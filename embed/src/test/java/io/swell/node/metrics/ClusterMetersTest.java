@@ -135,7 +135,8 @@ class ClusterMetersTest {
                                 QueueLimits.NONE,
                                 Optional.empty(),
                                 40,
-                                0.5))
+                                0.5,
+                                Optional.empty()))
                         .toList(),
                 List.of(
                         new ProcessView(new ProcessId("10.0.0.1:25520", 1), ProcessView.State.REPORTING, 2_000_000, 1),

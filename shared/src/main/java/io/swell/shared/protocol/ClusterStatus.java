@@ -358,19 +358,29 @@ public record ClusterStatus(
         public static final MoreStatus NONE = new MoreStatus();
 
         /** Each is a primitive or an {@code Optional}, since older controllers do not send it. */
-        private record Fields() {}
+        private record Fields(Optional<ServerStatus> server) {}
 
         @JsonValue
         private final Fields fields;
 
         /** Jackson calls it if a message has no such fields. */
         private MoreStatus() {
-            this(new Fields());
+            this(new Fields(Optional.empty()));
         }
 
         @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
         private MoreStatus(Fields fields) {
             this.fields = fields;
+        }
+
+        /** Empty unless the deployment has {@code server = true}. */
+        public Optional<ServerStatus> server() {
+            return fields.server();
+        }
+
+        /** The same with the nodes of a server. */
+        public MoreStatus withServer(Optional<ServerStatus> server) {
+            return new MoreStatus(new Fields(server));
         }
 
         @Override

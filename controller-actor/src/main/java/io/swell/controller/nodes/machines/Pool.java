@@ -408,9 +408,13 @@ public final class Pool {
                 .orElse(new StayReason(Cause.MIN_NODES, config.minNodes()));
     }
 
-    /** By default at most a minute, since the policy has held the replicas of the node for minutes already. */
     public long keepEmptyMicros() {
-        return config.keepEmpty().map(Times::micros).orElse(Math.min(60 * Times.SECOND, 2 * startTimes.usualMicros()));
+        return config.keepEmpty().map(Times::micros).orElse(defaultKeepEmptyMicros(startTimes.usualMicros()));
+    }
+
+    /** At most a minute, since the policy has held the replicas of the node for minutes already. */
+    public static long defaultKeepEmptyMicros(long startMicros) {
+        return Math.min(Times.MINUTE, 2 * startMicros);
     }
 
     /** When the surplus node at that position may be closed. */

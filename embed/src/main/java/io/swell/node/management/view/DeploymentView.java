@@ -7,6 +7,7 @@ import io.swell.shared.protocol.ClusterStatus.Explanation;
 import io.swell.shared.protocol.ClusterStatus.OrderStatus;
 import io.swell.shared.protocol.ClusterStatus.Performance;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
+import io.swell.shared.protocol.ServerStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param deadJobs jobs of a worker that were given up; null in answers of versions before 0.3
  * @param performance response time and bottleneck, as means of the last 20 s; null without requests in the last minute
  * @param fixed whether it has a fixed number of replicas; null in answers of versions before 0.3
+ * @param server its nodes and its verdict; null unless it has {@code server = true}
  */
 public record DeploymentView(
         String name,
@@ -49,7 +51,8 @@ public record DeploymentView(
         Explanation explanation,
         @Nullable Long deadJobs,
         @Nullable Performance performance,
-        @Nullable Boolean fixed) {
+        @Nullable Boolean fixed,
+        @Nullable ServerStatus server) {
 
     public DeploymentView {
         Objects.requireNonNull(name); // absent if other software answers at that port
@@ -171,7 +174,8 @@ public record DeploymentView(
                 status.explanation().orElse(Explanation.unknown(status.reason())),
                 status.deadJobs(),
                 status.performance().orElse(null),
-                status.fixed());
+                status.fixed(),
+                status.more().server().orElse(null));
     }
 
     private static String health(DeploymentStatus status) {

@@ -1,0 +1,123 @@
+package io.swell.controller.nodes;
+
+import io.swell.controller.account.LoadAccount;
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.DeploymentScaler;
+import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.load.DeploymentLoad;
+import io.swell.controller.load.Reporters;
+import io.swell.controller.nodes.machines.Pool;
+import io.swell.controller.nodes.machines.Times;
+import io.swell.controller.verdict.PoolTerms;
+import io.swell.controller.verdict.ServerSample;
+import io.swell.controller.verdict.ServerSample.Condition;
+import io.swell.controller.verdict.Verdicts;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.protocol.ServerStatus;
+import java.util.List;
+import java.util.Optional;
+
+/** Says how many nodes Swell would run for the servers that something else sizes, and gives their {@link Verdicts} a sample each second. */
+public final class ServerAdvice {
+
+    /** Reports come once a second, and some a little early. */
+    private static final long INTERVAL_MICROS = 900_000;
+
+    private final Autoscaler autoscaler;
+    private final ReplicaFleet fleet;
+    private final NodePlanner planner;
+    private final Verdicts verdicts = new Verdicts();
+    private long dueMicros = Long.MIN_VALUE;
+
+    ServerAdvice(Autoscaler autoscaler, ReplicaFleet fleet, NodePlanner planner) {
+        this.autoscaler = autoscaler;
+        this.fleet = fleet;
+        this.planner = planner;
+    }
+
+    public Verdicts verdicts() {
+        return verdicts;
+    }
+
+    void update(List<DeploymentConfig> servers, long nowMicros) {
+        if (nowMicros < dueMicros) {
+            return;
+        }
+        dueMicros = nowMicros + INTERVAL_MICROS;
+        verdicts.retain(servers.stream().map(DeploymentConfig::id).toList());
+        for (DeploymentConfig server : servers) {
+            if (advises(server) && fleet.hostsServing(server.id()) > 0) {
+                PoolTerms terms = terms(server);
+                verdicts.observe(server.id(), sample(server, terms, nowMicros), terms);
+            } else {
+                verdicts.pause(server.id(), autoscaler.wallMillis(nowMicros));
+            }
+        }
+    }
+
+    /** Empty unless the deployment is a server. */
+    public Optional<ServerStatus> status(DeploymentConfig config, boolean withTimeline) {
+        if (!config.isServer()) {
+            return Optional.empty();
+        }
+        PoolTerms terms = terms(config);
+        return Optional.of(new ServerStatus(
+                fleet.hostsServing(config.id()),
+                advises(config) ? wanted(config, terms) : autoscaler.target(config.id()),
+                advises(config),
+                verdicts.of(config.id(), terms, config.autoscaling().sloWait().isPresent(), withTimeline)));
+    }
+
+    private boolean advises(DeploymentConfig server) {
+        return planner.poolFor(server.resources()).filter(Pool::isOwn).isEmpty();
+    }
+
+    private int wanted(DeploymentConfig server, PoolTerms terms) {
+        DeploymentScaler scaler = autoscaler.of(server.id());
+        return terms.nodesFor(server.autoscaling().overlays().recommendOnly() ? scaler.recommended() : scaler.target());
+    }
+
+    /** Without a pool, those of a pool with the default settings. */
+    private PoolTerms terms(DeploymentConfig server) {
+        int fewest = server.autoscaling().minReplicas();
+        double jvmSeconds = autoscaler.of(server.id()).slots().startSeconds();
+        return planner.poolFor(server.resources())
+                .map(pool -> new PoolTerms(
+                        Math.max(fewest, pool.fewestNodes()),
+                        pool.mostNodes(),
+                        (int) Math.ceil(pool.spare()),
+                        jvmSeconds > 0 && pool.startTimes.all().isEmpty()
+                                ? jvmSeconds
+                                : Math.max(jvmSeconds, pool.startTimes.usualMicros() / 1e6),
+                        pool.keepEmptyMicros() / 1e6))
+                .orElseGet(() -> new PoolTerms(
+                        fewest,
+                        Integer.MAX_VALUE,
+                        0,
+                        jvmSeconds,
+                        Pool.defaultKeepEmptyMicros(Math.round(jvmSeconds * Times.SECOND)) / 1e6));
+    }
+
+    private ServerSample sample(DeploymentConfig server, PoolTerms terms, long nowMicros) {
+        DeploymentScaler scaler = autoscaler.of(server.id());
+        DeploymentLoad load = autoscaler.load().load(server.id());
+        return new ServerSample(
+                nowMicros,
+                autoscaler.wallMillis(nowMicros),
+                fleet.hostsServing(server.id()),
+                wanted(server, terms),
+                scaler.account().fullness(load.ongoing() - load.queued()).busyReplicas(),
+                new ServerSample.Requests(load.queued(), load.arrivals(), load.ends(), load.lateWaits()),
+                condition(scaler),
+                server.autoscaling().sloWait().map(wait -> wait.toNanos() / 1e9).orElse(Double.POSITIVE_INFINITY));
+    }
+
+    private Condition condition(DeploymentScaler scaler) {
+        LoadAccount account = scaler.account();
+        if (account.isStalled() || !account.capacity().mayCureStall()) {
+            return Condition.STALLED;
+        }
+        Reporters reporters = autoscaler.load().reporters();
+        return scaler.isFrozen() || reporters.fresh() < reporters.known() ? Condition.INCOMPLETE : Condition.SOUND;
+    }
+}
