@@ -8,6 +8,7 @@ import akka.actor.typed.Props;
 import io.swell.controller.pools.PoolGate;
 import io.swell.node.Joining;
 import io.swell.node.remoting.MovedHosts;
+import io.swell.node.remoting.ShutdownDeadline;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.protocol.SeedCommand;
 import java.util.List;
@@ -76,6 +77,7 @@ public final class ClusterFormation extends ExtensionId<ClusterFormation.Started
                     MembershipSettings.of(system.settings().config());
             if (settings.isSwells()) {
                 MovedHosts.watch(system);
+                ShutdownDeadline.register(system);
                 Joining.giveUpIfQuarantined(system); // the quarantine may come before the program starts Swell
             }
             PoolGate.get(system).guardWith(() -> PoolLease.NONE.at(0)); // until the actor has started
