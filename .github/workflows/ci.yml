@@ -1,0 +1,32 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  ci:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      # .ci/tools installs Debian's packages. The tests of a cut network create network namespaces.
+      image: node:20-bookworm
+      options: --init --privileged
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # the upgrade tests build the last release from the history
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/cache@v4
+        with:
+          path: /root/.m2/repository
+          key: maven-${{ hashFiles('**/pom.xml') }}
+      - run: |
+          export HOME=/root
+          git config --global --add safe.directory '*'
+          bash .ci/run
