@@ -83,6 +83,8 @@
     <!-- The list in .mvn/tests that selects the tests, and the one for the build for Pekko. See the profiles full and release. -->
     <tests>quick</tests>
     <pekko.tests>pekko</pekko.tests>
+    <!-- Whether the slowest simulations play all their seeds. -->
+    <tests.release>false</tests.release>
     <test.list>${maven.multiModuleProjectDirectory}/.mvn/tests/${tests}.txt</test.list>
     <!-- Many tests wait for timers of a cluster. With more forks, clusters on a small machine starve each other. -->
     <forkCount>2</forkCount>
@@ -284,6 +286,7 @@
           <!-- Akka's timeouts of 3 to 10 s are too short on a busy machine. Only failing tests wait this long. -->
           <systemPropertyVariables>
             <tests>${tests}</tests>
+            <tests.release>${tests.release}</tests.release>
             <akka.actor.creation-timeout>60s</akka.actor.creation-timeout>
             <akka.logger-startup-timeout>60s</akka.logger-startup-timeout>
             <akka.actor.testkit.typed.single-expect-default>20s</akka.actor.testkit.typed.single-expect-default>
@@ -447,6 +450,7 @@
       <properties>
         <tests>all</tests>
         <pekko.tests>all</pekko.tests>
+        <tests.release>true</tests.release>
       </properties>
     </profile>
     <profile>
