@@ -75,4 +75,33 @@ class ServingNodesTest {
         assertThat(cluster.run(600).hosts()).hasSize(3);
         assertThat(cluster.scale("shop", 1).run(300).hosts()).hasSize(1);
     }
+
+    @Test
+    void aTakeOverBeginsWithTheNodesThatRun() {
+        PooledCluster cluster = besideAnHpa();
+
+        cluster.platform().managedBy = "";
+
+        assertThat(cluster.run(9).hosts()).hasSize(3).noneMatch(host -> host.sealed);
+        assertThat(cluster.run(120).hosts()).hasSize(1);
+    }
+
+    @Test
+    void aSealedNodeTakesRequestsAgainWhenTheHpaReturns() {
+        PooledCluster cluster = besideAnHpa();
+        cluster.platform().keepsNodes = true;
+        cluster.platform().managedBy = "";
+        assertThat(cluster.run(30).hosts()).anyMatch(host -> host.sealed && !host.staysReady);
+
+        cluster.platform().managedBy = "HorizontalPodAutoscaler shop";
+
+        assertThat(cluster.run(10).hosts()).hasSize(3).allMatch(host -> !host.sealed || host.staysReady);
+    }
+
+    private static PooledCluster besideAnHpa() {
+        PooledCluster cluster =
+                withThreeNodes("deployments.shop { server = true, autoscaling { slo.wait = 1s, max-replicas = 9 } }");
+        cluster.platform().managedBy = "HorizontalPodAutoscaler shop";
+        return cluster.scale("shop", 1).run(600);
+    }
 }

@@ -27,7 +27,7 @@ public sealed interface NodeCommand {
     /**
      * For the host, which confirms that it is empty. Repeated until the provider ends the node.
      *
-     * @param staysReady whether the node passes its readiness probe, since a rollout would wait for it
+     * @param staysReady whether the node passes its readiness probe, since a rollout would wait for it, or another autoscaler counts on it
      */
     public record Seal(ProcessId host, boolean staysReady) implements NodeCommand {}
 

@@ -119,7 +119,7 @@ public final class Removals {
 
     /** Closes the nodes that have waited for {@code keep-empty}, in order. An empty node needs no turn. */
     private void closeSurplus(Pool pool, List<Proposal> surplus) {
-        pool.countSurplus(surplus.size(), now);
+        pool.countSurplus(pool.isOwn() ? surplus.size() : 0, now); // a take-over begins with the nodes that run
         int waiting = 0;
         for (Proposal node : surplus) {
             boolean moves = !node.destinations().isEmpty();
@@ -153,7 +153,7 @@ public final class Removals {
             room.mark.stays(new StayReason(Cause.AWAITS_REPLACEMENT));
             close(room, Map.of(), true);
         } else if (host.phase() == Phase.SEALED && host.reachable()) {
-            commands.add(new NodeCommand.Seal(host.process(), pool.isRollingOut()));
+            commands.add(new NodeCommand.Seal(host.process(), pool.isRollingOut() || !pool.isOwn()));
         } else if (isClosed && host.replicas().isEmpty() && !layout.reopened.contains(room) && !pool.isRollingOut()) {
             if (pool.isGoing(host) || (pool.isOwn() && pool.isMatched(host))) {
                 pool.roster.dismiss(host.node().id());
