@@ -13,6 +13,7 @@ import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
 import io.swell.handle.SpawnedHandle;
 import io.swell.node.Libraries;
+import io.swell.node.PodDefaults;
 import io.swell.node.ProcessParts;
 import io.swell.node.Rejoining;
 import io.swell.node.SystemEnd;
@@ -327,8 +328,7 @@ public final class Swell implements Extension, AutoCloseable {
 
     /** Whether this node works and is ready, as {@code /alive} and {@code /ready} of its endpoint say. It asks no other node. */
     public NodeCondition condition() {
-        NodeHealth health = NodeHealth.get(node.system());
-        return new NodeCondition(health.whyNotAlive(), health.whyNotReady());
+        return NodeHealth.get(node.system()).forProgram();
     }
 
     /** The deployments that this node's configuration declares, in order of name. Changes that were applied later are not included. */
@@ -432,6 +432,10 @@ public final class Swell implements Extension, AutoCloseable {
     @Override
     public void close() {
         rejoining.leave();
+        if (ownsSystem && PodDefaults.isAdvising(node.system().settings().config())) {
+            SystemEnd.terminateQuickly(node);
+            return;
+        }
         node.resumed().join();
         if (node.ended().toCompletableFuture().isDone()) {
             return; // also if a removed system hangs

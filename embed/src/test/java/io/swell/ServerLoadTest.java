@@ -8,6 +8,8 @@ import akka.actor.typed.javadsl.AskPattern;
 import com.typesafe.config.ConfigFactory;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.swell.node.SystemEnd;
+import io.swell.node.health.NodeHealth;
 import io.swell.server.ServerLoad;
 import io.swell.server.ServerLoad.Usage;
 import io.swell.server.ServerRequest;
@@ -184,7 +186,7 @@ class ServerLoadTest {
     }
 
     @Test
-    void aServerIsReadyWithoutAClusterOrAReplica() {
+    void aServerThatSwellOnlyWatchesIsReadyWhateverBecomesOfItsNode() {
         try (Swell alone = Swell.node(ConfigFactory.parseString(
                         NODE + "swell { cluster.join-itself = false, deployments.shop.server = true }"))
                 .start()) {
@@ -192,6 +194,15 @@ class ServerLoadTest {
 
             assertThat(alone.condition().whyNotReady()).isEmpty();
             assertThat(turn(request)).isCompletedWithValue(true);
+
+            NodeHealth health = NodeHealth.get(alone.currentSystem());
+            assertThat(health.whyNotReady()).isEmpty();
+            health.addServerConditions(() -> Optional.of("deadlocked"), () -> Optional.of("stuck"));
+            assertThat(health.probeReady().toCompletableFuture().join()).contains("stuck");
+            SystemEnd.terminate(alone.currentSystem());
+
+            assertThat(alone.condition()).isEqualTo(new NodeCondition(Optional.empty(), Optional.empty()));
+            assertThat(turn(alone.server("shop").begin(() -> "GET", null))).isCompletedWithValue(true);
         }
     }
 }

@@ -25,6 +25,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** Starts one node: an actor system that joins or forms a cluster, and Swell in it. SIGTERM drains it. */
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
@@ -48,12 +49,21 @@ public final class NodeMain {
      * @throws io.swell.shared.config.InvalidConfiguration if what is under {@code swell.cluster} is wrong
      */
     public static Config withDefaults(Config operators) {
+        return withDefaults(operators, System.getenv());
+    }
+
+    static Config withDefaults(Config operators, Map<String, String> environment) {
         MergedJar.requireDefaults();
         Config configured =
                 ConfigFactory.defaultOverrides().withFallback(platformConfig()).withFallback(operators);
         Config defaults = ConfigFactory.parseResources("swell-node.conf")
                 .withFallback(ConfigFactory.defaultReferenceUnresolved());
         Config resolved = configured.withFallback(defaults).resolve();
+        Config ofPod = PodDefaults.of(resolved, environment);
+        if (!ofPod.isEmpty()) {
+            defaults = ofPod.withFallback(defaults);
+            resolved = configured.withFallback(defaults).resolve();
+        }
         ClusterSettings cluster = ClusterSettings.fromConfig(resolved);
         return JacksonParts.adapt(configured
                 .withFallback(RemovalTimes.of(cluster.size()))

@@ -1,6 +1,7 @@
 package io.swell.node;
 
 import akka.actor.typed.ActorSystem;
+import io.swell.shared.lasting.LastingNode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,9 @@ public final class SystemEnd {
 
     private static final long POLL_MILLIS = 100;
 
+    /** Enough to tell the others that the node leaves. They remove it anyway once Kubernetes deletes its pod. */
+    private static final long QUICK_MILLIS = 1_000;
+
     private SystemEnd() {}
 
     public static boolean hasCome(ActorSystem<?> system) {
@@ -23,6 +27,15 @@ public final class SystemEnd {
     public static void terminate(ActorSystem<?> system) {
         system.terminate();
         awaitOr(system, system.getWhenTerminated());
+    }
+
+    /** Ends the node's system, or its next one while it rejoins, and waits only briefly: leaving takes long while a member is away. */
+    public static void terminateQuickly(LastingNode node) {
+        node.resumed()
+                .thenRun(() -> node.system().terminate())
+                .thenCompose(begun -> node.ended())
+                .completeOnTimeout(null, QUICK_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     /** Waits until the system has ended or the work is done, whichever comes first. */

@@ -140,6 +140,7 @@ final class DoctorCommand extends Subcommand {
         examined.add("the running cluster");
         try {
             findings.addAll(RunningCluster.findings(connection.deployments(), declared));
+            findings.addAll(connection.findings());
         } catch (NotDone e) {
             findings.add(String.valueOf(e.getMessage()));
         }

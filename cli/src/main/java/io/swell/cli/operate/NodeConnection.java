@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentsView;
 import io.swell.node.management.view.ErrorView;
+import io.swell.node.management.view.FindingsView;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.NearestKey;
 import io.swell.simulator.replay.Advice;
@@ -79,6 +80,21 @@ public final class NodeConnection {
             return NodeAnswers.read(answer, DeploymentsView.class);
         } catch (JsonProcessingException e) {
             throw unreadableAnswer();
+        }
+    }
+
+    /** What the node itself finds wrong with its surroundings; nothing for a node of 0.6. */
+    public List<String> findings() throws NotDone {
+        try {
+            return NodeAnswers.read(send("GET", "/findings", ""), FindingsView.class)
+                    .findings();
+        } catch (JsonProcessingException e) {
+            throw unreadableAnswer();
+        } catch (NotDone e) {
+            if (e.isNotFound()) {
+                return List.of();
+            }
+            throw e;
         }
     }
 

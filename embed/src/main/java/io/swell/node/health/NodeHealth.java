@@ -11,8 +11,10 @@ import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
+import io.swell.NodeCondition;
 import io.swell.node.Rejoining;
 import io.swell.replica.host.ReplicaHostActor.Sealed;
+import io.swell.shared.config.ServerDeployments;
 import io.swell.shared.input.Failures;
 import io.swell.shared.lasting.LastingNode;
 import java.util.List;
@@ -45,6 +47,7 @@ public final class NodeHealth implements Extension {
 
     private final LastingNode node;
     private final Rejoining rejoining;
+    private final boolean onlyWatches;
     private final List<Supplier<Optional<String>>> conditions = new CopyOnWriteArrayList<>();
     private final List<Supplier<Optional<String>>> vitalConditions = new CopyOnWriteArrayList<>();
     private final List<ProbeChecks> probeChecks = new CopyOnWriteArrayList<>();
@@ -62,6 +65,7 @@ public final class NodeHealth implements Extension {
     private NodeHealth(ActorSystem<?> system) {
         this.node = LastingNode.get(system);
         this.rejoining = Rejoining.get(system);
+        this.onlyWatches = ServerDeployments.onlyWatches(system.settings().config());
     }
 
     public static NodeHealth get(ActorSystem<?> system) {
@@ -101,6 +105,26 @@ public final class NodeHealth implements Extension {
     /** Adds a condition that returns why the node must be restarted. */
     public void addVitalCondition(Supplier<Optional<String>> whyNotAlive) {
         vitalConditions.add(whyNotAlive);
+    }
+
+    /** Adds why a server is stuck. If Swell only watches, that shows at its own port alone. */
+    public void addServerConditions(Supplier<Optional<String>> whyNotAlive, Supplier<Optional<String>> whyNotReady) {
+        if (onlyWatches) {
+            addProbeChecks(new ProbeChecks(
+                    () -> CompletableFuture.completedFuture(whyNotAlive.get()),
+                    () -> CompletableFuture.completedFuture(whyNotReady.get())));
+        } else {
+            addVitalCondition(whyNotAlive);
+            addCondition(whyNotReady);
+        }
+    }
+
+    /** For the program's own probes. If Swell only watches, they pass even when the node has failed or ended. */
+    public NodeCondition forProgram() {
+        return onlyWatches
+                ? new NodeCondition(
+                        firstOf(vitalConditions), firstOf(vitalConditions).or(() -> firstOf(conditions)))
+                : new NodeCondition(whyNotAlive(), whyNotReady());
     }
 
     public void addProbeChecks(ProbeChecks checks) {

@@ -16,9 +16,11 @@ import io.swell.handle.reports.ControllerAbsence;
 import io.swell.node.management.access.Visitor;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentsView;
+import io.swell.node.management.view.FindingsView;
 import io.swell.node.management.view.OrderView;
 import io.swell.node.management.view.RequestsView;
 import io.swell.node.membership.IndispensableNodes;
+import io.swell.node.remoting.PortExposure;
 import io.swell.node.requests.RequestBookActor;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.ManagementSettings;
@@ -149,6 +151,12 @@ final class ManagementRoutes {
         }
         if (path.size() == 2 && path.get(1).equals(LostNodesRoute.PATH)) {
             return declareLost(request, visitor);
+        }
+        if (path.size() == 2 && path.get(1).equals("findings")) {
+            return get(request, () -> PortExposure.get(system)
+                    .finding()
+                    .thenApply(finding ->
+                            JsonResponses.ok(new FindingsView(finding.stream().toList()))));
         }
         if (path.size() >= 2 && PoolRoutes.ROOTS.contains(path.get(1))) {
             return pools.answer(request, visitor);

@@ -183,9 +183,7 @@ public final class Servers {
         Duration longestJob = node.system().settings().config().getDuration("swell.longest-job");
         ServerStall stall =
                 new ServerStall(longestJob, () -> Deadlocks.among(server.waits().threads()));
-        NodeHealth health = NodeHealth.get(node.system());
-        health.addCondition(stall::whyNotReady);
-        health.addVitalCondition(stall::whyNotAlive);
+        NodeHealth.get(node.system()).addServerConditions(stall::whyNotAlive, stall::whyNotReady);
         Thread thread =
                 new Thread(new ServerWatch(server, stall, settings.handle().requestTimeout(), report), threadName);
         thread.setDaemon(true);

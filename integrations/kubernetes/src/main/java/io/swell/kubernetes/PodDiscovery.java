@@ -7,6 +7,8 @@ import akka.discovery.ServiceDiscovery;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import io.swell.controller.pools.PlatformHosts;
+import io.swell.node.PodDefaults;
+import io.swell.node.remoting.PortExposure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URLEncoder;
@@ -37,6 +39,7 @@ public final class PodDiscovery extends ServiceDiscovery {
     private final KubernetesSettings account;
     private final String selector;
     private final String container;
+    private final boolean isAdvising;
     private final Executor blocking;
     private @Nullable ApiClient client;
 
@@ -47,9 +50,15 @@ public final class PodDiscovery extends ServiceDiscovery {
                 "", Optional.empty(), Optional.empty(), Path.of(config.getString("service-account")));
         this.selector = config.getString("label-selector");
         this.container = config.getString("container");
+        this.isAdvising = PodDefaults.isAdvising(system.settings().config());
         this.blocking = system.dispatchers().lookup("akka.actor.default-blocking-io-dispatcher");
         PlatformHosts.get(Adapter.toTyped(system))
-                .listWith(() -> CompletableFuture.supplyAsync(() -> mayRun(pods()), blocking));
+                .listWith(() -> CompletableFuture.supplyAsync(() -> mayRun(pods(), isAdvising), blocking));
+        PortExposure.get(Adapter.toTyped(system))
+                .examineWith(port -> CompletableFuture.supplyAsync(
+                        () -> new NetworkPolicies(list("/apis/networking.k8s.io/v1", "networkpolicies"), pods(), port)
+                                .opening(),
+                        blocking));
     }
 
     @Override
@@ -73,13 +82,16 @@ public final class PodDiscovery extends ServiceDiscovery {
         return targets;
     }
 
-    private synchronized JsonNode pods() {
+    private JsonNode pods() {
+        return list("/api/v1", "pods?labelSelector=" + URLEncoder.encode(selector, StandardCharsets.UTF_8));
+    }
+
+    private synchronized JsonNode list(String group, String resource) {
         try {
             if (client == null) {
                 client = new ApiClient(account.findServer(System.getenv()), account.serviceAccount());
             }
-            return client.get("/api/v1/namespaces/" + account.findNamespace() + "/pods?labelSelector="
-                    + URLEncoder.encode(selector, StandardCharsets.UTF_8));
+            return client.get(group + "/namespaces/" + account.findNamespace() + "/" + resource);
         } catch (IOException e) {
             throw new CompletionException(e);
         } catch (InterruptedException e) {
@@ -88,18 +100,34 @@ public final class PodDiscovery extends ServiceDiscovery {
         }
     }
 
-    /** The addresses at which a node may run. A pod that is being deleted may do so for long, if its machine is cut off. */
-    static Set<String> mayRun(JsonNode podList) {
+    /**
+     * The addresses at which a node may run. A pod that is being deleted may do so for long, if its machine is cut off.
+     *
+     * @param isAdvising leaves such pods out, so that the others remove them when they are silent, without a majority or an operator. If
+     *     they do run, they can change nothing
+     */
+    static Set<String> mayRun(JsonNode podList, boolean isAdvising) {
         Set<String> addresses = new HashSet<>();
         for (JsonNode pod : podList.path("items")) {
             String address = pod.at("/status/podIP").asText();
             if (!address.isEmpty()
+                    && !(isAdvising && isGivenUp(pod))
                     && !Set.of("Failed", "Succeeded")
                             .contains(pod.at("/status/phase").asText())) {
                 addresses.add(address);
             }
         }
         return addresses;
+    }
+
+    /** When a machine stops reporting, Kubernetes marks its pods as not ready, and leaves the state of their containers as it was. */
+    private static boolean isGivenUp(JsonNode pod) {
+        JsonNode ready = Pod.condition(pod.path("status"), "Ready");
+        JsonNode containers = Pod.condition(pod.path("status"), "ContainersReady");
+        return pod.path("metadata").hasNonNull("deletionTimestamp")
+                || (ready.path("status").asText().equals("False")
+                        && !ready.path("reason").asText().equals("ReadinessGatesNotReady")
+                        && containers.path("status").asText().equals("True"));
     }
 
     /** Leaves out pods that end, or whose container does not run: the others would wait for their answer before they form a cluster. */
@@ -109,7 +137,7 @@ public final class PodDiscovery extends ServiceDiscovery {
             String address = pod.at("/status/podIP").asText();
             boolean runs = false;
             for (JsonNode status : pod.at("/status/containerStatuses")) {
-                runs |= status.path("name").asText().equals(container)
+                runs |= (container.isEmpty() || status.path("name").asText().equals(container))
                         && status.path("state").has("running");
             }
             if (runs && !address.isEmpty() && !pod.path("metadata").hasNonNull("deletionTimestamp")) {

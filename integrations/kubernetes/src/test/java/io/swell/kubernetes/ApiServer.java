@@ -145,7 +145,7 @@ final class ApiServer implements AutoCloseable {
         });
     }
 
-    private static ObjectNode json(String text) {
+    static ObjectNode json(String text) {
         try {
             return (ObjectNode) JSON.readTree(text);
         } catch (IOException e) {

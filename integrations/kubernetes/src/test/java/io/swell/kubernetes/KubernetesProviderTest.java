@@ -64,6 +64,20 @@ class KubernetesProviderTest {
     }
 
     @Test
+    void onlyAdvisingPodsGiveUpThoseOfADeadMachine() {
+        String status =
+                "{status: {podIP: '%s', conditions: [{type: 'Ready', status: '%s', reason: '%s'}, {type: 'ContainersReady', status: '%s'}]}}";
+        api.pod("sound", status.formatted("127.0.0.2", "True", "", "True"));
+        api.pod("starting", status.formatted("127.0.0.3", "False", "ContainersNotReady", "False"));
+        api.pod("gated", status.formatted("127.0.0.4", "False", "ReadinessGatesNotReady", "True"));
+        api.pod("dead", status.formatted("127.0.0.5", "False", "", "True"));
+        api.pod("evicted", "{metadata: {deletionTimestamp: '2026-01-02T00:00:00Z'}, status: {podIP: '127.0.0.6'}}");
+
+        assertThat(PodDiscovery.mayRun(api.podList(), true)).containsOnly("127.0.0.2", "127.0.0.3", "127.0.0.4");
+        assertThat(PodDiscovery.mayRun(api.podList(), false)).hasSize(5);
+    }
+
+    @Test
     void marksThePodAndLowersTheCountOnceHoweverOftenItIsCalled() throws Exception {
         keepRemoving("empty");
 
@@ -184,7 +198,7 @@ class KubernetesProviderTest {
         api.pod("ending", "{metadata: {deletionTimestamp: 'now'}, status: {podIP: '127.0.0.3'}}");
         api.pod("evicted", "{status: {podIP: '127.0.0.4', phase: 'Failed'}}");
 
-        assertThat(PodDiscovery.mayRun(api.podList())).containsExactlyInAnyOrder("127.0.0.2", "127.0.0.3");
+        assertThat(PodDiscovery.mayRun(api.podList(), false)).containsExactlyInAnyOrder("127.0.0.2", "127.0.0.3");
     }
 
     private void surge(String pod, String status) {

@@ -68,11 +68,32 @@ public final class ServerDeployments {
         return server.measuresSlots() ? Integer.MAX_VALUE : server.maxOngoingRequests();
     }
 
-    /** The defaults of a node whose configuration declares a server: callers enter through it. */
+    /**
+     * The defaults of a node whose configuration declares a server: callers enter through it. If Swell only watches, an error such as a
+     * full heap in one of Akka's threads does not end the JVM.
+     */
     public static Config nodeDefaults(Config resolved) {
         return areDeclared(withSprings(resolved))
-                ? ConfigFactory.parseMap(Map.of(SERVES_CALLERS, true), "derived from a deployment with server = true")
+                ? ConfigFactory.parseMap(
+                        Map.of(SERVES_CALLERS, true, "akka.jvm-exit-on-fatal-error", !onlyWatches(resolved)),
+                        "derived from a deployment with server = true")
                 : ConfigFactory.empty();
+    }
+
+    /** Whether the node declares servers, and no other deployments. */
+    public static boolean areAll(Config resolved) {
+        return ConfigSection.find(withSprings(resolved).root(), DeploymentsReader.DEPLOYMENTS)
+                .filter(all -> all instanceof ConfigObject deployments
+                        && !deployments.isEmpty()
+                        && deployments.values().stream().allMatch(each -> isTrue(each, "server")))
+                .isPresent();
+    }
+
+    /** Whether Swell only measures and advises on this node: it has nothing but servers, and neither has a pool nor is in one. */
+    public static boolean onlyWatches(Config resolved) {
+        return areAll(resolved)
+                && resolved.getAnyRef("swell.node-pools").equals(Map.of())
+                && resolved.getAnyRef("swell.replica-host.pool").equals("");
     }
 
     /** Lets all pools offer {@link ResourceAmounts#SERVER}, unless they set it to null, and this node if callers reach it. */

@@ -1,0 +1,80 @@
+package io.swell.node;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.swell.shared.config.ServerDeployments;
+import io.swell.shared.input.BadInput;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The defaults with which the identical pods of a Deployment form a cluster, from nothing but their label selector. */
+public final class PodDefaults {
+
+    private static final String SELECTOR = "swell.kubernetes.pods";
+
+    private PodDefaults() {}
+
+    /** Unresolved. Empty without the selector, and outside a pod, so that the same settings work on a laptop. */
+    static Config of(Config resolved, Map<String, String> environment) {
+        refuseUnknownKeys(resolved);
+        if (!resolved.hasPath(SELECTOR)) {
+            return ConfigFactory.empty();
+        }
+        Object selector = resolved.getAnyRef(SELECTOR);
+        if (!(selector instanceof String text) || text.isBlank()) {
+            throw BadInput.of(SELECTOR, "must be a label selector such as swell.io/cluster=shop", selector);
+        }
+        if (!resolved.hasPath("akka.discovery.swell-pods.class")) {
+            throw BadInput.of(SELECTOR, "needs the dependency swell-kubernetes", selector);
+        }
+        if (!environment.containsKey("KUBERNETES_SERVICE_HOST")) {
+            return ConfigFactory.empty();
+        }
+        Map<String, Object> derived = new HashMap<>();
+        derived.put("akka.remote.artery.canonical.hostname", address(environment));
+        if (!resolved.getString("swell.replica-host.pool").isEmpty()) {
+            derived.put("akka.cluster.roles", List.of("replica", "handle")); // a pool removes no controller node
+        }
+        if (ServerDeployments.areAll(resolved)) {
+            // The Deployment's own strategy provides a successor, which may run without Swell.
+            derived.put("swell.replica-host.replacement-timeout", "0s");
+        }
+        Config pod = ConfigFactory.parseMap(derived, "derived from " + SELECTOR)
+                .withFallback(ConfigFactory.parseResources("swell-pods.conf"));
+        return ServerDeployments.onlyWatches(resolved)
+                ? pod.withFallback(ConfigFactory.parseResources("swell-advising.conf"))
+                : pod;
+    }
+
+    /** With a misspelt key, each pod would silently be a cluster of its own. */
+    private static void refuseUnknownKeys(Config resolved) {
+        resolved.withOnlyPath("swell.kubernetes").withoutPath(SELECTOR).entrySet().stream()
+                .findFirst()
+                .ifPresent(entry -> {
+                    throw BadInput.of(
+                            entry.getKey(),
+                            "is not known: the key is " + SELECTOR,
+                            entry.getValue().unwrapped());
+                });
+    }
+
+    /** Whether a node with this configuration is a pod that only advises. */
+    public static boolean isAdvising(Config node) {
+        return node.hasPath(SELECTOR) && !Joining.isToJoinItself(node) && ServerDeployments.onlyWatches(node);
+    }
+
+    /** The kubelet writes the pod's address into its hosts file. */
+    private static String address(Map<String, String> environment) {
+        try {
+            String given = environment.getOrDefault("POD_IP", "");
+            String address = given.isEmpty() ? InetAddress.getLocalHost().getHostAddress() : given;
+            return address.contains(":") ? "[" + address + "]" : address;
+        } catch (UnknownHostException e) {
+            throw new BadInput(List.of(
+                    "this pod cannot resolve its own name: set the variable POD_IP from the field status.podIP"));
+        }
+    }
+}

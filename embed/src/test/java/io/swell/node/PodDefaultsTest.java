@@ -1,0 +1,78 @@
+package io.swell.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PodDefaultsTest {
+
+    private static final Map<String, String> POD =
+            Map.of("KUBERNETES_SERVICE_HOST", "127.0.0.1", "POD_IP", "127.0.0.7");
+    private static final String RECOMMENDS = "swell.deployment-defaults.autoscaling.recommend-only";
+    private static final String EXITS = "akka.coordinated-shutdown.exit-jvm";
+    private static final String SHOP =
+            """
+            akka.discovery.swell-pods.class = Discovery
+            swell { kubernetes.pods = "app=shop", deployments.shop.server = true }
+            """;
+
+    private static Config node(String more, Map<String, String> environment) {
+        return NodeMain.withDefaults(ConfigFactory.parseString(SHOP + more), environment);
+    }
+
+    @Test
+    void theSelectorAloneMakesAPodAdvise() {
+        Config node = node("", POD);
+
+        assertThat(PodDefaults.isAdvising(node)).isTrue();
+        assertThat(node.getString("akka.discovery.method")).isEqualTo("swell-pods");
+        assertThat(node.getString("akka.discovery.swell-pods.label-selector")).isEqualTo("app=shop");
+        assertThat(node.getString("akka.management.http.hostname")).isEqualTo("127.0.0.7");
+        assertThat(node.hasPath("swell.cluster.state-folder")).isFalse();
+        assertThat(node.getBoolean(RECOMMENDS)).isTrue();
+        assertThat(node.getBoolean(EXITS)).isFalse();
+        assertThat(node.getBoolean("akka.jvm-exit-on-fatal-error")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"replica-host.pool = general", "node-pools.general {}", "deployments.reports {}"})
+    void aPoolOrAServiceIsMoreThanAdvice(String setting) {
+        Config node = node("swell." + setting, POD);
+
+        assertThat(PodDefaults.isAdvising(node)).isFalse();
+        assertThat(node.getBoolean(RECOMMENDS)).isFalse();
+        assertThat(node.getBoolean(EXITS)).isTrue();
+    }
+
+    @Test
+    void aPodOfAPoolRunsNoControllerUnlessItIsToldTo() {
+        String inPool = "swell.replica-host.pool = general\n";
+
+        assertThat(node(inPool, POD).getStringList("akka.cluster.roles")).containsExactly("replica", "handle");
+        assertThat(node(inPool + "akka.cluster.roles = [controller]", POD).getStringList("akka.cluster.roles"))
+                .containsExactly("controller");
+    }
+
+    @Test
+    void outsideAPodTheNodeRunsAlone() {
+        assertThat(Joining.isToJoinItself(node("", Map.of()))).isTrue();
+    }
+
+    @Test
+    void namesASelectorThatCannotWork() {
+        assertThatThrownBy(() -> node("swell.kubernetes.pods = \"\"", POD))
+                .hasMessageContaining("must be a label selector");
+        assertThatThrownBy(() -> node("swell.kubernetes.pods { app = shop }", POD))
+                .hasMessageContaining("must be a label selector");
+        assertThatThrownBy(() -> node("swell.kubernetes.pod = x", POD))
+                .hasMessageContaining("swell.kubernetes.pod is not known");
+        assertThatThrownBy(() -> node("akka.discovery.swell-pods.class = null", POD))
+                .hasMessageContaining("needs the dependency");
+    }
+}
