@@ -24,6 +24,10 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [list]
+  # For `swell doctor`.
+  - apiGroups: [networking.k8s.io]
+    resources: [networkpolicies]
+    verbs: [list]
 ---
 # The controllers also add and remove the pods of pools. Whoever may patch a pod can change its image, so no pod that runs
 # handlers has this account.
@@ -46,6 +50,10 @@ rules:
     resources: [deployments/scale]
     resourceNames: [swell-node]
     verbs: [update]
+  # For `swell doctor`.
+  - apiGroups: [networking.k8s.io]
+    resources: [networkpolicies]
+    verbs: [list]
   # If one of them scales a pool, Swell does not.
   - apiGroups: [autoscaling]
     resources: [horizontalpodautoscalers]

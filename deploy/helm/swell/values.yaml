@@ -50,6 +50,8 @@ pools:
     offers: {}
     # Added to the container's resources, such as limits: { nvidia.com/gpu: 1 }. They must agree with cpu and memoryMiB.
     resources: {}
+    # To size a Deployment of your own, name it in existingDeployment. The chart then creates only the controllers, and `image` is Swell's.
+    # Swell only advises until you also set control: true. See docs/integrate/beside-an-hpa.md.
 
 # The pods of which one runs the controller. They run the same image, and no replicas.
 controllers:

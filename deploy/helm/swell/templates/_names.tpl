@@ -32,3 +32,31 @@ app.kubernetes.io/component: {{ last . }}
 {{- define "swell.labels" -}}
 {{ merge (dict "app.kubernetes.io/name" (include "swell.name" .)) (.Values.commonLabels | default dict) | toYaml }}
 {{- end }}
+
+{{/* The Deployment of a pool: list ROOT POOL. */}}
+{{- define "swell.deployment" -}}
+{{ (get (first .).Values.pools (last .)).existingDeployment | default (print (include "swell.name" (first .)) "-" (include "swell.component" (last .))) }}
+{{- end }}
+
+{{/* The existing Deployment that the chart attaches to; empty for none. Its pods and the controllers have it in the label swell.io/cluster. */}}
+{{- define "swell.attached" -}}
+{{- range $name, $pool := .Values.pools }}
+  {{- with $pool.existingDeployment }}
+    {{- if gt (len $.Values.pools) 1 }}
+      {{- fail (printf "pools.%s.existingDeployment needs general to be the only pool" $name) }}
+    {{- else if eq . (include "swell.name" $) }}
+      {{- fail (printf "the release must have another name than existingDeployment, such as %s-swell, or its objects would clash with yours" .) }}
+    {{- else if not (contains "server" $.Values.config) }}
+      {{- fail (printf "config must declare the server of existingDeployment, since the controller does not run your application: swell.deployments.%s { server = true, autoscaling { max-replicas = 10, slo.wait = 500ms } }" .) }}
+    {{- end }}
+    {{- . }}
+  {{- else }}
+    {{- if hasKey $pool "control" }}{{ fail (printf "pools.%s.control needs existingDeployment" $name) }}{{ end }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Not empty while Swell must leave that Deployment as it is. */}}
+{{- define "swell.onlyAdvises" -}}
+{{ if and (include "swell.attached" .) (not .Values.pools.general.control) }}true{{ end }}
+{{- end }}

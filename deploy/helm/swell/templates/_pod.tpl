@@ -21,6 +21,11 @@
 {{- $isEntrance := eq .pool "general" }}
 {{- $selector := include "swell.selector" (list .root $component) | fromYaml }}
 {{- $labels := merge (dict "app.kubernetes.io/part-of" $release) $selector }}
+{{- $start := pick $all "command" "args" "envFrom" }}
+{{- with include "swell.attached" .root }}
+{{- $_ := set $labels "swell.io/cluster" . }}
+{{- $_ := set $start "args" ($all.args | default (list "node" "--config" "/etc/swell/application.conf")) }}
+{{- end }}
 {{- $added := merge dict ($own.podLabels | default dict) $all.podLabels ($all.commonLabels | default dict) }}
 {{- range $key, $value := $labels }}
 {{- if ne (dig $key $value $added) $value }}
@@ -69,7 +74,7 @@ spec:
     - name: swell
       image: {{ required "image must name an image with Swell in it, such as --set image=registry.example/shop:1.4" $all.image | quote }}
       imagePullPolicy: {{ $all.imagePullPolicy }}
-      {{- range $key, $value := pick $all "command" "args" "envFrom" }}
+      {{- range $key, $value := $start }}
       {{- with $value }}
       {{ $key }}: {{ toJson . }}
       {{- end }}

@@ -1,3 +1,4 @@
+{{- $attached := include "swell.attached" . }}
 {{- $size := add .Values.controllers.replicas 7 }}
 {{- range $name, $pool := .Values.pools }}
 {{- $size = add $size $pool.maxNodes }}
@@ -25,7 +26,11 @@ data:
       cluster { roles = [${POD_ROLE}, handle], seed-nodes = [] }
       # Pods find all others, not only the controllers' pods: if those are all replaced at once, the new ones join the
       # remaining cluster.
+      {{- if $attached }}
+      discovery { method = swell-pods, swell-pods { label-selector = "swell.io/cluster={{ $attached }}", container = "" } }
+      {{- else }}
       discovery { method = swell-pods, swell-pods.label-selector = "app.kubernetes.io/name={{ include "swell.name" . }}" }
+      {{- end }}
       # A controller pod may be the only pod. The API server lists all pods, and a cluster forms only when all of them answer.
       management.cluster.bootstrap.contact-point-discovery.required-contact-point-nr = 1
     }
@@ -38,15 +43,23 @@ data:
       cluster { size = {{ $size }}, state-folder = "/var/lib/swell" }
       management { enabled = true, host = "0.0.0.0", port = 25580, token-file = "/etc/swell/tokens/tokens" }
       http { enabled = ${SERVE_HTTP}, host = "0.0.0.0", port = 8000, token-file = "/etc/swell/tokens/callers" }
-      replica-host { serves-callers = ${SERVE_CALLERS}, replacement-timeout = {{ int .Values.replacementSeconds }}s }
+      replica-host { serves-callers = ${SERVE_CALLERS}, replacement-timeout = {{ empty $attached | ternary .Values.replacementSeconds 0 | int }}s }
+      {{- if include "swell.onlyAdvises" . }}
+      deployment-defaults.autoscaling.recommend-only = true
+      {{- end }}
       {{- range $name, $pool := .Values.pools }}
 
       node-pools.{{ $name }} {
         provider = kubernetes
-        kubernetes.deployment = "{{ include "swell.name" $ }}-{{ include "swell.component" $name }}"
+        kubernetes.deployment = "{{ include "swell.deployment" (list $ $name) }}"
+        {{- if $attached }}
+        # A server takes a whole pod, whatever its size.
+        resources.swell-server = 1
+        {{- else }}
         {{- $jvm := include "swell.jvm" (dict "root" $ "pool" $name) | fromYaml }}
         # A pod's CPU, and the part of its heap that replicas get.
         resources { cpu = {{ include "swell.quantity" $pool.cpu }}, memory = {{ int $jvm.offeredMiB }}MiB{{ range $key, $amount := $pool.offers }}, {{ $key }} = {{ $amount }}{{ end }} }
+        {{- end }}
         {{- if ne $name "general" }}
         # Its pods are not behind the Service, so they add nothing to a web or gRPC server.
         resources.swell-server = null

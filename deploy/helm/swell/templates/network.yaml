@@ -1,4 +1,5 @@
 {{- $release := include "swell.name" . }}
+{{- $attached := include "swell.attached" . }}
 {{- $service := .Values.service -}}
 apiVersion: v1
 kind: Service
@@ -13,7 +14,7 @@ spec:
     {{- include "swell.selector" (list . "controller") | nindent 4 }}
   ports:
     - { name: management, port: 25580, targetPort: management }
-{{- if or $service.swellHttp $service.applicationPort }}
+{{- if and (not $attached) (or $service.swellHttp $service.applicationPort) }}
 ---
 # For callers. Each pod serves all deployments, wherever their replicas run.
 apiVersion: v1
@@ -92,6 +93,11 @@ spec:
         - podSelector:
             matchLabels:
               app.kubernetes.io/part-of: {{ $release }}
+        {{- with $attached }}
+        - podSelector:
+            matchLabels:
+              swell.io/cluster: {{ quote . }}
+        {{- end }}
       ports:
         - { port: cluster }
         - { port: bootstrap }

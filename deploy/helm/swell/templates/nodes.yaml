@@ -1,4 +1,4 @@
-{{- range $name, $pool := .Values.pools }}
+{{- range $name, $pool := include "swell.attached" . | empty | ternary .Values.pools dict }}
 {{- $component := include "swell.component" $name }}
 {{- $selector := include "swell.selector" (list $ $component) }}
 ---
