@@ -21,6 +21,7 @@ const CHART = join(here, "../../helm/swell");
 const FOR_KUBECTL = join(here, "kubectl-values.yaml");
 const EVERY_VALUE = join(here, "all-values.yaml");
 const EXAMPLES = [join(here, "node-values.yaml"), join(here, "shop-values.yaml"), join(here, "../../../examples/spring-kubernetes/values.yaml")];
+const STEPS = join(here, "../../../examples/beside-an-hpa/kubernetes");
 /** Values that the chart must refuse, each with a part of its message. */
 const REFUSED = {
   "image=": "image must name",
@@ -40,6 +41,9 @@ const REFUSED = {
   "javaOptions=-XX:+UseZGC,controllers.javaOptions=-XX:+UseG1GC": "one garbage collector",
   "env[0].name=SWELL_POOL,env[0].value=other": "must not change SWELL_POOL",
   "podLabels.app\\.kubernetes\\.io/name=shop": "must not change app.kubernetes.io/name",
+  "pools.general.control=true": "needs existingDeployment",
+  "pools.general.existingDeployment=shop": "config must declare the server",
+  "pools.general.existingDeployment=shop,fullnameOverride=shop": "such as shop-swell",
   "volumes[0].name=tmp": "must not be named",
 };
 const problems = [];
@@ -52,6 +56,10 @@ function parse(yaml) {
   return parseAllDocuments(yaml, { version: "1.1" })
     .map((document) => document.toJS())
     .filter(Boolean);
+}
+
+function kustomize(folder) {
+  return parse(execFileSync("kubectl", ["kustomize", folder], { encoding: "utf8" }));
 }
 
 /** kustomize makes the ConfigMap, under a name that changes with its content, so the pods need no checksum of it. */
@@ -119,6 +127,28 @@ function checkNames() {
   const objects = [...releases.flat(), ...install("shop", { images: values, reports: values }, parent)];
   assert.equal(new Set(objects.map(nameOf)).size, 6 * releases[0].length);
   objects.forEach(({ metadata }) => assert.match(metadata.name, /^[a-z][a-z0-9-]{0,51}$/));
+}
+
+/** Checks the chart beside the example's own Deployment, and returns the objects of all its steps. */
+function checkAttachment() {
+  const [values] = parse(readFileSync(join(STEPS, "control/values.yaml"), "utf8"));
+  const verbs = (objects) => [...new Set(objects.flatMap((it) => it.rules ?? []).flatMap((rule) => rule.verbs))].sort();
+  const platform = (objects) => objects.find((it) => it.kind === "ConfigMap").data["platform.conf"];
+  const advising = install("shop-swell", values);
+  assert.deepEqual(verbs(advising), ["get", "list"]);
+  assert.match(platform(advising), /recommend-only = true/);
+
+  values.pools.general.control = true;
+  const chart = install("shop-swell", values);
+  assert.deepEqual(verbs(chart), ["get", "list", "patch", "update"]);
+  assert.doesNotMatch(platform(chart), /recommend-only/);
+  assert.match(platform(chart), /label-selector = "swell.io\/cluster=shop"[^]*kubernetes.deployment = "shop"/);
+
+  const all = [...chart, ...kustomize(join(STEPS, "control"))];
+  const members = all.filter((it) => it.spec?.template).map((it) => `${nameOf(it)} in ${it.spec.template.metadata.labels["swell.io/cluster"]}`);
+  assert.deepEqual(members, ["StatefulSet shop-swell-controller in shop", "Deployment shop in shop"]);
+  assert.equal(new Set(all.map(nameOf)).size, all.length);
+  return [...all, ...["feed", "off"].flatMap((step) => kustomize(join(STEPS, step))), ...parse(readFileSync(join(STEPS, "feed/keda.yaml"), "utf8"))];
 }
 
 /** The compiler finds keys that do not exist; running the same file finds values that break a rule. */
@@ -222,13 +252,13 @@ checkRefusals();
 checkMerging();
 checkNames();
 const installations = [
-  FOLDERS.flatMap((folder) => parse(execFileSync("kubectl", ["kustomize", join(here, "..", folder)], { encoding: "utf8" }))),
+  FOLDERS.flatMap((folder) => kustomize(join(here, "..", folder))),
   ...[EVERY_VALUE, ...EXAMPLES].map((values) => {
     helm("lint", "--strict", CHART, "--values", values);
     return parse(helm("template", "shop", CHART, "--values", values));
   }),
 ];
-const objects = installations.flat();
+const objects = [...installations.flat(), ...checkAttachment()];
 await checkSchemas(objects);
 if (problems.length === 0) {
   installations.forEach(checkReferences);
