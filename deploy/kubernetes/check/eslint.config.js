@@ -1,3 +1,3 @@
 import js from "@eslint/js";
 
-export default [js.configs.recommended, { languageOptions: { globals: { console: "readonly", fetch: "readonly", process: "readonly" } } }];
+export default [js.configs.recommended, { languageOptions: { globals: { AbortSignal: "readonly", console: "readonly", fetch: "readonly", process: "readonly" } } }];

@@ -1,0 +1,384 @@
+// Takes examples/beside-an-hpa through the steps of docs/integrate/beside-an-hpa.md and back, under load, in about 45 minutes:
+//   (cd ../../../examples/beside-an-hpa && mvn compile dependency:copy-dependencies) && ../../../swell --version
+//   ./cluster start FOLDER && ./cluster run FOLDER node adoption.js [STEP]...
+// It plays one wave under the HPA and one under Swell. It fails if a request fails, or a container is restarted.
+import assert from "node:assert/strict";
+import { execFile, spawn } from "node:child_process";
+import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { get } from "node:http";
+import { dirname, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { REGISTRATION, serveMetrics } from "./metrics-api.js";
+
+const run = promisify(execFile);
+const folder = process.env.CLUSTER_FOLDER ?? assert.fail("start it with: cluster run FOLDER node adoption.js");
+const here = dirname(fileURLToPath(import.meta.url));
+const root = join(here, "../../..");
+const example = join(root, "examples/beside-an-hpa");
+
+const FEWEST_PODS = 2;
+const WORK_MILLIS = 500;
+const SLO_MILLIS = 500;
+/** Requests a second. */
+const POD_RATE = 20;
+const BASE_RATE = 12;
+const PEAK_RATE = 60;
+/** The load rises and falls. The rest of the time is for the pods to go, for which the HPA waits five minutes. */
+const CREST_SECONDS = 420;
+const WAVE_SECONDS = 720;
+
+const began = Date.now();
+const total = { requests: 0, late: 0, failed: 0 };
+let rate = BASE_RATE;
+let hidesGauge = false;
+let service = "";
+
+function say(text) {
+  console.log(`${String(Math.round((Date.now() - began) / 1000)).padStart(4)} s  ${text}`);
+}
+
+async function kubectl(...words) {
+  return (await run("kubectl", ["-n", "shop", ...words])).stdout;
+}
+
+async function read(url, headers = {}) {
+  return (await fetch(url, { headers, signal: AbortSignal.timeout(10_000) })).text();
+}
+
+async function api(group, resource) {
+  return JSON.parse(await read(`http://127.0.0.1:8001/${group}/namespaces/shop/${resource}`));
+}
+
+/** Including those that start or end, since they are paid for. */
+async function pods() {
+  const { items } = await api("api/v1", "pods?labelSelector=app=shop");
+  for (const pod of items) {
+    assert.ok(!pod.status.containerStatuses?.[0].restartCount, `pod ${pod.metadata.name} was restarted`);
+  }
+  return items;
+}
+
+async function replicas() {
+  return (await api("apis/apps/v1", "deployments/shop")).spec.replicas;
+}
+
+/** The highest value in the application's own metrics; undefined if no pod has one. */
+async function metric(name) {
+  const addresses = (await oldestFirst()).map((pod) => pod.status.podIP).filter(Boolean);
+  const texts = await Promise.all(addresses.map((address) => read(`http://${address}:8080/actuator/prometheus`).catch(() => "")));
+  const values = [...texts.join("\n").matchAll(new RegExp(`^${name}(?:\\{.*\\})? (\\d\\S*)$`, "gm"))].map((line) => Number(line[1]));
+  return values.length === 0 ? undefined : Math.max(...values);
+}
+
+async function oldestFirst() {
+  const staying = (await pods()).filter((pod) => !pod.metadata.deletionTimestamp);
+  return staying.sort((one, other) => one.metadata.creationTimestamp.localeCompare(other.metadata.creationTimestamp));
+}
+
+/** Asks the management endpoint of the oldest pod. */
+async function swell(path) {
+  const [oldest] = await oldestFirst();
+  return JSON.parse(await kubectl("exec", oldest.metadata.name, "-c", "shop", "--", "wget", "-qO-", `http://127.0.0.1:25580${path}`));
+}
+
+async function pool() {
+  return (await swell("/deployments").catch(() => ({}))).nodes?.pools[0];
+}
+
+async function verdict() {
+  return (await swell("/deployments/shop")).server.verdict;
+}
+
+/** Returns the seconds that it took. */
+async function until(what, condition) {
+  const from = Date.now();
+  while (!(await condition())) {
+    assert.ok(Date.now() - from < 900_000, `timed out waiting for ${what}`);
+    await sleep(2000);
+  }
+  return Math.round((Date.now() - from) / 1000);
+}
+
+function atRest() {
+  return until("the fewest pods", async () => (await pods()).length === FEWEST_PODS);
+}
+
+async function rolledOut() {
+  await kubectl("rollout", "status", "deployment", "shop", "--timeout", "10m");
+  await until("old pods to end", async () => (await pods()).every((pod) => !pod.metadata.deletionTimestamp));
+}
+
+async function apply(step) {
+  await kubectl("apply", "-k", join(example, "kubernetes", step));
+  await rolledOut();
+}
+
+function patchHpa(spec) {
+  return kubectl("patch", "hpa", "shop", "--type", "merge", "-p", JSON.stringify({ spec }));
+}
+
+/** Removes surplus pods without the HPA's delay. */
+async function shrink() {
+  await patchHpa({ maxReplicas: FEWEST_PODS });
+  await atRest();
+}
+
+function helm(...words) {
+  const chart = [join(root, "deploy/helm/swell"), "-f", join(example, "kubernetes/control/values.yaml")];
+  return run("helm", ["upgrade", "--install", "shop-swell", ...chart, "-n", "shop", "--set", "image=registry.example/swell:1", "--wait", ...words]);
+}
+
+/** Each request has a connection of its own, so the Service picks a pod for each. Nothing is repeated. */
+async function request(...tallies) {
+  const from = Date.now();
+  const outcome = await new Promise((resolve) => {
+    const options = { agent: false, signal: AbortSignal.timeout(60_000) };
+    get(`${service}/offers`, options, (response) => response.resume().on("error", resolve).on("end", () => resolve(response.statusCode))).on("error", resolve);
+  });
+  for (const tally of tallies) {
+    tally.requests++;
+    tally.late += Number(Date.now() - from > WORK_MILLIS + SLO_MILLIS);
+    tally.failed += Number(outcome !== 200);
+  }
+  if (outcome !== 200) {
+    say(`a request failed: ${outcome}`);
+  }
+}
+
+/** Sends `rate` requests a second for ever. */
+async function sendLoad() {
+  service = `http://${(await api("api/v1", "services/shop")).spec.clusterIP}`;
+  await until("the Service", () => read(`${service}/offers`).catch(() => false));
+  for (let due = Date.now(); ; due += 1000 / (rate || BASE_RATE)) {
+    await sleep(Math.max(0, due - Date.now()));
+    if (rate > 0) {
+      request(total);
+    }
+  }
+}
+
+/** The seconds at which the requests of a wave arrive: at random, and the same in each wave. */
+function arrivals() {
+  const seconds = [];
+  for (let second = 0, seed = 1; second < WAVE_SECONDS; ) {
+    seconds.push(second);
+    seed = (seed * 48271) % 2147483647; // Park and Miller's generator
+    const height = Math.sin(Math.PI * Math.min(1, second / CREST_SECONDS)) ** 2;
+    second -= Math.log(seed / 2147483647) / (BASE_RATE + height * (PEAK_RATE - BASE_RATE));
+  }
+  return seconds;
+}
+
+function percent(part, whole) {
+  return `${((100 * part) / whole).toFixed(2)} %`;
+}
+
+async function wave(scaler) {
+  const tally = { requests: 0, late: 0, failed: 0 };
+  const from = Date.now();
+  rate = 0;
+  const answers = arrivals().map((second) => sleep(second * 1000).then(() => request(tally, total)));
+  const counts = [];
+  for (let second = 2; second <= WAVE_SECONDS; second += 2) {
+    await sleep(Math.max(0, from + second * 1000 - Date.now()));
+    counts.push((await pods()).length);
+    if (second % 30 === 0) {
+      say(`  ${second} s into the wave: ${counts.at(-1)} pods, ${tally.late} late`);
+    }
+  }
+  rate = BASE_RATE;
+  await Promise.all(answers);
+  const minutes = counts.reduce((sum, count) => sum + count) / 30;
+  say(`${scaler}: ${minutes.toFixed(1)} pod-minutes, at most ${Math.max(...counts)} pods, ${percent(tally.late, tally.requests)} of ${tally.requests} late`);
+}
+
+async function loadImage(name, files, ...entrypoint) {
+  const content = join(folder, "image");
+  rmSync(content, { recursive: true, force: true });
+  mkdirSync(content);
+  Object.entries(files).forEach(([path, source]) => cpSync(source, join(content, path), { recursive: true, dereference: true }));
+  await run(join(here, "image"), [`${content}.tar`, name, content, ...entrypoint]);
+  await run(join(here, "cluster"), ["load", folder, `${content}.tar`]);
+}
+
+const steps = {
+  async images() {
+    await loadImage("docker.io/library/busybox:1.37", {}, "sh");
+    const shop = { classes: join(example, "target/classes"), lib: join(example, "target/dependency") };
+    await loadImage("registry.example/shop:1", shop, "java", "-cp", "/opt/app/classes:/opt/app/lib/*", "com.example.shop.ShopApplication");
+    await loadImage("registry.example/swell:1", { swell: join(root, "swell"), lib: join(root, "cli/target/app/current") }, "/opt/app/swell");
+  },
+
+  async plain() {
+    await apply("off");
+    await until("the HPA's minimum", async () => (await replicas()) >= FEWEST_PODS);
+    await rolledOut();
+  },
+
+  async measure() {
+    await apply("measure");
+    await until("waits in the application's metrics", () => metric("swell_request_wait_seconds_count"));
+    assert.notEqual(await metric("swell_requests_late_total"), undefined);
+  },
+
+  async advise() {
+    await apply("advise");
+    await until("one cluster", async () => (await metric("swell_nodes")) === (await pods()).length);
+    assert.deepEqual((await swell("/findings")).findings, []);
+    await kubectl("delete", "networkpolicy", "shop-cluster");
+    const [finding] = (await swell("/findings")).findings;
+    assert.match(finding, /is open/);
+    say(`without the network policy: ${finding}`);
+    await apply("advise");
+  },
+
+  /** The HPA aims at the CPU use of a pod with 70 % of its connections busy, as a team would find it in a load test. */
+  async hpaWave() {
+    await shrink();
+    rate = 0.7 * POD_RATE * FEWEST_PODS;
+    await sleep(30_000);
+    const before = new Map(uses);
+    await sleep(45_000);
+    const ofPods = (await pods()).map(({ metadata: { name } }) => (uses.get(name).seconds - before.get(name).seconds) / (uses.get(name).millis - before.get(name).millis));
+    const averageValue = `${Math.round((1e6 * ofPods.reduce((sum, use) => sum + use)) / ofPods.length)}m`;
+    say(`the HPA's target is ${averageValue} of CPU`);
+    rate = BASE_RATE;
+    await sleep(45_000);
+    const containerResource = { name: "cpu", container: "shop", target: { type: "AverageValue", averageValue } };
+    await kubectl("delete", "hpa", "shop"); // a new one remembers no earlier load
+    await apply("advise");
+    await patchHpa({ metrics: [{ type: "ContainerResource", containerResource }] });
+
+    const first = await verdict();
+    await wave("HPA");
+    const last = await verdict();
+    const grown = (key) => last.totals[key] - first.totals[key];
+    const figures = (seconds, late) => `${(grown(seconds) / 60).toFixed(1)} pod-minutes, ${percent(grown(late), grown("requests"))} late`;
+    say(`the verdict saw ${figures("ranNodeSeconds", "late")}, and predicts for Swell ${figures("swellNodeSeconds", "swellLate")}`);
+    say(last.sentence);
+  },
+
+  /** The CPU's target is out of reach, so only Swell's number can add pods, and only its absence can keep them. */
+  async feed() {
+    await apply("feed");
+    const { metrics } = (await api("apis/autoscaling/v2", "horizontalpodautoscalers/shop")).spec;
+    metrics[0].containerResource.target.averageUtilization = 1000;
+    await patchHpa({ metrics, behavior: { scaleDown: { stabilizationWindowSeconds: 0 } } });
+    await atRest();
+    rate = 0.95 * POD_RATE * FEWEST_PODS;
+    say(`Swell's number adds a pod after ${await until("a pod", async () => (await replicas()) > FEWEST_PODS)} s`);
+    hidesGauge = true;
+    rate = BASE_RATE;
+    await sleep(45_000);
+    assert.ok((await replicas()) > FEWEST_PODS, "the HPA took a missing number for 0");
+    hidesGauge = false;
+  },
+
+  /** Most pods go at once, and then the controller's pod is replaced. */
+  async losses() {
+    await patchHpa({ minReplicas: 5 });
+    await until("five members", async () => (await metric("swell_nodes")) >= 5);
+    await rolledOut();
+    const { seconds } = (await verdict()).totals;
+    await patchHpa({ minReplicas: FEWEST_PODS, maxReplicas: FEWEST_PODS });
+    await until("the HPA", async () => (await replicas()) === FEWEST_PODS);
+    say(`three of five pods end within ${await atRest()} s, with their preStop of 5 s`);
+    await kubectl("rollout", "restart", "deployment", "shop");
+    await rolledOut();
+    say(`a controller runs ${await until("a controller", async () => (await metric("swell_nodes")) === FEWEST_PODS)} s after a rollout`);
+    await until("the verdict", verdict);
+    assert.ok((await verdict()).totals.seconds >= seconds, "the rollout lost the verdict");
+  },
+
+  /** As on a machine that has died, most pods are silent and stay listed as terminating. One of them had the controller. */
+  async deadPods() {
+    await patchHpa({ minReplicas: 3, maxReplicas: 3 });
+    await until("three members", async () => (await metric("swell_nodes")) === 3);
+    await rolledOut();
+    const dead = (await oldestFirst()).slice(0, 2);
+    const containers = dead.map((pod) => pod.status.containerStatuses[0].containerID.split("//")[1]);
+    const send = (signal) => Promise.all(containers.map((id) => run("ctr", ["-a", join(folder, "containerd.sock"), "-n", "k8s.io", "tasks", "kill", "-s", signal, id])));
+    await kubectl("delete", "pods", ...dead.map((pod) => pod.metadata.name), "--grace-period", "1000", "--wait=false");
+    await sleep(3500); // their requests end, within their preStop
+    await send("SIGSTOP");
+    say(`two of three pods are silent: the gauge is back after ${await until("the gauge", () => metric("swell_nodes_wanted"))} s`);
+    await send("SIGKILL");
+    await rolledOut();
+    await shrink();
+  },
+
+  async attach() {
+    await helm();
+    await apply("control");
+    await until("the pool", pool);
+    assert.deepEqual((await swell("/findings")).findings, []);
+    await kubectl("delete", "hpa", "shop");
+    await kubectl("scale", "deployment", "shop", "--replicas", "3");
+    await until("Swell to go on advising", async () => (await pool())?.managedBy?.includes("recommend-only"));
+    await rolledOut();
+  },
+
+  async control() {
+    await helm("--set", "pools.general.control=true");
+    await until("Swell to take over", async () => (await pool())?.managedBy === "");
+    assert.equal(await replicas(), 3);
+    assert.deepEqual((await pool()).troubles, []);
+    say(`Swell begins with 3 pods, and has ${FEWEST_PODS} after ${await atRest()} s`);
+  },
+
+  async swellWave() {
+    await wave("Swell, without its controller");
+  },
+
+  /** Predicts both waves from the requests, and from the time that the present pods took to start. */
+  async simulate() {
+    const readyAt = (pod) => pod.status.conditions.find(({ type }) => type === "Ready").lastTransitionTime;
+    const starts = (await oldestFirst()).map((pod) => (Date.parse(readyAt(pod)) - Date.parse(pod.metadata.creationTimestamp)) / 1000);
+    const start = `${Math.max(...starts)}s`;
+    const [trace, config] = ["wave.csv", "shop.conf"].map((name) => join(folder, name));
+    writeFileSync(trace, ["arrival_s,service_s", ...arrivals().map((second) => `${second},${WORK_MILLIS / 1000}`)].join("\n"));
+    writeFileSync(
+      config,
+      `swell.deployments.shop { server = true, autoscaling { min-replicas = 2, max-replicas = 10, slo.wait = 500ms } }
+       swell.node-pools.general { resources.cpu = 1, min-nodes = 2, max-nodes = 10 }`,
+    );
+    const flags = `--cpu 5ms --bottleneck 10/node --warm-replicas 2 --cold-start 1s --node-start ${start} --pod-start ${start}`;
+    say(`simulate ${flags}\n${(await run(join(root, "swell"), ["simulate", "--config", config, "--trace", trace, ...flags.split(" ")])).stdout}`);
+  },
+
+  async back() {
+    await kubectl("apply", "-f", join(example, "kubernetes/measure/hpa.yaml"));
+    say(`Swell yields to the HPA after ${await until("Swell to yield", async () => (await pool())?.managedBy)} s`);
+    await apply("off");
+    await run("helm", ["uninstall", "shop-swell", "-n", "shop"]);
+    assert.equal(await metric("swell_up"), undefined);
+  },
+};
+
+const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(steps);
+chosen.forEach((name) => assert.ok(name in steps, `there is no step ${name}; the steps are: ${Object.keys(steps).join(" ")}`));
+const proxy = spawn("kubectl", ["proxy", "--port", "8001"], { stdio: "ignore" });
+process.on("exit", () => proxy.kill());
+process.on("SIGTERM", () => process.exit(1));
+await until("the API server", () => api("api/v1", "pods").catch(() => false));
+const uses = serveMetrics({
+  folder,
+  pods,
+  readKubelet: () => read("http://127.0.0.1:8001/api/v1/nodes/machine/proxy/metrics/resource").catch(() => ""),
+  gauge: (name) => (hidesGauge ? undefined : metric(name)),
+});
+const items = [{ apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } }, ...REGISTRATION];
+writeFileSync(join(folder, "metrics.json"), JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+await kubectl("apply", "-f", join(folder, "metrics.json"));
+
+let load;
+for (const name of chosen) {
+  if (!["images", "plain"].includes(name)) {
+    load ??= sendLoad();
+  }
+  await steps[name]();
+  say(`${name} is done: ${(await pods()).length} pods, ${total.requests} requests so far, ${total.failed} failed`);
+}
+process.exit(total.failed === 0 ? 0 : 1);
