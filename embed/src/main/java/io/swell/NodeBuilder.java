@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.swell.handle.CallInterceptor;
+import io.swell.node.GuestNode;
 import io.swell.node.Joining;
 import io.swell.node.LonePorts;
 import io.swell.node.NodeMain;
@@ -72,6 +73,9 @@ public final class NodeBuilder {
     /** The program's actor system; empty if {@link #start} creates one. */
     private final Optional<ActorSystem<?>> given;
 
+    /** Without the defaults that Swell adds. */
+    private final Config programs;
+
     private final Config config;
     private final Map<DeploymentId, Function<ActorSystem<?>, RequestHandlerFactory>> workers = new LinkedHashMap<>();
     private final Map<DeploymentId, RequestHandlerFactory> handlers = new LinkedHashMap<>();
@@ -92,10 +96,12 @@ public final class NodeBuilder {
     NodeBuilder(ActorSystem<?> system) {
         this.given = Optional.of(system);
         this.config = system.settings().config();
+        this.programs = config;
     }
 
     NodeBuilder(Config programs) {
         this.given = Optional.empty();
+        this.programs = programs;
         this.config = NodeMain.withDefaults(programs);
     }
 
@@ -291,8 +297,7 @@ public final class NodeBuilder {
         startCalled = true;
         if (given.isEmpty()) {
             requireDeployments();
-            return startInOwnSystem(Rejoining.createSystem(
-                    Joining.systemName(config), LonePorts.choose(config), NodeBuilder::startSwell));
+            return startInOwnSystem(createSystem(config));
         }
         ActorSystem<?> system = given.get();
         Swell.requireNotStarted(system);
@@ -300,12 +305,34 @@ public final class NodeBuilder {
         return endsGivenSystem ? startInOwnSystem(system) : startInProgramsSystem(system);
     }
 
-    private Swell startInOwnSystem(ActorSystem<?> system) {
+    /**
+     * Checks the settings as {@link #start} does, and lets the program's servers work before the node starts. Call it last.
+     *
+     * @return empty if the node must {@link #start} first: it has other deployments than servers, services to check, pools, the HTTP
+     *     port, the program's actor system, or settings that only Akka can check, which are all but addresses and roles
+     */
+    public Optional<PreparedNode> prepare() {
+        if (given.isPresent() || !registered.isEmpty() || !checkedServices.isEmpty()) {
+            return Optional.empty();
+        }
+        SwellSettings settings = SwellSettings.fromConfig(config);
+        if (!GuestNode.onlyServes(config, settings) || !GuestNode.isCheckable(programs, config)) {
+            return Optional.empty();
+        }
+        NodeMain.check(Joining.systemName(config), LonePorts.choose(config));
+        return Optional.of(new PreparedNode(this, config, settings, registries));
+    }
+
+    static ActorSystem<Void> createSystem(Config config) {
+        return Rejoining.createSystem(Joining.systemName(config), LonePorts.choose(config), NodeBuilder::startSwell);
+    }
+
+    Swell startInOwnSystem(ActorSystem<?> system) {
         try {
             Swell swell = startIn(system);
             swell.ownSystem();
             return swell;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             SystemEnd.terminate(system);
             throw e;
         }

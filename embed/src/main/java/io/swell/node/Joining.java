@@ -61,10 +61,7 @@ public final class Joining {
         ScalaBuilds.requireOne();
         Toolkit.requireOwnSettings(config);
         List<String> seeds = config.getStringList("akka.cluster.seed-nodes");
-        if (!seeds.isEmpty()
-                && seeds.stream()
-                        .noneMatch(seed ->
-                                AddressFromURIString.parse(seed).system().equals(name))) {
+        if (!seeds.isEmpty() && seeds.stream().noneMatch(seed -> systemOf(seed).equals(name))) {
             String first = seeds.get(0);
             throw new InvalidConfiguration(List.of(new ConfigProblem(
                     "akka.cluster.seed-nodes",
@@ -79,8 +76,16 @@ public final class Joining {
     public static String systemName(Config config) {
         return config.getStringList("akka.cluster.seed-nodes").stream()
                 .findFirst()
-                .map(seed -> AddressFromURIString.parse(seed).system())
+                .map(Joining::systemOf)
                 .orElse(NodeMain.SYSTEM_NAME);
+    }
+
+    private static String systemOf(String seed) {
+        if (AddressFromURIString.unapply(seed).isEmpty()) {
+            throw new InvalidConfiguration(List.of(new ConfigProblem(
+                    "akka.cluster.seed-nodes", "must have addresses such as akka://swell@host:25520", seed, "")));
+        }
+        return AddressFromURIString.parse(seed).system();
     }
 
     /** Whether the configuration lets the node form a cluster by itself, and gives it no seed nodes and no discovery. */

@@ -45,7 +45,7 @@ public final class LonePorts {
     }
 
     /** With a pool of machines, the taken port must stop a second controller: it would remove the nodes of the first. */
-    private static boolean isAlone(Config config, SwellSettings settings) {
+    static boolean isAlone(Config config, SwellSettings settings) {
         return Joining.isToJoinItself(config)
                 && ManagementSettings.isLoopback(config.getString(CLUSTER_HOST))
                 && isDefault(config, CLUSTER_PORT)
@@ -55,7 +55,7 @@ public final class LonePorts {
     }
 
     /** Such a node has nothing to save. If it finds a state folder, that may hold deployments that were applied. */
-    private static boolean onlyMeasures(Config config, SwellSettings settings) {
+    static boolean onlyMeasures(Config config, SwellSettings settings) {
         return settings.nodePools().isEmpty()
                 && !settings.deployments().isEmpty()
                 && settings.deployments().stream().allMatch(DeploymentConfig::isServer)

@@ -54,8 +54,7 @@ public final class NodeMain {
 
     static Config withDefaults(Config operators, Map<String, String> environment) {
         MergedJar.requireDefaults();
-        Config configured =
-                ConfigFactory.defaultOverrides().withFallback(platformConfig()).withFallback(operators);
+        Config configured = withOverrides(operators);
         Config defaults = ConfigFactory.parseResources("swell-node.conf")
                 .withFallback(ConfigFactory.defaultReferenceUnresolved());
         Config resolved = configured.withFallback(defaults).resolve();
@@ -71,6 +70,10 @@ public final class NodeMain {
                 .withFallback(ServerDeployments.nodeDefaults(resolved))
                 .withFallback(defaults)
                 .resolve());
+    }
+
+    static Config withOverrides(Config operators) {
+        return ConfigFactory.defaultOverrides().withFallback(platformConfig()).withFallback(operators);
     }
 
     /** Lets one image run as controller and as node, without knowing the platform. */
@@ -125,6 +128,16 @@ public final class NodeMain {
      * @hidden programs use {@link Swell#node()}
      */
     public static ActorSystem<Void> createSystem(String name, Config config) {
+        check(name, config);
+        return ActorSystem.create(Behaviors.empty(), name, config);
+    }
+
+    /**
+     * Runs those checks alone.
+     *
+     * @hidden programs use {@link io.swell.NodeBuilder#prepare}
+     */
+    public static void check(String name, Config config) {
         SwellSettings settings = SwellSettings.fromConfig(config);
         settings.recorder().file().ifPresent(NodeMain::requireRecordable);
         ManagementEndpoint.check(settings.management());
@@ -136,7 +149,6 @@ public final class NodeMain {
         ClusterPort.problem(config).ifPresent(problem -> {
             throw new BadInput(List.of(problem));
         });
-        return ActorSystem.create(Behaviors.empty(), name, config);
     }
 
     private static void requireRecordable(Path file) {

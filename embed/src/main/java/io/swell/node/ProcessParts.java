@@ -148,7 +148,9 @@ public final class ProcessParts implements HandleRegistry {
         KeyLookups.get(system)
                 .countWith((deployment, wasLoaded) ->
                         parts.happened(deployment, wasLoaded ? CallEvent.KEY_HIT : CallEvent.KEY_MISS));
-        SampleCall.runInBackground(system);
+        if (!GuestNode.isLightened(config)) {
+            SampleCall.runInBackground(system);
+        }
         Joining.warnIfOutside(system);
         OtherToolkitWatch.start(system);
         MissingRoles.warnAfterJoining(system);
@@ -205,7 +207,9 @@ public final class ProcessParts implements HandleRegistry {
         this.handleProps = HandleThreads.register(system);
         UniqueAddress self = Cluster.get(system).selfMember().uniqueAddress();
         ProcessId process = ProcessId.of(self.address().toString(), self.longUid());
-        this.servers = LastingNode.get(system).keep(Servers.class, () -> new Servers(system, settings, handlers));
+        this.servers = LastingNode.get(system)
+                .keep(Servers.class, () -> new Servers(system.settings().config(), settings, metrics::answered));
+        servers.attach(system, handlers);
         ProcessPools.connect(system, handlers.registered());
         this.controller = ControllerSingleton.init(system, settings);
         AtomicReference<@Nullable ActorRef<PusherCommand>> laterPusher = new AtomicReference<>();

@@ -336,7 +336,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         outcome.whenCompleteAsync(
                 (arrived, error) -> StreamReader.discard(
                         answer.arrive(() -> response(arrived, error, context.requestId(), expected)), link.system()),
-                code -> HandleThreads.runAfterTurn(code, link.system().executionContext()));
+                code -> HandleThreads.runAfterTurn(code, HandleThreads.threadsOf(link.system())));
         return answer;
     }
 

@@ -2,6 +2,8 @@ package io.swell.handle;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.Extension;
+import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.dispatch.DispatcherConfigurator;
@@ -27,12 +29,27 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HandleThreads {
 
+    /** If this dispatcher is configured, it takes the place of the default one, which is then too small for code that may block. */
+    public static final String CALLERS = "akka.actor.swell-callers-dispatcher";
+
     private static final String ID = "swell-handle-dispatcher";
     private static final ThreadLocal<@Nullable Turn> CURRENT = new ThreadLocal<>();
 
     /** Each turn wakes a thread, so a busy handle takes long ones; answers wait for the end of the turn, so it has a deadline. */
     private static final Map<String, Object> SETTINGS =
             Map.of("id", ID, "throughput", 100, "throughput-deadline-time", "1ms");
+
+    private record Pool(Executor threads) implements Extension {}
+
+    private static final ExtensionId<Pool> POOL = new ExtensionId<>() {
+        @Override
+        public Pool createExtension(ActorSystem<?> system) {
+            return new Pool(
+                    system.settings().config().hasPath(CALLERS)
+                            ? system.dispatchers().lookup(DispatcherSelector.fromConfig(CALLERS))
+                            : system.executionContext());
+        }
+    };
 
     private HandleThreads() {}
 
@@ -43,7 +60,7 @@ public final class HandleThreads {
         ExecutorServiceConfigurator executor = new ExecutorServiceConfigurator(config, dispatchers.prerequisites()) {
             @Override
             public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory unused) {
-                return () -> new Borrowed(system.executionContext());
+                return () -> new Borrowed(threadsOf(system));
             }
         };
         dispatchers.registerConfigurator(ID, new DispatcherConfigurator(config, dispatchers.prerequisites()) {
@@ -53,6 +70,10 @@ public final class HandleThreads {
             }
         });
         return DispatcherSelector.fromConfig(ID);
+    }
+
+    static Executor threadsOf(ActorSystem<?> system) {
+        return POOL.apply(system).threads();
     }
 
     /** Runs a caller's code after the turn of the handle that this thread runs, or else on one of these threads. */

@@ -24,12 +24,14 @@ import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +45,7 @@ public final class NodeMetrics implements Extension {
         @Override
         public NodeMetrics createExtension(ActorSystem<?> system) {
             return LastingNode.get(system)
-                    .keep(NodeMetrics.class, () -> new NodeMetrics(system))
+                    .keep(NodeMetrics.class, NodeMetrics::new)
                     .startIn(system);
         }
     };
@@ -66,7 +68,9 @@ public final class NodeMetrics implements Extension {
     /** Passes on the meters that end with one actor system. All others go on counting when the node rejoins. */
     private final CompositeMeterRegistry ofSystem = new CompositeMeterRegistry().add(registries);
 
-    private volatile ActorSystem<?> system;
+    /** Null until the node starts. */
+    private volatile @Nullable ActorSystem<?> current;
+
     private volatile boolean refreshesRegularly;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
     private volatile boolean isCounting;
@@ -74,20 +78,32 @@ public final class NodeMetrics implements Extension {
     /** Deployments that did not exist at the last refresh. */
     private Set<DeploymentId> removedBefore = Set.of();
 
-    private NodeMetrics(ActorSystem<?> system) {
-        this.system = system;
-        LastingNode.get(system).ended().thenRun(this::clear);
+    private NodeMetrics() {}
+
+    /** Metrics that only count requests, until a {@link LastingNode} keeps them. */
+    public static NodeMetrics beforeStart(List<MeterRegistry> registries) {
+        NodeMetrics metrics = new NodeMetrics();
+        registries.forEach(metrics.registries::add);
+        metrics.isCounting = !registries.isEmpty();
+        return metrics;
+    }
+
+    private ActorSystem<?> system() {
+        return Objects.requireNonNull(current, "the node has not started");
     }
 
     private NodeMetrics startIn(ActorSystem<?> next) {
-        system = next;
+        if (current == null) {
+            LastingNode.get(next).ended().thenRun(this::clear);
+        }
+        current = next;
         count(replicas::allEnded);
         if (refreshesRegularly) {
             refreshRegularly();
         }
-        system.scheduler().scheduleWithFixedDelay(UNUSED, UNUSED, this::forgetUnused, system.executionContext());
+        next.scheduler().scheduleWithFixedDelay(UNUSED, UNUSED, this::forgetUnused, next.executionContext());
 
-        CoordinatedShutdown.get(system)
+        CoordinatedShutdown.get(next)
                 .addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "swell-metrics", () -> {
                     ofSystem.clear();
                     cluster.hide();
@@ -100,7 +116,7 @@ public final class NodeMetrics implements Extension {
     }
 
     /** A program's registry may outlive the node, and must not keep its last values. */
-    private void clear() {
+    public void clear() {
         isCounting = false;
         registries.clear();
     }
@@ -112,14 +128,16 @@ public final class NodeMetrics implements Extension {
 
     /** Adds a registry. Metrics of the controller are as of the last {@link #refresh}. */
     public void add(MeterRegistry registry) {
-        registries.add(registry);
+        if (!registries.getRegistries().contains(registry)) { // Micrometer would warn
+            registries.add(registry);
+        }
         isCounting = true;
         count(() -> Gauge.builder("swell.up", () -> 1)
                 .description("1 on every node, so that a cluster without a controller is seen.")
                 .register(registries));
         count(() -> Gauge.builder(
                         "swell.controller.absent",
-                        () -> ControllerAbsence.get(system).length().toSeconds())
+                        () -> ControllerAbsence.get(system()).length().toSeconds())
                 .baseUnit("seconds")
                 .description("For how long no controller has answered this node; 0 while one does.")
                 .register(registries));
@@ -133,8 +151,8 @@ public final class NodeMetrics implements Extension {
     /** Refreshes regularly, for registries that can be read at any time. */
     public void refreshRegularly() {
         refreshesRegularly = true;
-        system.scheduler()
-                .scheduleWithFixedDelay(REFRESHED_EVERY, REFRESHED_EVERY, this::refresh, system.executionContext());
+        system().scheduler()
+                .scheduleWithFixedDelay(REFRESHED_EVERY, REFRESHED_EVERY, this::refresh, system().executionContext());
     }
 
     /** Updates the controller's metrics, and ends those of removed deployments. */
@@ -142,7 +160,7 @@ public final class NodeMetrics implements Extension {
         List<DeploymentId> counted = Stream.concat(requests.deployments().stream(), replicas.deployments().stream())
                 .distinct()
                 .toList();
-        return RemovedDeployments.among(counted, system)
+        return RemovedDeployments.among(counted, system())
                 .thenAccept(removed -> count(() -> forget(removed)))
                 .thenCombine(refreshController(), (forgotten, done) -> done);
     }
@@ -164,12 +182,12 @@ public final class NodeMetrics implements Extension {
      * time.
      */
     private CompletionStage<Done> refreshController() {
-        return LocalController.get(system)
+        return LocalController.get(system())
                 .running()
                 .map(controller -> AskPattern.<ControllerCommand, ClusterMetrics>ask(
-                        controller, GetMetrics::new, ANSWER_LIMIT, system.scheduler()))
+                        controller, GetMetrics::new, ANSWER_LIMIT, system().scheduler()))
                 .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("it runs elsewhere")))
-                .thenApplyAsync(ClusterMetrics::planned, system.executionContext())
+                .thenApplyAsync(ClusterMetrics::planned, system().executionContext())
                 .handle((metrics, absence) -> {
                     if (metrics == null) {
                         cluster.hide();

@@ -6,6 +6,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.Config;
 import io.swell.handle.AnsweredRequest;
 import io.swell.handle.HandleRegistry;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
@@ -39,12 +40,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the program's servers to the actors of its process, in each actor system that it has. Thread-safe. */
+/** Connects the program's servers to the actors of its process, in each actor system that it has. They also work before the first. Thread-safe. */
 public final class Servers {
 
     /** The parts of the process that a server reports to. */
@@ -60,24 +62,49 @@ public final class Servers {
 
     private static final int READINGS_PER_IDLE_REPORT = 5;
 
-    private final LastingNode node;
     private final SwellSettings settings;
+    private final Duration longestJob;
+    private final Consumer<AnsweredRequest> beforeStart;
     private final Map<DeploymentId, AtomicReference<@Nullable RequestGauge>> replicas = new HashMap<>();
     private final Map<String, CountedServer> servers = new HashMap<>();
     private final List<Consumer<Links>> connections = new ArrayList<>();
+    private final List<Consumer<LastingNode>> awaitingNode = new ArrayList<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private @Nullable LastingNode attached;
     private volatile @Nullable Links current;
 
-    /** Registers the replicas of all servers that the configuration declares, since they may be ordered as soon as the host runs. */
-    public Servers(ActorSystem<?> system, SwellSettings settings, HandlerFactories handlers) {
-        this.node = LastingNode.get(system);
+    /** @param beforeStart takes the requests that end before Swell has started */
+    public Servers(Config config, SwellSettings settings, Consumer<AnsweredRequest> beforeStart) {
         this.settings = settings;
-        for (DeploymentConfig config : settings.deployments()) {
-            if (config.isServer()) {
-                AtomicReference<@Nullable RequestGauge> gauge = new AtomicReference<>();
-                replicas.put(config.id(), gauge);
-                handlers.register(config.id(), replica -> new ServerReplica(() -> has(config.id()), gauge));
-            }
+        this.longestJob = config.getDuration("swell.longest-job");
+        this.beforeStart = beforeStart;
+        settings.deployments().stream()
+                .filter(DeploymentConfig::isServer)
+                .forEach(server -> replicas.put(server.id(), new AtomicReference<>()));
+    }
+
+    /** Registers the replicas of all servers that the configuration declares, since they may be ordered as soon as the host runs. */
+    public synchronized void attach(ActorSystem<?> system, HandlerFactories handlers) {
+        if (attached == null) {
+            LastingNode node = LastingNode.get(system);
+            attached = node;
+            replicas.forEach((id, gauge) -> handlers.register(id, replica -> new ServerReplica(() -> has(id), gauge)));
+            node.ended().thenRun(this::end);
+            awaitingNode.forEach(step -> step.accept(node));
         }
+    }
+
+    private synchronized void withNode(Consumer<LastingNode> step) {
+        if (attached == null) {
+            awaitingNode.add(step);
+        } else {
+            step.accept(attached);
+        }
+    }
+
+    /** Ends the threads that watch the servers, and lifts their limits. */
+    public void end() {
+        ended.complete(null);
     }
 
     /** Swell has started in an actor system. */
@@ -88,13 +115,11 @@ public final class Servers {
 
     private synchronized void inEachSystem(Consumer<Links> connection) {
         connections.add(connection);
-        if (CoordinatedShutdown.get(links().system()).getShutdownReason().isEmpty()) {
-            connection.accept(links());
+        Links links = current;
+        if (links != null
+                && CoordinatedShutdown.get(links.system()).getShutdownReason().isEmpty()) {
+            connection.accept(links);
         }
-    }
-
-    private Links links() {
-        return Objects.requireNonNull(current);
     }
 
     private synchronized boolean has(DeploymentId deployment) {
@@ -125,8 +150,8 @@ public final class Servers {
             CountedServer server =
                     drained(new CountedServer.Reporting(deployment, new CurrentRegistry(), replica::get));
             if (settings.replicaHost().resources().amounts().containsKey(ResourceAmounts.SERVER)) {
-                NodeHealth.get(node.system())
-                        .servesAlone(); // not a controller's pod, whose rollout must wait for the cluster
+                // Not a controller's pod, whose rollout must wait for the cluster.
+                withNode(node -> NodeHealth.get(node.system()).servesAlone());
             }
             followFile(deployment, server);
             inEachSystem(links -> register(deployment, server, links));
@@ -136,14 +161,15 @@ public final class Servers {
     }
 
     private CountedServer drained(CountedServer.@Nullable Reporting reporting) {
-        CountedServer server = new CountedServer(reporting, (shared, own) -> {
-            SharedPort port = new SharedPort(node, shared, own);
-            inEachSystem(links -> port.startIn(links.system()));
-        });
-        Duration longestJob = node.system().settings().config().getDuration("swell.longest-job");
-        OwnWork.get(node.system())
+        CountedServer server = new CountedServer(
+                reporting,
+                (shared, own) -> withNode(node -> {
+                    SharedPort port = new SharedPort(node, shared, own);
+                    inEachSystem(links -> port.startIn(links.system()));
+                }));
+        withNode(node -> OwnWork.get(node.system())
                 .add(new OwnWork.Part(
-                        server::awaited, () -> server.drain(longestJob, NodeHealth.get(node.system())::isSealed)));
+                        server::awaited, () -> server.drain(longestJob, NodeHealth.get(node.system())::isSealed))));
         return server;
     }
 
@@ -180,15 +206,14 @@ public final class Servers {
     }
 
     private void watch(String threadName, CountedServer server, BooleanSupplier report) {
-        Duration longestJob = node.system().settings().config().getDuration("swell.longest-job");
         ServerStall stall =
                 new ServerStall(longestJob, () -> Deadlocks.among(server.waits().threads()));
-        NodeHealth.get(node.system()).addServerConditions(stall::whyNotAlive, stall::whyNotReady);
+        withNode(node -> NodeHealth.get(node.system()).addServerConditions(stall::whyNotAlive, stall::whyNotReady));
         Thread thread =
                 new Thread(new ServerWatch(server, stall, settings.handle().requestTimeout(), report), threadName);
         thread.setDaemon(true);
         thread.start();
-        node.ended().thenRun(thread::interrupt);
+        var unused = ended.thenRun(thread::interrupt);
     }
 
     /** Tells the controller how full this node is. */
@@ -196,7 +221,6 @@ public final class Servers {
         private final DeploymentId deployment;
         private final ServerSampler sampler;
         private final AtomicReference<@Nullable RequestGauge> replica;
-        private final NodeHealth health = NodeHealth.get(node.system());
         private int idleReadings;
         private double startSeconds;
 
@@ -208,24 +232,28 @@ public final class Servers {
 
         /** Returns whether the node has load. */
         boolean send() {
-            if (startSeconds == 0 && isReady()) {
+            Links links = current;
+            if (startSeconds == 0 && links != null && isReady(links.system())) {
                 startSeconds = ManagementFactory.getRuntimeMXBean().getUptime() / 1e3;
             }
             ServerGauge.Reading now =
                     sampler.read(settings.replicaHost().resources().amounts().getOrDefault("cpu", Double.MAX_VALUE));
-            idleReadings = now.utilization() + now.running() + now.queued() > 0 ? 0 : idleReadings + 1;
-            if (idleReadings == 0 || idleReadings % READINGS_PER_IDLE_REPORT == 1) {
-                Links links = links();
+            boolean hasLoad = now.utilization() + now.running() + now.queued() > 0;
+            if (links == null) {
+                return hasLoad;
+            }
+            idleReadings = hasLoad ? 0 : idleReadings + 1;
+            if (hasLoad || idleReadings % READINGS_PER_IDLE_REPORT == 1) {
                 ServerUse use = ServerUse.of(deployment, links.process(), replica.get() != null, now)
                         .startedIn(startSeconds);
                 links.system().classicSystem().eventStream().publish(use); // for the pusher, and for a recording
             }
-            return idleReadings == 0;
+            return hasLoad;
         }
 
-        private boolean isReady() {
+        private static boolean isReady(ActorSystem<?> system) {
             try {
-                return health.whyNotReady().isEmpty();
+                return NodeHealth.get(system).whyNotReady().isEmpty();
             } catch (RuntimeException e) {
                 return false; // a condition of the program has failed, which the probe reports
             }
@@ -236,22 +264,33 @@ public final class Servers {
 
         @Override
         public void register(HandleId handle, LoadMeter meter, ActorRef<HandleCommand> actor) {
-            links().registry().register(handle, meter, actor);
+            Objects.requireNonNull(current).registry().register(handle, meter, actor);
         }
 
         @Override
         public void urgent(DeploymentId deployment) {
-            links().registry().urgent(deployment);
+            Links links = current;
+            if (links != null) {
+                links.registry().urgent(deployment);
+            }
         }
 
         @Override
         public void answered(AnsweredRequest request) {
-            links().registry().answered(request);
+            Links links = current;
+            if (links == null) {
+                beforeStart.accept(request);
+            } else {
+                links.registry().answered(request);
+            }
         }
 
         @Override
         public void slotUsed(DeploymentId deployment, long nanos) {
-            links().registry().slotUsed(deployment, nanos);
+            Links links = current;
+            if (links != null) {
+                links.registry().slotUsed(deployment, nanos);
+            }
         }
     }
 }
