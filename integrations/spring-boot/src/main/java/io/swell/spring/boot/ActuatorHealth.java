@@ -62,9 +62,16 @@ final class ActuatorHealth implements BeanDefinitionRegistryPostProcessor {
         if (!beans.containsBeanDefinition(name)) {
             beans.registerBeanDefinition(name, new RootBeanDefinition(type, () -> {
                 SpringNode node = beans.getBean(SpringNode.class);
-                return indicator(type, () -> node.hasNode() ? report.apply(node) : new Report("UP", Map.of()));
+                return indicator(type, () -> node.hasNode() ? report.apply(node) : withoutNode(node));
             }));
         }
+    }
+
+    /** The status UNKNOWN does not change the overall health: the application serves all the same. */
+    private static Report withoutNode(SpringNode node) {
+        return node.whyNotStarted()
+                .map(why -> new Report("UNKNOWN", Map.of("reason", why)))
+                .orElseGet(() -> new Report("UP", Map.of()));
     }
 
     private static Report ofNode(NodeCondition node) {

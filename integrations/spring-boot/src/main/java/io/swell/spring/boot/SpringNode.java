@@ -5,8 +5,10 @@ import com.typesafe.config.ConfigObject;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.swell.NodeBuilder;
+import io.swell.PreparedNode;
 import io.swell.Swell;
 import io.swell.node.SystemEnd;
+import io.swell.server.ServerLoad;
 import io.swell.spring.NodeCustomizer;
 import io.swell.spring.beans.DeploymentBean;
 import io.swell.spring.beans.DeploymentBeans;
@@ -19,29 +21,41 @@ import io.swell.spring.checks.StartChecks;
 import io.swell.spring.json.ApplicationJson;
 import io.swell.spring.listeners.ApplicationWork;
 import io.swell.spring.listeners.ScaledListeners;
+import io.swell.spring.servers.ServerLoads;
 import io.swell.spring.settings.NodeNeed;
 import io.swell.spring.settings.NodeSettings;
 import io.swell.spring.settings.SpringSettings;
+import io.swell.spring.settings.SpringSettings.NodeStart;
 import io.swell.spring.values.SpringValues;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
  * The node of an application context. It starts when it is created, so that beans can inject clients; its replicas start and drain
- * with the context's lifecycle. Without a {@link NodeNeed}, it starts only if the application asks for it or for a client.
+ * with the context's lifecycle. Without a {@link NodeNeed}, it starts only if the application asks for it or for a client. A node
+ * that only serves is just {@linkplain PreparedNode prepared}, and starts in the background once the servers listen.
  */
-final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationListener<ContextClosedEvent> {
+final class SpringNode
+        implements SmartLifecycle, DisposableBean, ServerLoads, ApplicationListener<ApplicationContextEvent> {
 
     private record Started(Swell swell, DeploymentStates states) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(SpringNode.class);
 
     /**
      * Higher phases stop first. Message listeners and the web server, which may still call, are within 2,048 of the default;
@@ -62,8 +76,13 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
 
     private final boolean hasPools;
     private final NodeBuilder node;
+    private final Optional<PreparedNode> prepared;
+    private final NodeStart when;
     private final List<String> deploymentNames;
     private volatile @Nullable Started started;
+    private volatile Optional<NodeAvailability> availability = Optional.empty();
+    private volatile Optional<String> whyNotStarted = Optional.empty();
+    private volatile CompletableFuture<?> backgroundStart = CompletableFuture.completedFuture(null);
     private volatile boolean isRunning;
     private volatile boolean hasEnded;
 
@@ -111,10 +130,13 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
                     .forEach(customizer -> customizer.customize(node));
             this.hasPools =
                     settings.get().getValue("swell.node-pools") instanceof ConfigObject pools && !pools.isEmpty();
-            if (system.isPresent()
+            boolean isNeeded = system.isPresent()
                     || !deploymentNames.isEmpty()
                     || !deployments.calledServices().isEmpty()
-                    || NodeNeed.exists(context, settings.get())) {
+                    || NodeNeed.exists(context, settings.get());
+            this.when = own.startNode();
+            this.prepared = isNeeded && when != NodeStart.FIRST ? node.prepare() : Optional.empty();
+            if (isNeeded && prepared.isEmpty()) {
                 startNode();
             }
         } catch (RuntimeException e) {
@@ -123,18 +145,52 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
         }
     }
 
-    private synchronized Started startNode() {
+    private Started startNode() {
+        return startNode(() -> prepared.map(PreparedNode::start).orElseGet(node::start));
+    }
+
+    private synchronized Started startNode(Supplier<Swell> start) {
         Started present = started;
         if (present == null) {
             requireNotEnded();
-            Swell swell = node.start();
+            whyNotStarted.ifPresent(why -> {
+                throw new IllegalStateException(why);
+            });
+            Swell swell = start.get();
             present = new Started(swell, new DeploymentStates(swell, deploymentNames));
             started = present;
             if (isRunning) {
+                if (prepared.isEmpty()) {
+                    findBeans();
+                }
                 connect(swell);
             }
         }
         return present;
+    }
+
+    private void startInBackground(PreparedNode waiting) {
+        backgroundStart = CompletableFuture.runAsync(
+                        () -> startNode(waiting::startLight), task -> new Thread(task, "swell-start").start())
+                .exceptionally(failure -> {
+                    whyNotStarted = Optional.of("the node could not start: " + failure.getCause());
+                    LOG.error(
+                            "Swell's node could not start, so the application serves without it until its next start. With"
+                                    + " swell.spring.start-node = first, this would stop the application.",
+                            failure.getCause());
+                    return null;
+                });
+    }
+
+    /** Empty unless the start in the background has failed. */
+    Optional<String> whyNotStarted() {
+        return whyNotStarted;
+    }
+
+    @Override
+    public ServerLoad loadOf(Optional<String> deployment) {
+        return prepared.map(early -> deployment.map(early::server).orElseGet(early::server))
+                .orElseGet(() -> deployment.map(swell()::server).orElseGet(swell()::server));
     }
 
     boolean hasNode() {
@@ -160,6 +216,10 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
     @Override
     public void start() {
         requireNotEnded();
+        prepared.filter(PreparedNode::needsStartBeforeReady).ifPresent(waiting -> startNode(waiting::startLight));
+        if (hasNode() || prepared.isPresent()) {
+            findBeans();
+        }
         if (hasNode()) {
             connect(swell());
         }
@@ -178,21 +238,36 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
         }
     }
 
-    /** Needs all singletons of the application. */
-    private void connect(Swell swell) {
+    /** Needs all singletons of the application. A start in the background must not do it: that could deadlock with a lazy bean that injects Swell. */
+    private void findBeans() {
         beans.getBeanProvider(MeterRegistry.class).forEach(meters::add);
-        beans.getBeanProvider(NodeAvailability.class).ifAvailable(availability -> availability.follow(swell));
+        availability = Optional.ofNullable(
+                beans.getBeanProvider(NodeAvailability.class).getIfAvailable());
         interceptors.findAll();
+    }
+
+    private void connect(Swell swell) {
+        availability.ifPresent(states -> states.follow(swell));
         checks.afterSingletons(swell, broken);
     }
 
-    /** Comes before the web server stops, which on a node of a pool must go on until callers have another node. */
     @Override
-    public void onApplicationEvent(ContextClosedEvent event) {
-        boolean isOwnContext = beans.equals(event.getApplicationContext().getAutowireCapableBeanFactory());
-        if (!isOwnContext) {
-            return;
+    public void onApplicationEvent(ApplicationContextEvent event) {
+        if (event instanceof ContextRefreshedEvent && isOwn(event)) {
+            prepared.filter(waiting -> when == NodeStart.IN_BACKGROUND || waiting.needsStart())
+                    .ifPresent(this::startInBackground);
+        } else if (event instanceof ContextClosedEvent && isOwn(event)) {
+            beginClosing();
         }
+    }
+
+    private boolean isOwn(ApplicationContextEvent event) {
+        return beans.equals(event.getApplicationContext().getAutowireCapableBeanFactory());
+    }
+
+    /** Comes before the web server stops, which on a node of a pool must go on until callers have another node. */
+    private void beginClosing() {
+        backgroundStart.join();
         listeners.close();
         if (hasNode() && !SystemEnd.hasCome(swell().currentSystem())) {
             SystemEnd.awaitOr(swell().currentSystem(), swell().beginLeaving());
@@ -202,6 +277,7 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
     /** Blocks, so that {@code spring.lifecycle.timeout-per-shutdown-phase} does not cut the replicas' time short. */
     @Override
     public void stop() {
+        backgroundStart.join(); // an actor system cannot be stopped while it starts
         hasEnded = true;
         instances.contextStarted(false);
         listeners.cancelStart();
@@ -209,6 +285,7 @@ final class SpringNode implements SmartLifecycle, DisposableBean, ApplicationLis
         if (hasNode()) {
             swell().close();
         }
+        prepared.ifPresent(PreparedNode::close);
         instances.destroyRest();
         isRunning = false;
     }

@@ -26,7 +26,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.ClassUtils;
 
 /** The beans of the starter. {@link DeploymentBeans} adds a client for each service, and {@link ActuatorHealth} the indicators. */
 @AutoConfiguration(before = ApplicationAvailabilityAutoConfiguration.class)
@@ -55,18 +55,25 @@ public class SwellAutoConfiguration {
 
         @Bean
         NodeSettings swellConfig(
-                ConfigurableEnvironment environment,
+                ConfigurableApplicationContext context,
                 DeploymentBeans deployments,
                 ScaledListeners listeners,
                 ObjectProvider<Launch> launch) {
-            return Swell.isPoolProcess()
-                    ? NodeSettings.ofPoolProcess()
-                    : NodeSettings.read(
-                            environment,
-                            listeners.slotsWith(deployments.all().stream()
-                                    .collect(Collectors.toMap(DeploymentBean::deployment, bean -> bean.annotation()
-                                            .maxOngoingRequests()))),
-                            Optional.ofNullable(launch.getIfAvailable()).map(Launch::poolDefaults));
+            // Tomcat asks for filters with its own class loader, and each change of it has all files of defaults parsed
+            // again.
+            ClassLoader before = ClassUtils.overrideThreadContextClassLoader(context.getClassLoader());
+            try {
+                return Swell.isPoolProcess()
+                        ? NodeSettings.ofPoolProcess()
+                        : NodeSettings.read(
+                                context.getEnvironment(),
+                                listeners.slotsWith(deployments.all().stream()
+                                        .collect(Collectors.toMap(DeploymentBean::deployment, bean -> bean.annotation()
+                                                .maxOngoingRequests()))),
+                                Optional.ofNullable(launch.getIfAvailable()).map(Launch::poolDefaults));
+            } finally {
+                ClassUtils.overrideThreadContextClassLoader(before);
+            }
         }
 
         @Bean

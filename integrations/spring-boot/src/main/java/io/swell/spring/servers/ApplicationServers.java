@@ -1,7 +1,6 @@
 package io.swell.spring.servers;
 
 import com.typesafe.config.Config;
-import io.swell.Swell;
 import io.swell.server.ServerLoad;
 import io.swell.spring.beans.DeploymentBeans;
 import io.swell.spring.settings.NodeNeed;
@@ -44,21 +43,20 @@ final class ApplicationServers implements ApplicationListener<ApplicationEvent>,
     private volatile @Nullable ScheduledExecutorService timer;
     private volatile boolean hasStarted;
 
-    ApplicationServers(NodeSettings node, Supplier<Swell> swell, ConfigurableListableBeanFactory beans) {
+    ApplicationServers(NodeSettings node, Supplier<ServerLoads> loads, ConfigurableListableBeanFactory beans) {
         this.beans = beans;
         Config config = node.get();
         this.settings = SpringSettings.serversOf(config);
         boolean isInPool = !config.getString("swell.replica-host.pool").isEmpty();
-        this.web = loadOf(settings.web(), isInPool, swell);
-        this.grpc = loadOf(settings.grpc(), isInPool, swell);
+        this.web = loadOf(settings.web(), isInPool, loads);
+        this.grpc = loadOf(settings.grpc(), isInPool, loads);
     }
 
     private static Optional<Supplier<ServerLoad>> loadOf(
-            Optional<String> deployment, boolean isInPool, Supplier<Swell> swell) {
+            Optional<String> deployment, boolean isInPool, Supplier<ServerLoads> loads) {
         return deployment.isEmpty() && !isInPool
                 ? Optional.empty()
-                : Optional.of(SingletonSupplier.of(
-                        () -> deployment.map(swell.get()::server).orElseGet(swell.get()::server)));
+                : Optional.of(SingletonSupplier.of(() -> loads.get().loadOf(deployment)));
     }
 
     SpringSettings.Servers settings() {
@@ -84,7 +82,7 @@ final class ApplicationServers implements ApplicationListener<ApplicationEvent>,
         return !beans.getBean(DeploymentBeans.class).all().isEmpty();
     }
 
-    /** The node starts before the servers listen, and before the application's runners have warmed it up. */
+    /** The node may start before the servers listen, and before the application's runners have warmed it up. */
     Optional<String> whyNotReady() {
         return hasStarted || settings.deployment().isEmpty()
                 ? Optional.empty()

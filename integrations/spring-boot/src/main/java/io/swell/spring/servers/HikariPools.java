@@ -23,6 +23,7 @@ final class HikariPools implements Adapter {
 
     private final ApplicationServers servers;
     private final ConfigurableListableBeanFactory beans;
+    private final SingletonNames names;
     private final Set<DataSource> examined = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** With what takes their waits; null until the pool has started, which it may do only for its first connection. */
@@ -31,12 +32,13 @@ final class HikariPools implements Adapter {
     HikariPools(ApplicationServers servers, ConfigurableListableBeanFactory beans) {
         this.servers = servers;
         this.beans = beans;
+        this.names = new SingletonNames(DataSource.class, beans);
     }
 
     @Override
     public void everySecond() {
         if (servers.counted().isPresent() || servers.hasDeploymentBeans()) {
-            for (String name : beans.getBeanNamesForType(DataSource.class, false, false)) {
+            for (String name : names.get()) {
                 examine(beans.getSingleton(name));
             }
             found.entrySet().forEach(this::watch);

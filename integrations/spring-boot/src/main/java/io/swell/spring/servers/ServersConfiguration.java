@@ -1,6 +1,5 @@
 package io.swell.spring.servers;
 
-import io.swell.Swell;
 import io.swell.spring.NodeCustomizer;
 import io.swell.spring.settings.NodeSettings;
 import org.springframework.beans.factory.ObjectProvider;
@@ -19,8 +18,8 @@ public class ServersConfiguration {
 
     @Bean
     ApplicationServers swellServers(
-            NodeSettings settings, ObjectProvider<Swell> swell, ConfigurableListableBeanFactory beans) {
-        return new ApplicationServers(settings, swell::getObject, beans);
+            NodeSettings settings, ObjectProvider<ServerLoads> loads, ConfigurableListableBeanFactory beans) {
+        return new ApplicationServers(settings, loads::getObject, beans);
     }
 
     @Bean

@@ -18,18 +18,20 @@ final class TaskExecutors implements Adapter {
 
     private final ApplicationServers servers;
     private final ConfigurableListableBeanFactory beans;
+    private final SingletonNames names;
     private final Set<Executor> watched = Collections.newSetFromMap(new IdentityHashMap<>());
 
     TaskExecutors(ApplicationServers servers, ConfigurableListableBeanFactory beans) {
         this.servers = servers;
         this.beans = beans;
+        this.names = new SingletonNames(Executor.class, beans);
     }
 
     /** Spring Boot creates its executor only when it is needed. */
     @Override
     public void everySecond() {
         servers.counted().ifPresent(load -> {
-            for (String name : beans.getBeanNamesForType(Executor.class, false, false)) {
+            for (String name : names.get()) {
                 Object bean = beans.isCurrentlyInCreation(name) ? null : beans.getSingleton(name);
                 Object target = bean == null ? null : AopProxyUtils.getSingletonTarget(bean);
                 if ((target == null ? bean : target) instanceof ThreadPoolTaskExecutor executor

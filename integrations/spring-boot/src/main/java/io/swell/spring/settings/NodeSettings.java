@@ -30,8 +30,10 @@ import org.springframework.core.env.PropertySource;
  * @param given all that is no default of a node: Spring's properties over {@code application.conf} over what the starter sets
  * @param properties Spring's properties alone
  * @param outsideTest in a test, what would be given without the starter's settings for tests; otherwise empty
+ * @param complete {@code given} with the defaults
  */
-public record NodeSettings(Config given, Config properties, Optional<Config> outsideTest) implements SwellConfig {
+public record NodeSettings(Config given, Config properties, Optional<Config> outsideTest, Config complete)
+        implements SwellConfig {
 
     /** Off, since Spring's own hook ends the node at the right time. */
     public static final String SHUTDOWN_HOOKS = "akka.jvm-shutdown-hooks";
@@ -43,7 +45,8 @@ public record NodeSettings(Config given, Config properties, Optional<Config> out
 
     /** The process has got the complete configuration of its parent, with ports and files of its own. */
     public static NodeSettings ofPoolProcess() {
-        return new NodeSettings(ConfigFactory.defaultApplication(), ConfigFactory.empty(), Optional.empty());
+        Config given = ConfigFactory.defaultApplication();
+        return new NodeSettings(given, ConfigFactory.empty(), Optional.empty(), NodeMain.withDefaults(given));
     }
 
     /**
@@ -63,12 +66,13 @@ public record NodeSettings(Config given, Config properties, Optional<Config> out
         Config properties = properties(sources, environment, defaults);
         Config given = properties.withFallback(files);
         boolean isTest = sources.removeIf(source -> source.getName().equals(TEST_SOURCE));
+        Config declared =
+                beans.isEmpty() ? given : given.withFallback(entriesOf(toDeclare(beans, NodeMain.withDefaults(given))));
         return new NodeSettings(
-                given.withFallback(entriesOf(toDeclare(beans, NodeMain.withDefaults(given)))),
+                declared,
                 properties,
-                isTest
-                        ? Optional.of(properties(sources, environment, defaults).withFallback(files))
-                        : Optional.empty());
+                isTest ? Optional.of(properties(sources, environment, defaults).withFallback(files)) : Optional.empty(),
+                NodeMain.withDefaults(declared));
     }
 
     /** @param sources that with the lowest precedence first */
@@ -124,7 +128,7 @@ public record NodeSettings(Config given, Config properties, Optional<Config> out
 
     @Override
     public Config get() {
-        return NodeMain.withDefaults(given);
+        return complete;
     }
 
     /** The {@code handler-config} of a deployment, over that of {@code deployment-defaults}. */

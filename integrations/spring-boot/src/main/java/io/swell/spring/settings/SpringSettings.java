@@ -30,6 +30,7 @@ public record SpringSettings(
         boolean propagatesMdc,
         boolean propagatesLocale,
         Optional<Boolean> propagatesUser,
+        NodeStart startNode,
         Servers servers) {
 
     /**
@@ -44,6 +45,13 @@ public record SpringSettings(
         public Optional<String> deployment() {
             return web.or(() -> grpc);
         }
+    }
+
+    /** When a node starts whose deployments are all servers. */
+    public enum NodeStart {
+        FIRST,
+        IN_BACKGROUND,
+        IF_NEEDED
     }
 
     /** What happens to a call within an open transaction. */
@@ -68,6 +76,7 @@ public record SpringSettings(
                 section.truth("propagate.mdc"),
                 section.truth("propagate.locale"),
                 section.optionalTruth("propagate.user"),
+                section.nodeStart("start-node"),
                 section.servers());
         section.finish();
         return settings;
@@ -145,6 +154,15 @@ public record SpringSettings(
                     "must be warn, refuse or allow",
                     () -> InTransaction.valueOf(root.getString(SECTION + key).toUpperCase(Locale.ROOT)),
                     InTransaction.WARN);
+        }
+
+        NodeStart nodeStart(String key) {
+            return read(
+                    key,
+                    "must be first, in-background or if-needed",
+                    () -> NodeStart.valueOf(
+                            root.getString(SECTION + key).replace('-', '_').toUpperCase(Locale.ROOT)),
+                    NodeStart.FIRST);
         }
 
         private <T> T read(String key, String rule, Supplier<T> value, T standIn) {
