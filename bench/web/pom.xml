@@ -38,21 +38,24 @@
   <profiles>
     <profile>
       <id>swell</id>
+      <properties>
+        <swell.version>0.7.0-SNAPSHOT</swell.version>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>io.swell</groupId>
           <artifactId>swell-spring-boot-starter</artifactId>
-          <version>0.7.0-SNAPSHOT</version>
+          <version>${swell.version}</version>
         </dependency>
         <dependency>
           <groupId>io.swell</groupId>
           <artifactId>swell-kubernetes</artifactId>
-          <version>0.7.0-SNAPSHOT</version>
+          <version>${swell.version}</version>
         </dependency>
         <dependency>
           <groupId>io.swell</groupId>
           <artifactId>swell-page</artifactId>
-          <version>0.7.0-SNAPSHOT</version>
+          <version>${swell.version}</version>
         </dependency>
       </dependencies>
     </profile>
