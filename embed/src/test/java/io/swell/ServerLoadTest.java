@@ -124,6 +124,11 @@ class ServerLoadTest {
         LongConsumer waits = load.watchConnections(pool::get);
         List<ServerRequest> requests = Stream.generate(this::begin).limit(3).toList();
         awaitStatus(shop -> assertThat(List.of(shop.ongoing(), shop.queued())).containsExactly(3, 2));
+        awaitStatus(shop -> {
+            begin().ended(null);
+            assertThat(shop.detail()).contains("on average for a database connection");
+            assertThat(shop.degraded()).isTrue();
+        });
         pool.set(new Usage(1, 0, 0));
         double late = counted("swell.requests.late");
 

@@ -10,7 +10,6 @@ import io.swell.controller.fleet.deployments.ReplicaOperation;
 import io.swell.controller.load.Receipt;
 import io.swell.controller.load.Receipt.RefusedEntry;
 import io.swell.controller.saved.SavedTexts;
-import io.swell.controller.status.DecisionText;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -105,7 +104,7 @@ public final class ControlLoop {
 
     private void decide(long nowMicros) {
         for (Autoscaler.Change change : autoscaler.decide(nowMicros)) {
-            log.info("{} {}", change.deployment(), DecisionText.of(change.decision()));
+            log.info("{} {}", change.deployment(), state.status().sentence(change));
             state.status().count(change.decision());
             deployer.grant(change.deployment(), change.decision().target(), nowMicros);
         }

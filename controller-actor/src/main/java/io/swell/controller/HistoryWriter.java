@@ -17,6 +17,7 @@ import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.Reporters;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.slots.Capacity;
+import io.swell.controller.slots.ServerNodes;
 import io.swell.controller.status.StatusBoard;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayList;
@@ -183,7 +184,7 @@ final class HistoryWriter {
                 load.ongoing(),
                 load.queued(),
                 scaler.target(),
-                replicas.running(),
+                slots instanceof ServerNodes ? fleet.of(last.deployment).running() : replicas.running(),
                 replicas.starting(),
                 replicas.draining(),
                 slots.present(),

@@ -36,7 +36,10 @@ final class ShortageLog {
         logged.retainAll(now);
         now.removeIf(fleet::awaitsNode);
         for (DeploymentId deployment : now) {
-            if (before.contains(deployment) && fleet.canStart(deployment) && logged.add(deployment)) {
+            if (before.contains(deployment)
+                    && fleet.canStart(deployment)
+                    && fleet.of(deployment).pending() > 0
+                    && logged.add(deployment)) {
 
                 log.warn(
                         "No node has capacity for all replicas of a deployment: add nodes, raise a pool's max-nodes, or lower the resources that it lacks. deployment={} why={}",

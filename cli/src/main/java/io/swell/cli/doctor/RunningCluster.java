@@ -37,7 +37,8 @@ public final class RunningCluster {
             if (queuesAtItsMaximum(deployment)) {
                 findings.add(
                         "the calls of " + deployment.name() + " wait longer than they run, and it is at max-replicas:"
-                                + " raise that, or widen what the line slots of swell status names");
+                                + " raise that, or widen what the line "
+                                + (deployment.server() == null ? "slots" : "nodes") + " of swell status names");
             }
             Matcher onlyLocal = ONLY_LOCAL.matcher(deployment.reason());
             if (onlyLocal.find()) {
@@ -91,7 +92,10 @@ public final class RunningCluster {
         if (recent != null && !recent.bottleneck().isEmpty()) {
             String cure = recent.bottleneck().equals("processors")
                     ? "add nodes, or give them more CPU"
-                    : "widen that limit, or set autoscaling.stop-at-bottleneck = true to save the replicas";
+                    : "widen that limit"
+                            + (deployment.server() == null
+                                    ? ", or set autoscaling.stop-at-bottleneck = true to save the replicas"
+                                    : "");
             findings.add(deployment.name() + " has a bottleneck (" + recent.diagnosis() + "): " + cure);
         }
         if (recent != null && !recent.cpuAdvice().isEmpty()) {
@@ -123,8 +127,16 @@ public final class RunningCluster {
         if (detail.contains("may leak: ")) {
             return "take a heap dump or a thread dump of that node, and restart it unless a pool replaces it";
         }
-        if (detail.contains("a server has one replica on each node")) {
+        if (detail.contains("serves callers")) {
             return "add nodes with the role replica, or raise the max-nodes of their pool";
+        }
+        if (detail.contains("on average for")) {
+            return deployment.advice().isEmpty()
+                    ? "if it lasts, widen what they wait for, or raise max-replicas and the pool's max-nodes"
+                    : "widen what they wait for, or add nodes (" + deployment.advice() + ")";
+        }
+        if (detail.contains("; they wait for")) {
+            return "take a thread dump of its nodes, and check what the requests wait for";
         }
         return detail.contains("on no node")
                 ? "add nodes with the role replica, or lower its resources"

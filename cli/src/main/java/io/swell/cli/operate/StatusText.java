@@ -51,15 +51,16 @@ final class StatusText {
         if (recent != null && recent.answersPerSecond() > 0) {
             lines.add(String.format(
                     Locale.ROOT,
-                    "response time: %s = %s waiting + %s at a replica; throughput %.1f/s, concurrency %.1f",
+                    "response time: %s = %s waiting + %s %s; throughput %.1f/s, concurrency %.1f",
                     duration(recent.waitSeconds() + recent.workSeconds()),
                     duration(recent.waitSeconds()),
                     duration(recent.workSeconds()),
+                    deployment.server() == null ? "at a replica" : "working",
                     recent.answersPerSecond(),
                     recent.atOnce()));
         }
         if (!deployment.slotReason().isEmpty() && deployment.slotAdvice().isEmpty()) {
-            lines.add("slots: " + deployment.slotReason());
+            lines.add(sizing(deployment) + ": " + deployment.slotReason());
         }
         lines.add("why: " + deployment.reason());
         if (!deployment.hosts().isEmpty()) {
@@ -95,11 +96,15 @@ final class StatusText {
         }
         lines.add("now                  " + deployment.reason());
         if (!deployment.slotReason().isEmpty()) {
-            lines.add("slots                " + deployment.slotReason());
+            lines.add(sizing(deployment) + "                " + deployment.slotReason());
         }
         lines.add("");
         lines.addAll(ofAll(List.of(deployment), zone));
         return lines;
+    }
+
+    private static String sizing(DeploymentView deployment) {
+        return deployment.server() == null ? "slots" : "nodes";
     }
 
     private static List<String> table(List<DeploymentView> deployments, ZoneId zone) {
@@ -131,7 +136,7 @@ final class StatusText {
                     each.queued(),
                     each.countDeadJobs(),
                     desired(each.desired()),
-                    each.target(),
+                    each.advice().isEmpty() ? each.target() : "-",
                     observed.running(),
                     observed.warming(),
                     observed.starting(),
@@ -150,6 +155,9 @@ final class StatusText {
 
     private static List<String> troubles(DeploymentView deployment) {
         List<String> lines = new ArrayList<>();
+        if (!deployment.advice().isEmpty()) {
+            lines.add(deployment.name() + ": " + deployment.advice() + ", but only advises");
+        }
         if (!deployment.slotAdvice().isEmpty()) {
             lines.add(deployment.name() + ": " + deployment.slotAdvice());
         }

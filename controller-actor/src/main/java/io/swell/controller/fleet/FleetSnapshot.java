@@ -137,7 +137,12 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
      *
      * @param serving false if it drains or ends, or is only another attempt on a host that rejects it
      */
-    public record Held(DeploymentId deployment, ResourceAmounts resources, boolean serving) {}
+    public record Held(DeploymentId deployment, ResourceAmounts resources, boolean serving) {
+
+        public boolean isServer() {
+            return resources.amounts().containsKey(ResourceAmounts.SERVER);
+        }
+    }
 
     /**
      * The room that one version of a deployment needs.

@@ -2,11 +2,13 @@ package io.swell.controller.fleet;
 
 import io.swell.controller.crashes.Restraint;
 import io.swell.controller.fleet.deployments.DeploymentState;
+import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.Hosts;
 import io.swell.controller.fleet.hosts.Replica;
 import io.swell.controller.fleet.hosts.Replica.LongStart;
 import io.swell.controller.fleet.planning.RollingUpdate;
 import io.swell.controller.fleet.planning.StartLimit.Permit;
+import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import java.util.Collections;
 import java.util.Comparator;
@@ -20,7 +22,8 @@ import java.util.TreeSet;
  *
  * @param target present target; the observed replicas until one has been set
  * @param starting replicas that were ordered and do not run yet
- * @param running replicas that are ready and do not drain, including those on hosts that have only just become unreachable
+ * @param running replicas that are ready and do not drain, including those on hosts that have only just become unreachable; of a server
+ *     also its nodes without a replica
  * @param draining replicas that drain
  * @param pending replicas that fit on no host
  * @param hosts where its replicas are, in order
@@ -44,23 +47,26 @@ public record FleetView(
         hosts = List.copyOf(hosts);
     }
 
-    static FleetView of(DeploymentState deployment, Hosts hosts, Permit permit, long now) {
+    static FleetView of(DeploymentState deployment, Hosts hosts, Permit permit, boolean isAdvised, long now) {
         OptionalLong arrival = RollingUpdate.awaitsNode(deployment, hosts)
                 ? hosts.supply().arrivalMicros(deployment.template().resources())
                 : OptionalLong.empty();
+        List<ProcessId> serving = isServer(deployment) ? serving(deployment, hosts) : List.of();
+        int starting = deployment.count(Replica::isStarting);
+        int running = deployment.count(Replica::isRunning);
         return new FleetView(
                 deployment.target(),
-                deployment.count(Replica::isStarting),
-                deployment.count(Replica::isRunning),
+                starting,
+                running == 0 ? 0 : Math.max(running, serving.size() - starting),
                 deployment.count(Replica::isDraining),
-                deployment.pending(),
-                hosts(deployment),
-                health(deployment, arrival.isPresent(), now),
-                detail(deployment, permit, arrival, now),
+                isAdvised ? 0 : deployment.pending(),
+                hosts(deployment, serving),
+                health(deployment, isAdvised || arrival.isPresent(), now),
+                joined(detail(deployment, permit, now), isAdvised ? "" : missing(deployment, arrival)),
                 limit(deployment));
     }
 
-    static DeploymentHealth health(DeploymentState deployment, boolean isNodeComing, long now) {
+    static DeploymentHealth health(DeploymentState deployment, boolean mayLackNodes, long now) {
         boolean lacking = deployment.count(r -> r.isRunning() && deployment.isCurrent(r)) < deployment.target();
         if (!deployment.misfit().isEmpty()
                 || deployment.restraint().standing().isUnhealthy()
@@ -70,20 +76,34 @@ public record FleetView(
         if (!slowStarts(deployment, now).isEmpty()
                 || !flawed(deployment).isEmpty()
                 || deployment.hang().awaitsAnswer()
-                || (deployment.pending() > 0 && !isNodeComing)
+                || (deployment.pending() > 0 && !mayLackNodes)
                 || isSuspected(deployment)) {
             return DeploymentHealth.DEGRADED;
         }
         return outdated(deployment) > 0 ? DeploymentHealth.UPDATING : DeploymentHealth.HEALTHY;
     }
 
-    private static List<ProcessId> hosts(DeploymentState deployment) {
-        Set<ProcessId> hosts = new TreeSet<>();
+    private static boolean isServer(DeploymentState deployment) {
+        return deployment.isDeployed()
+                && deployment.template().resources().amounts().containsKey(ResourceAmounts.SERVER);
+    }
+
+    /** The hosts of a server, which get requests with or without a replica. */
+    static List<ProcessId> serving(DeploymentState server, Hosts hosts) {
+        return hosts.all().stream()
+                .filter(host -> server.isDeployed()
+                        && host.mayServe(server.id(), server.template().version()))
+                .map(Host::id)
+                .toList();
+    }
+
+    private static List<ProcessId> hosts(DeploymentState deployment, List<ProcessId> serving) {
+        Set<ProcessId> hosts = new TreeSet<>(serving);
         deployment.allReplicas().forEach(replica -> hosts.add(replica.host().id()));
         return List.copyOf(hosts);
     }
 
-    private static String detail(DeploymentState deployment, Permit permit, OptionalLong arrival, long now) {
+    private static String detail(DeploymentState deployment, Permit permit, long now) {
         return joined(
                 deployment.restraint().finding(),
                 deployment.restraint().measure(),
@@ -94,9 +114,24 @@ public record FleetView(
                 starting(deployment, now),
                 leaving(deployment),
                 absent(deployment),
-                permit.words(deployment),
+                permit.words(deployment));
+    }
+
+    private static String missing(DeploymentState deployment, OptionalLong arrival) {
+        if (isServer(deployment) && deployment.misfit().isEmpty()) {
+            return missingNodes(deployment, arrival);
+        }
+        return joined(
                 arrival.isPresent() ? awaiting(deployment.pending(), arrival.getAsLong()) : pending(deployment),
                 forgone(deployment));
+    }
+
+    private static String missingNodes(DeploymentState server, OptionalLong arrival) {
+        if (server.pending() == 0) {
+            return "";
+        }
+        String needs = "needs " + server.pending() + (server.pending() == 1 ? " more node" : " more nodes");
+        return needs + (arrival.isPresent() ? ", expected " + when(arrival.getAsLong()) : ": " + server.shortage());
     }
 
     /** Whether it may be what crashes nodes, or what leaks on one. */
@@ -205,13 +240,14 @@ public record FleetView(
         return absent == 0 ? "" : "%d on unreachable nodes, not counted".formatted(absent);
     }
 
-    /** In steps of 5 s, since callers are sent each change of the text. */
     private static String awaiting(int replicas, long micros) {
         return "%d %s for a node that is on its way, expected %s"
-                .formatted(
-                        replicas,
-                        replicas == 1 ? "replica waits" : "replicas wait",
-                        micros == 0 ? "any moment" : "in about " + 5 * (long) Math.ceil(micros / 5e6) + " s");
+                .formatted(replicas, replicas == 1 ? "replica waits" : "replicas wait", when(micros));
+    }
+
+    /** In steps of 5 s, since callers are sent each change of the text. */
+    private static String when(long micros) {
+        return micros == 0 ? "any moment" : "in about " + 5 * (long) Math.ceil(micros / 5e6) + " s";
     }
 
     private static String pending(DeploymentState deployment) {

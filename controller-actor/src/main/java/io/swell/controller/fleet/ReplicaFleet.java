@@ -84,6 +84,7 @@ public final class ReplicaFleet {
     private BiFunction<DeploymentId, Integer, Reservation> reservations = (deployment, target) -> Reservation.FULL;
     private long hostNews;
     private boolean began;
+    private Set<DeploymentId> advised = Set.of();
     private long latestMicros;
 
     /**
@@ -638,11 +639,7 @@ public final class ReplicaFleet {
     /** Open hosts that run this server. They get requests whether they have a replica or not. */
     public int hostsServing(DeploymentId server) {
         DeploymentState state = deployments.get(server);
-        return state == null || !state.isDeployed()
-                ? 0
-                : (int) hosts.all().stream()
-                        .filter(host -> host.mayServe(server, state.template().version()))
-                        .count();
+        return state == null ? 0 : FleetView.serving(state, hosts).size();
     }
 
     /** Replicas that run or start, which a new controller adopts as target. */
@@ -660,7 +657,17 @@ public final class ReplicaFleet {
         DeploymentState state = deployments.get(deployment);
         return state == null
                 ? FleetView.NOTHING
-                : FleetView.of(state, hosts, reconciler.permit(state, latestMicros), latestMicros);
+                : FleetView.of(
+                        state,
+                        hosts,
+                        reconciler.permit(state, latestMicros),
+                        advised.contains(deployment),
+                        latestMicros);
+    }
+
+    /** Sets the servers for which Swell only advises. A lack of their nodes is no fault. */
+    public void setAdvised(Set<DeploymentId> servers) {
+        advised = servers;
     }
 
     /** Deployments that are deployed or have replicas, in order of name. */

@@ -201,7 +201,9 @@ public final class NodeScaler {
                                 load.arrivals(),
                                 load.counters().completions()));
             }
-            autoscaler.of(id).nodeStart((double) startMicros(config) / Times.SECOND, fleet.pending(id) > 0);
+            if (!config.isServer() || !advice.advises(config)) {
+                autoscaler.of(id).nodeStart((double) startMicros(config) / Times.SECOND, fleet.pending(id) > 0);
+            }
             longestLookBackMicros = Math.max(
                     longestLookBackMicros, Times.micros(config.autoscaling().lookBackPeriod()));
         }

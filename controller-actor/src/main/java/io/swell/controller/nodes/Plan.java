@@ -254,7 +254,12 @@ record Plan(
     private String whyOpen(HostState host, Pool pool) {
         Optional<StayReason> reason = consolidation.whyStays(host.process());
         if (reason.isPresent()) {
-            return ReasonText.of(reason.get());
+            String subject = String.valueOf(reason.get().subject());
+            boolean isForServer = reason.get().cause() == StayReason.Cause.NO_ROOM
+                    && host.replicas().stream()
+                            .anyMatch(held ->
+                                    held.isServer() && held.deployment().name().equals(subject));
+            return isForServer ? "needed for the requests of " + subject : ReasonText.of(reason.get());
         }
         if (!pool.isOwn()) {
             return "not needed, but " + pool.managedBy() + " sizes the pool";
@@ -295,6 +300,7 @@ record Plan(
         double used = 0;
         for (Map.Entry<String, Double> offered : host.resources().amounts().entrySet()) {
             double taken = host.replicas().stream()
+                    .filter(held -> !held.isServer())
                     .map(Held::resources)
                     .mapToDouble(held -> held.amounts().getOrDefault(offered.getKey(), 0.0))
                     .sum();

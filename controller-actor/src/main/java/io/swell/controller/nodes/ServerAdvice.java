@@ -8,14 +8,18 @@ import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.Reporters;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.Times;
+import io.swell.controller.slots.ServerNodes;
 import io.swell.controller.verdict.PoolTerms;
 import io.swell.controller.verdict.ServerSample;
 import io.swell.controller.verdict.ServerSample.Condition;
 import io.swell.controller.verdict.Verdicts;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.protocol.ServerStatus;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Says how many nodes Swell would run for the servers that something else sizes, and gives their {@link Verdicts} a sample each second. */
 public final class ServerAdvice {
@@ -27,6 +31,7 @@ public final class ServerAdvice {
     private final ReplicaFleet fleet;
     private final NodePlanner planner;
     private final Verdicts verdicts = new Verdicts();
+    private List<ServerNodes> measured = List.of();
     private long dueMicros = Long.MIN_VALUE;
 
     ServerAdvice(Autoscaler autoscaler, ReplicaFleet fleet, NodePlanner planner) {
@@ -44,15 +49,31 @@ public final class ServerAdvice {
             return;
         }
         dueMicros = nowMicros + INTERVAL_MICROS;
+        measured = servers.stream()
+                .map(server -> autoscaler.of(server.id()).slots())
+                .filter(ServerNodes.class::isInstance)
+                .map(ServerNodes.class::cast)
+                .toList();
         verdicts.retain(servers.stream().map(DeploymentConfig::id).toList());
+        fleet.setAdvised(
+                servers.stream().filter(this::advises).map(DeploymentConfig::id).collect(Collectors.toSet()));
         for (DeploymentConfig server : servers) {
             if (advises(server) && fleet.hostsServing(server.id()) > 0) {
                 PoolTerms terms = terms(server);
+                // As if a node were awaited: the time until another autoscaler follows the advice is no start time.
+                autoscaler.of(server.id()).nodeStart(terms.startSeconds(), true);
                 verdicts.observe(server.id(), sample(server, terms, nowMicros), terms);
             } else {
                 verdicts.pause(server.id(), autoscaler.wallMillis(nowMicros));
             }
         }
+    }
+
+    /** By address, how full the nodes of all servers are. */
+    public Map<String, Double> utilizations() {
+        Map<String, Double> all = new HashMap<>();
+        measured.forEach(nodes -> nodes.utilizations().forEach((node, used) -> all.merge(node, used, Math::max)));
+        return all;
     }
 
     /** Empty unless the deployment is a server. */
@@ -68,7 +89,8 @@ public final class ServerAdvice {
                 verdicts.of(config.id(), terms, config.autoscaling().sloWait().isPresent(), withTimeline)));
     }
 
-    private boolean advises(DeploymentConfig server) {
+    /** Whether something other than Swell sets the number of its nodes. */
+    public boolean advises(DeploymentConfig server) {
         return planner.poolFor(server.resources()).filter(Pool::isOwn).isEmpty();
     }
 

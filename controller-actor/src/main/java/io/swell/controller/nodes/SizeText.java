@@ -7,9 +7,11 @@ import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.planning.Layout;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.protocol.hosts.HostUse;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Gives the reason for a pool's size in one sentence: the CPUs in use, their reserve, and the nodes. */
 final class SizeText {
@@ -20,6 +22,20 @@ final class SizeText {
         double size = Packing.cpu(pool.size());
         if (size == 0) {
             return "";
+        }
+        List<Held> replicas =
+                pool.hosts().stream().flatMap(host -> host.replicas().stream()).toList();
+        if (!replicas.isEmpty() && replicas.stream().allMatch(Held::isServer)) {
+            return "the pool needs " + plural(wanted, "node")
+                    + (pool.fewestNodes() >= wanted
+                            ? " because " + ReasonText.of(pool.whyFewest())
+                            : " for the requests of "
+                                    + replicas.stream()
+                                            .map(held -> held.deployment().name())
+                                            .distinct()
+                                            .sorted()
+                                            .collect(Collectors.joining(" and "))
+                                    + (pool.spare() > 0 ? ", with its spare capacity" : ""));
         }
         double used = 0;
         Map<String, Double> held = new TreeMap<>();

@@ -120,6 +120,13 @@ public final class ServerNodes implements Capacity {
         hasNews = true;
     }
 
+    /** By address, how full each node has lately been. */
+    public Map<String, Double> utilizations() {
+        Map<String, Double> byAddress = new HashMap<>();
+        nodes.forEach((process, node) -> byAddress.merge(process.address(), Math.min(1, node.utilization), Math::max));
+        return byAddress;
+    }
+
     public Summary summary() {
         if (hasNews) {
             hasNews = false;

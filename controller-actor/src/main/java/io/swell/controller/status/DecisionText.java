@@ -11,6 +11,7 @@ import io.swell.controller.decision.Decision.Wanted;
 import io.swell.controller.decision.DecisionReason;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.protocol.ClusterStatus.Explanation;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -19,16 +20,25 @@ import java.util.concurrent.TimeUnit;
  */
 public final class DecisionText {
 
-    private static final String KEPT = "; no replica is removed until reports come";
+    /** What a target stands for. */
+    enum Subject {
+        REPLICAS,
+        /** Of a server. */
+        NODES,
+        /** Of a server that something else sizes. */
+        ADVISED_NODES
+    }
 
     private final Decision decision;
     private final Basis basis;
+    private final Subject subject;
 
     /** Whether to leave out what most decisions repeat: names of settings and policies, background, and overridden reasons. */
     private final boolean isShort;
 
     /** @param basis of the last decision, also for one that it overrides: only this basis has the policy's explanation */
-    private DecisionText(Decision decision, Basis basis, boolean isShort) {
+    private DecisionText(Decision decision, Basis basis, Subject subject, boolean isShort) {
+        this.subject = subject;
         this.decision = decision;
         this.basis = basis;
         this.isShort = isShort;
@@ -36,13 +46,17 @@ public final class DecisionText {
 
     /** The decision as a sentence. */
     public static String of(Decision decision) {
-        DecisionText text = new DecisionText(decision, decision.basis(), false);
+        return of(decision, Subject.REPLICAS);
+    }
+
+    static String of(Decision decision, Subject subject) {
+        DecisionText text = new DecisionText(decision, decision.basis(), subject, false);
         return text.headline() + ": " + text.cause();
     }
 
-    static Explanation past(Decision decision) {
-        DecisionText text = new DecisionText(decision, decision.basis(), false);
-        String summary = new DecisionText(decision, decision.basis(), true).cause();
+    static Explanation past(Decision decision, Subject subject) {
+        DecisionText text = new DecisionText(decision, decision.basis(), subject, false);
+        String summary = new DecisionText(decision, decision.basis(), subject, true).cause();
         return new Explanation(decision.reason().code(), text.headline(), text.cause(), summary);
     }
 
@@ -52,12 +66,29 @@ public final class DecisionText {
      * @param limit what else limits the deployment now; may be empty
      */
     public static Explanation present(Decision decision, String limit) {
-        Explanation parts = past(decision);
+        return present(decision, Subject.REPLICAS, limit);
+    }
+
+    static Explanation present(Decision decision, Subject subject, String limit) {
+        Explanation parts = past(decision, subject);
         String more = limit.isEmpty() ? "" : "; " + limit;
         return new Explanation(parts.code(), parts.headline(), parts.cause() + more, parts.summary() + more);
     }
 
+    /** The decision that a server with {@code recommend-only} would follow. */
+    private Optional<DecisionText> advice() {
+        return Optional.ofNullable(decision.overridden())
+                .filter(any -> subject != Subject.REPLICAS && decision.reason() == DecisionReason.RECOMMENDS_ONLY)
+                .map(by -> new DecisionText(by.decision(), basis, Subject.ADVISED_NODES, isShort));
+    }
+
     private String cause() {
+        Optional<DecisionText> advice = advice();
+        if (advice.isPresent()) {
+            return (decision.changesTarget() ? "Swell " + advice.get().headline() + "; " : "")
+                    + advice.get().cause()
+                    + (isShort ? "" : "; " + because());
+        }
         Overridden overridden = decision.overridden();
         return overridden == null ? because() + coverage() : by(overridden);
     }
@@ -67,7 +98,7 @@ public final class DecisionText {
         String budget = "budget " + overridden.budget() + " allows ";
         String some =
                 budget + decision.target() + " of " + overridden.decision().target();
-        String rest = new DecisionText(overridden.decision(), basis, isShort).because() + coverage();
+        String rest = new DecisionText(overridden.decision(), basis, subject, isShort).because() + coverage();
         return switch (decision.reason()) {
             case CUT_BY_BUDGET -> some + "; " + rest;
             case MINIMUMS_BEYOND_BUDGET -> some + ", and not for all minimums; " + rest;
@@ -100,6 +131,10 @@ public final class DecisionText {
     private String headline() {
         if (decision.reason() == DecisionReason.RECOMMENDS_ONLY && decision.changesTarget()) {
             return "was resized " + decision.before() + " → " + decision.target();
+        }
+        if (subject == Subject.ADVISED_NODES) {
+            Decision advised = advice().orElse(this).decision;
+            return advised.changesTarget() ? "would " + wouldDo(advised) : "would run " + advised.target();
         }
         return decision.changesTarget()
                 ? "scaled " + decision.before() + " → " + decision.target()
@@ -134,7 +169,7 @@ public final class DecisionText {
                 needed() + ", but the controller is behind with load reports; the oldest is "
                         + time(coverage.oldestReportAgeMicros()) + " old (a longer metrics-pusher.interval helps)";
             case BELOW_HALF_COVERAGE ->
-                needed() + ", but only " + coverage.fresh() + " of " + processes(coverage.known()) + " report" + KEPT;
+                needed() + ", but only " + coverage.fresh() + " of " + processes(coverage.known()) + " report" + kept();
             case UNREACHABLE_PROCESS ->
                 needed() + ", but " + coverage.unreachable() + " unreachable "
                         + (coverage.unreachable() == 1 ? "process" : "processes") + " may still have "
@@ -154,7 +189,7 @@ public final class DecisionText {
                 "too few load reports for " + time(basis.delay().lastedMicros()) + ", so at least " + decision.target()
                         + " (fallback)";
             case STALLED -> "requests piled up while none succeeded, and do not count as load";
-            case TRIES_ONE_MORE -> "requests got stuck or piled up, so a further replica is tried";
+            case TRIES_ONE_MORE -> "requests got stuck or piled up, so a further " + noun() + " is tried";
             case TRIES_FEWER ->
                 "testing whether fewer replicas give the same throughput" + setting("stop-at-bottleneck");
             case AT_BOTTLENECK -> "more replicas did not raise the throughput" + setting("stop-at-bottleneck");
@@ -295,20 +330,20 @@ public final class DecisionText {
 
     private String coldStart() {
         double ongoing = Math.max(basis.load().liveOngoing(), basis.load().ongoing());
-        return requests(ongoing) + " and no replica runs"
+        return requests(ongoing) + " and no " + noun() + " runs"
                 + (decision.changesTarget() ? "; started without upscale-delay" : " yet");
     }
 
     private String nothingRuns() {
         if (decision.changesTarget()) {
-            return "no replica runs, and " + needed();
+            return "no " + noun() + " runs, and " + needed();
         }
-        return decision.target() == 0 ? "no " + unit() + "s, and min-replicas is 0" : "no replica runs yet";
+        return decision.target() == 0 ? "no " + unit() + "s, and min-replicas is 0" : "no " + noun() + " runs yet";
     }
 
     private String noReports() {
         int known = basis.coverage().known();
-        return known == 0 ? "no load reports yet" + KEPT : "no load reports from " + processes(known) + KEPT;
+        return known == 0 ? "no load reports yet" + kept() : "no load reports from " + processes(known) + kept();
     }
 
     /** Processes that do not report, where what is assumed of them changed the result. */
@@ -335,8 +370,16 @@ public final class DecisionText {
         return count == 1 ? "1 process" : count + " processes";
     }
 
-    private static String replicas(double count) {
-        return count == 1 ? "1 replica" : number(count) + " replicas";
+    private String kept() {
+        return "; no " + noun() + " is removed until reports come";
+    }
+
+    private String noun() {
+        return subject == Subject.REPLICAS ? "replica" : "node";
+    }
+
+    private String replicas(double count) {
+        return number(count) + " " + noun() + (count == 1 ? "" : "s");
     }
 
     private static String time(long micros) {

@@ -14,6 +14,7 @@ import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.nodes.ServerAdvice;
 import io.swell.controller.slots.ServerNodes;
+import io.swell.controller.status.DecisionText.Subject;
 import io.swell.controller.throughput.Window;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.ProcessId;
@@ -67,9 +68,9 @@ final class DeploymentStatuses {
         String nothingWorks = load.failuresInARow() < FAILURES_OF_NOTE
                 ? ""
                 : "none of the last " + load.failuresInARow() + " " + unit + "s succeeded";
-        String stuck = SlowdownText.of(scaler.account());
+        String stuck = slowness(config, scaler.account(), nowMicros);
         Decision latest = autoscaler.explain(config.id(), nowMicros);
-        Explanation why = DecisionText.present(latest, view.limit());
+        Explanation why = DecisionText.present(latest, subject(config), view.limit());
         return new DeploymentStatus(
                 config.id(),
                 load.queued(),
@@ -87,7 +88,7 @@ final class DeploymentStatuses {
                 config.autoscaling().policy(),
                 order(scaler.order(nowMicros)),
                 why.sentence(),
-                newest(decisions, scaler.history()),
+                newest(decisions, scaler.history(), subject(config)),
                 view.health() == DeploymentHealth.DEGRADED
                         || !nothingWorks.isEmpty()
                         || !stuck.isEmpty()
@@ -99,6 +100,29 @@ final class DeploymentStatuses {
                 config.autoscaling().minReplicas() == config.autoscaling().maxReplicas(),
                 fleet.warming(config.id()),
                 ClusterStatus.MoreStatus.NONE.withServer(server));
+    }
+
+    Subject subject(DeploymentConfig config) {
+        if (!config.isServer()) {
+            return Subject.REPLICAS;
+        }
+        return advice.advises(config) ? Subject.ADVISED_NODES : Subject.NODES;
+    }
+
+    /** Why requests are stuck, or what a server's late requests wait for; empty if neither applies. */
+    private String slowness(DeploymentConfig config, LoadAccount account, long nowMicros) {
+        String stuck = SlowdownText.of(account);
+        if (stuck.isEmpty()
+                && account.capacity() instanceof ServerNodes nodes
+                && autoscaler.load().load(config.id()).queued() > 0) {
+            return account.bottleneck()
+                    .recent(nowMicros)
+                    .flatMap(recent -> config.autoscaling()
+                            .sloWait()
+                            .map(goal -> ServerText.longWait(nodes.summary(), recent, goal)))
+                    .orElse("");
+        }
+        return stuck;
     }
 
     private Optional<Performance> performance(DeploymentConfig config, LoadAccount account, long nowMicros) {
@@ -114,8 +138,12 @@ final class DeploymentStatuses {
                     bottleneck.map(Bottleneck::code).orElse(""),
                     bottleneck
                             .map(found -> BottleneckText.of(found, account.slowdown(), account.finding(), use, unit))
+                            .map(text -> config.isServer() ? ServerText.inNodes(text) : text)
                             .orElse(""),
-                    BottleneckText.cpuAdvice(use, config.resources().amounts().getOrDefault("cpu", 0.0)),
+                    config.isServer()
+                            ? ""
+                            : BottleneckText.cpuAdvice(
+                                    use, config.resources().amounts().getOrDefault("cpu", 0.0)),
                     Optional.of(sizing(config, recent, use)));
         });
     }
@@ -152,14 +180,14 @@ final class DeploymentStatuses {
         return view.health() == DeploymentHealth.UNHEALTHY ? Availability.UNHEALTHY : Availability.DEPLOYED;
     }
 
-    private List<DecisionStatus> newest(int most, List<Decision> history) {
+    private List<DecisionStatus> newest(int most, List<Decision> history, Subject subject) {
         return history.subList(Math.max(0, history.size() - Math.max(0, most)), history.size()).stream()
-                .map(this::decision)
+                .map(each -> decision(each, subject))
                 .toList();
     }
 
-    private DecisionStatus decision(Decision decision) {
-        Explanation why = DecisionText.past(decision);
+    private DecisionStatus decision(Decision decision, Subject subject) {
+        Explanation why = DecisionText.past(decision, subject);
         return new DecisionStatus(
                 (wallOffsetMicros + decision.atMicros()) / 1_000,
                 decision.desired(),

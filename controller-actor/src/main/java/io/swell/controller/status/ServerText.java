@@ -1,7 +1,11 @@
 package io.swell.controller.status;
 
 import io.swell.controller.slots.ServerNodes;
+import io.swell.controller.slots.Slowdown;
+import io.swell.controller.throughput.Window;
+import io.swell.shared.input.DurationText;
 import io.swell.shared.protocol.ClusterStatus.ReplicaSizing;
+import java.time.Duration;
 
 /** Tells operators what fills the nodes of a server, and why more nodes would not help. */
 final class ServerText {
@@ -9,11 +13,28 @@ final class ServerText {
     private ServerText() {}
 
     static ReplicaSizing of(ServerNodes.Summary nodes, int slots) {
-        String reason = "the load is " + Math.round(100 * nodes.busy()) + " % of one node, which is full at about "
+        String reason = "a node is full at about "
                 + BottleneckText.number(nodes.capacity()) + " running requests, limited by "
                 + nodes.fullest().words();
         return new ReplicaSizing(
                 slots, nodes.cpu(), nodes.capacity() == 0 || nodes.stalledCalls() > 0 ? "" : reason, advice(nodes));
+    }
+
+    /** Empty unless even the mean wait misses the goal. */
+    static String longWait(ServerNodes.Summary nodes, Window recent, Duration goal) {
+        double seconds = recent.perRequest(recent.waitedSeconds());
+        return seconds > goal.toNanos() / 1e9
+                ? "requests wait " + BottleneckText.number(seconds) + " s on average for "
+                        + nodes.fullest().awaited() + ", and slo.wait is " + DurationText.of(goal)
+                : "";
+    }
+
+    /** A {@link BottleneckText} for a server, which has neither handler nor slots. */
+    static String inNodes(String diagnosis) {
+        return diagnosis
+                .replace(Slowdown.CPU.advice(), "more nodes help")
+                .replaceAll("(slots or )?replicas", "nodes")
+                .replace("the handler", "the application");
     }
 
     private static String advice(ServerNodes.Summary nodes) {

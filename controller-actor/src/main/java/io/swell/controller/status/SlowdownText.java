@@ -29,6 +29,6 @@ public final class SlowdownText {
         return "; they wait for "
                 + (part == Part.UNKNOWN
                         ? "a lock, another service or the like, which a thread dump shows"
-                        : part.words());
+                        : part.awaited());
     }
 }

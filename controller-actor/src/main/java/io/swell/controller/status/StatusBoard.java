@@ -82,7 +82,7 @@ public final class StatusBoard {
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.nodes = nodes;
-        this.pools = new PoolStatuses(nodes.planner(), pools);
+        this.pools = new PoolStatuses(nodes.planner(), pools, nodes.advice());
         this.specs = specs;
         this.statuses = new DeploymentStatuses(autoscaler, fleet, specs, nodes.advice(), wallOffsetMicros);
     }
@@ -104,6 +104,12 @@ public final class StatusBoard {
     /** A decision changed its deployment's target. */
     public void count(Decision change) {
         decisions.merge(new Cause(change.reason(), change.target() > change.before()), 1L, Long::sum);
+    }
+
+    /** A change of a target in words. */
+    public String sentence(Autoscaler.Change change) {
+        return DecisionText.of(
+                change.decision(), statuses.subject(Objects.requireNonNull(specs.config(change.deployment()))));
     }
 
     /** Grows with every message that may have changed a deployment. */

@@ -25,7 +25,7 @@ final class StatusPager {
     private static final int BYTES_PER_PROCESS = 70;
     private static final int BYTES_PER_HOST = 3;
     private static final int BYTES_PER_VERDICT = 1_300;
-    private static final int BYTES_PER_VERDICT_STEP = 90;
+    private static final int BYTES_PER_VERDICT_STEP = 110;
 
     private final List<DeploymentStatus> deployments = new ArrayList<>();
     private final List<ProcessStatus> processes = new ArrayList<>();

@@ -190,7 +190,8 @@ class ServerScalingTest {
             assertThat(play(5, 10)).as("a pause").isOne();
             assertThat(play(85, 10)).isEqualTo(2);
             assertThat(SlowdownText.of(account()))
-                    .isEqualTo("no request has succeeded for 90 s; they wait for its connection pool");
+                    .isEqualTo(
+                            "no request has succeeded for 90 s; they wait for a database connection or another pool");
 
             databaseLimit = Integer.MAX_VALUE;
             assertThat(play(30, 10)).isEqualTo(2);

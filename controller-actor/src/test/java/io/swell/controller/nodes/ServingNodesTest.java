@@ -3,6 +3,7 @@ package io.swell.controller.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.decision.ScalingOrder;
+import io.swell.controller.fleet.FleetView;
 import io.swell.controller.nodes.planning.NodeDemand;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
@@ -53,6 +54,34 @@ class ServingNodesTest {
         }
 
         assertThat(cluster.run(60).scaler.nodeDemand(cluster.now).get()).isEqualTo(new NodeDemand(3, recommended));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5})
+    void allServingNodesCountAsRunningAndAdviceThatIsNotFollowedIsNoFault(int target) {
+        PooledCluster cluster = new PooledCluster("deployments.shop { server = true, autoscaling.slo.wait = 1s }");
+        for (String name : new String[] {"a", "b", "c"}) {
+            cluster.outside.add(
+                    new SimulatedHost("", name, 1, new ResourceAmounts(Map.of(ResourceAmounts.SERVER, 1.0))));
+        }
+
+        FleetView shop = cluster.scale("shop", target).run(60).fleet.of(SHOP);
+
+        assertThat(shop.running()).isEqualTo(3);
+        assertThat(shop.hosts()).hasSize(3);
+        assertThat(shop.health()).isEqualTo(FleetView.DeploymentHealth.HEALTHY);
+        assertThat(shop.detail()).isEmpty();
+    }
+
+    @Test
+    void theNodeOfAnIdleServerIsNeededButNotUsed() {
+        PooledCluster cluster = withThreeNodes(recommending(3)).run(120);
+
+        assertThat(cluster.pool().reason()).isEqualTo("the pool needs 3 nodes for the requests of shop");
+        assertThat(cluster.pool().nodes()).hasSize(3).allSatisfy(node -> {
+            assertThat(node.used()).isZero();
+            assertThat(node.why()).isEqualTo("needed for the requests of shop");
+        });
     }
 
     @Test

@@ -61,11 +61,12 @@ class WaitingReplicasTest {
 
     @Test
     void aServerLacksANodeAndNoResource() {
-        PooledCluster servers = new PooledCluster("deployments.shop { server = true, autoscaling.slo.wait = 1s }");
+        PooledCluster servers = new PooledCluster(
+                "node-pools.general { resources.cpu = 1, max-nodes = 0 }, deployments.shop { server = true, autoscaling.slo.wait = 1s }");
         servers.outside.add(new SimulatedHost("", "host", 1, new ResourceAmounts(Map.of(ResourceAmounts.SERVER, 1.0))));
         servers.scale("shop", 2).run(10);
         assertThat(servers.fleet.of(new DeploymentId("shop")).detail())
-                .startsWith("1 replica fits on no node: a server has one replica on each node");
+                .startsWith("needs 1 more node: no further node serves callers");
     }
 
     @Test

@@ -22,9 +22,19 @@ public enum Part {
         this.words = words;
     }
 
-    /** For the status, after "full" or "wait for". */
+    /** For the status, after "limited by". */
     public String words() {
         return words;
+    }
+
+    /** For the status, after "wait for". A pool that only stacks show may also be that of an HTTP client, or a semaphore. */
+    public String awaited() {
+        return switch (this) {
+            case CPU -> "a CPU";
+            case THREADS -> "a thread of the server";
+            case CONNECTIONS -> "a database connection or another pool";
+            default -> words;
+        };
     }
 
     public static Part ofWords(String words) {

@@ -211,7 +211,7 @@ public record NodesStatus(List<PoolStatus> pools, List<NodeStatus> outside, List
      * @param id at its provider; empty outside pools
      * @param address empty unless it is a member of the cluster
      * @param state {@code starting}, {@code open}, {@code closed}, {@code sealed}, {@code unreachable} or {@code ending}
-     * @param used the largest share of a resource that its replicas take, from 0 to 1
+     * @param used the largest share of a resource that its replicas take, or how full its server is, from 0 to 1
      * @param why it stays, or what it waits for
      * @param retiring why it goes: {@code sick}, {@code outdated}, {@code dearer}, {@code above-max-nodes} or {@code drained}; empty if it
      *     stays or is merely not needed

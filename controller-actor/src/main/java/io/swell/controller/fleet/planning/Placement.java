@@ -130,7 +130,7 @@ final class Placement {
             return "no node has %s free together".formatted(Packing.words(need.reserved()));
         }
         if (missing.containsKey(ResourceAmounts.SERVER)) {
-            return "a server has one replica on each node that serves callers, and there is no further such node";
+            return "no further node serves callers";
         }
         Map<String, Double> free = new HashMap<>();
         missing.keySet().forEach(name -> free.put(name, Math.max(0, mostFree(name))));

@@ -79,6 +79,14 @@ public record DeploymentView(
                 : performance.sizing().get().reason();
     }
 
+    /** Such as "3 nodes run; Swell would run 1". Empty unless it is a server for which Swell only advises. */
+    public String advice() {
+        return server == null || !server.advises()
+                ? ""
+                : server.nodes() + (server.nodes() == 1 ? " node runs" : " nodes run") + "; Swell would run "
+                        + server.wanted();
+    }
+
     /** {@code deadJobs}, or 0 if it is not known. */
     public long countDeadJobs() {
         return Objects.requireNonNullElse(deadJobs, 0L);

@@ -86,7 +86,10 @@ final class DeploymentStates {
     }
 
     private static String describe(DeploymentStatus status) {
-        return status.running() + " of " + status.target() + " replicas run"
+        return status.more()
+                        .server()
+                        .map(server -> server.nodes() + (server.nodes() == 1 ? " node serves" : " nodes serve"))
+                        .orElse(status.running() + " of " + status.target() + " replicas run")
                 + (status.pending() == 0 ? "" : "; no node has capacity for " + status.pending())
                 + (status.detail().isEmpty() ? "" : "; " + status.detail());
     }
