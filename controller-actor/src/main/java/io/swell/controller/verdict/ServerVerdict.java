@@ -19,8 +19,8 @@ final class ServerVerdict {
     /** Idle nodes report every 5 s. A longer time between two samples is a gap. */
     private static final double LONGEST_SAMPLE_SECONDS = 15;
 
-    /** For so long the policy of a new controller holds the nodes that it finds. After a longer gap, Swell begins anew with them. */
-    private static final double TAKEOVER_SECONDS = 180;
+    /** After this time, the policy no longer holds the nodes that it found, or wanted for a queue. After a longer gap, Swell begins anew. */
+    private static final double HELD_SECONDS = ShadowPool.HOLD_SECONDS + 30;
 
     /** No autoscaler takes a node back so soon, so the new node has replaced the one that goes. */
     private static final long REPLACEMENT_MICROS = 60_000_000;
@@ -38,6 +38,8 @@ final class ServerVerdict {
     private double sinceGapSeconds;
     private int nodesBeforeGap;
     private boolean isOverloaded;
+    private double sinceOverloadSeconds = Double.POSITIVE_INFINITY;
+    private double meanLoad;
     private double meanBusy;
     private double meanEndRate;
     private double meanArrivalRate;
@@ -52,10 +54,31 @@ final class ServerVerdict {
         if (before == null || seconds > LONGEST_SAMPLE_SECONDS) {
             resume(now);
         } else {
-            ledger.add(tally(before, now, seconds), now.atMillis());
-            countStarts(before.nodes(), now, terms.startSeconds());
+            // At first, the application's nodes get Swell one by one.
+            boolean isFirst = ledger.isEmpty() || ledger.spanSeconds() < ShadowPool.HOLD_SECONDS;
+            int paid = pool.paid();
+            pool.takeOver(isFirst ? now.nodes() - before.nodes() : 0);
+            ledger.add(tally(before, now, seconds).add(Count.SWELL_NODE_SECONDS, paid * seconds), now.atMillis());
+            if (!isFirst) {
+                countStarts(before.nodes(), now, terms.startSeconds());
+            }
         }
-        pool.resize(now.wanted(), terms);
+        pool.resize(now.wanted(), justified(now, terms), terms);
+    }
+
+    /**
+     * The policy holds nodes for the real queue, and after a rollout all nodes that the new controller has found. Unless Swell's nodes would
+     * have a queue too, such advice counts only up to the square-root staffing rule.
+     */
+    private int justified(ServerSample now, PoolTerms terms) {
+        boolean isInflated = (sinceOverloadSeconds < HELD_SECONDS || holdsWhatItFound(now)) && pool.waitSeconds() == 0;
+        return isInflated
+                ? Math.min(now.wanted(), terms.nodesFor((int) Math.ceil(meanLoad + Math.sqrt(meanLoad))))
+                : now.wanted();
+    }
+
+    private boolean holdsWhatItFound(ServerSample now) {
+        return sinceGapSeconds < HELD_SECONDS && now.wanted() > nodesBeforeGap;
     }
 
     /** Nothing is counted now. */
@@ -65,9 +88,9 @@ final class ServerVerdict {
     }
 
     private void resume(ServerSample now) {
-        boolean continues = !ledger.isEmpty() && now.atMillis() - ledger.lastMillis() < 1e3 * TAKEOVER_SECONDS;
+        boolean continues = !ledger.isEmpty() && now.atMillis() - ledger.lastMillis() < 1e3 * HELD_SECONDS;
         pool = continues ? pool : new ShadowPool(now.nodes());
-        nodesBeforeGap = pool.serving();
+        nodesBeforeGap = continues ? pool.serving() : Integer.MAX_VALUE;
         sinceGapSeconds = 0;
     }
 
@@ -90,11 +113,12 @@ final class ServerVerdict {
         Tally tally = new Tally()
                 .add(Count.SECONDS, seconds)
                 .add(Count.RAN_NODE_SECONDS, before.nodes() * seconds)
-                .add(Count.SWELL_NODE_SECONDS, pool.paid() * seconds)
                 .add(Count.REQUESTS, arrived)
                 .add(Count.LATE, late);
         // Full nodes do not show how much more was asked of them.
         double load = isOverloaded && meanEndRate > 0 ? meanArrivalRate * meanBusy / meanEndRate : now.busy();
+        meanLoad += (load - meanLoad) * seconds / MEAN_SECONDS;
+        sinceOverloadSeconds = isOverloaded && late > 0 ? 0 : sinceOverloadSeconds + seconds;
         pool.serve(isStalled ? 0 : load, seconds);
         double lateAnyway = isOverloaded && pool.serving() > Math.min(load, now.nodes()) ? 0 : late;
         tally.add(Count.SWELL_LATE, pool.waitSeconds() > now.allowedWaitSeconds() ? arrived : lateAnyway);
@@ -106,8 +130,7 @@ final class ServerVerdict {
         if ((isOverloaded && late > 0) || now.condition() == Condition.STALLED) {
             return Optional.of(Count.OVERLOADED_SECONDS);
         }
-        boolean holdsWhatItFound = sinceGapSeconds < TAKEOVER_SECONDS && now.wanted() > nodesBeforeGap;
-        if (holdsWhatItFound || now.condition() == Condition.INCOMPLETE) {
+        if (holdsWhatItFound(now) || now.condition() == Condition.INCOMPLETE) {
             return Optional.of(Count.UNSURE_SECONDS);
         }
         boolean isUntried = meanBusy / Math.max(1, pool.serving()) > Math.max(FULL / 2, 2 * fullest);

@@ -14,15 +14,21 @@ final class ShadowPool {
     /** A server's node stays for 15 s after it has failed its readiness probe, and then shuts down. */
     static final double DRAIN_SECONDS = 20;
 
+    /** For so long {@code adaptive} holds a number that it has needed. */
+    static final double HOLD_SECONDS = 180;
+
     /** The usual timeout of load balancers: no queue gets longer. */
     private static final double LONGEST_WAIT_SECONDS = 60;
 
     private static final class ShadowNode {
         final double servesFrom;
         double lastWanted;
+        double lastJustified;
 
         ShadowNode(double servesFrom) {
             this.servesFrom = servesFrom;
+            this.lastWanted = servesFrom;
+            this.lastJustified = servesFrom;
         }
     }
 
@@ -34,8 +40,13 @@ final class ShadowPool {
     private double queuedNodeSeconds;
 
     ShadowPool(int serving) {
-        while (nodes.size() < serving) {
-            nodes.add(new ShadowNode(0));
+        takeOver(serving);
+    }
+
+    /** Adds nodes that serve already. */
+    void takeOver(int found) {
+        for (int i = 0; i < found; i++) {
+            nodes.add(serving(), new ShadowNode(now));
         }
     }
 
@@ -48,10 +59,16 @@ final class ShadowPool {
         drainEnds.removeIf(end -> end <= now);
     }
 
-    void resize(int wanted, PoolTerms terms) {
-        while (nodes.size() < wanted) {
+    /** @param justified those of the advised nodes that the policy would want with this pool's queue in place of the real one */
+    void resize(int advised, int justified, PoolTerms terms) {
+        while (nodes.size() < justified) {
             nodes.add(new ShadowNode(now + terms.startSeconds()));
         }
+        nodes.subList(0, justified).forEach(node -> node.lastJustified = now);
+        int wanted = (int) nodes.stream()
+                .limit(advised)
+                .filter(node -> now - node.lastJustified < HOLD_SECONDS)
+                .count();
         nodes.subList(0, wanted).forEach(node -> node.lastWanted = now);
         while (nodes.size() > wanted && now - nodes.get(nodes.size() - 1).lastWanted >= terms.keepEmptySeconds()) {
             nodes.remove(nodes.size() - 1);

@@ -101,6 +101,7 @@ final class VerdictLedger {
                 rounded(step.get(Count.RAN_NODE_SECONDS) / seconds),
                 rounded(step.get(Count.SWELL_NODE_SECONDS) / seconds),
                 rounded(step.shareOfRequests(Count.LATE)),
+                rounded(step.shareOfRequests(Count.SWELL_LATE)),
                 rounded(step.guessedSeconds() / seconds));
     }
 

@@ -91,15 +91,24 @@ class VerdictsTest {
 
     @Test
     void theStartOfARealNodeIsPaidToo() {
-        run(100, 1, 1, 0.5);
+        run(200, 1, 1, 0.5);
         run(101, 2, 1, 0.5);
 
-        assertThat(totals().ranNodeSeconds()).isEqualTo(100 + 40 + 200);
+        assertThat(totals().ranNodeSeconds()).isEqualTo(200 + 40 + 200);
+    }
+
+    @Test
+    void swellBeginsWithTheNodesThatJoinInTheFirstMinutes() {
+        run(30, 1, 1, 0.8);
+        run(100, 3, 3, 2.4);
+
+        assertThat(totals().swellLate()).isZero();
+        assertThat(totals().swellNodeSeconds()).isEqualTo(totals().ranNodeSeconds());
     }
 
     @Test
     void aRolloutCostsBothSidesTheSame() {
-        run(100, 2, 2, 1);
+        run(200, 2, 2, 1);
         run(5, 3, 2, 1);
         run(100, 2, 2, 1);
 
@@ -118,6 +127,14 @@ class VerdictsTest {
     }
 
     @Test
+    void nodesForAQueueThatSwellWouldNotHaveHadDoNotCount() {
+        run(200, 2, 5, 1.5);
+        run(1_000, 2, 9, 3);
+
+        assertThat(verdict().timeline()).allMatch(step -> step.swell() == 5);
+    }
+
+    @Test
     void aUtilizationThatNoNodeHasComeNearMakesItAGuess() {
         run(600, 10, 2, 1.5);
 
@@ -128,9 +145,9 @@ class VerdictsTest {
     void theNextControllerContinuesAndNamesTheGap() {
         run(601, 3, 1, 0.3);
         failOver(44);
-        run(101, 3, 1, 0.3);
+        run(101, 3, 3, 0.3); // it holds the nodes that it finds
 
-        assertThat(totals()).isEqualTo(new VerdictTotals(700, 45, 0, 2_100, 700 + 160, 2_100, 0, 0));
+        assertThat(totals()).isEqualTo(new VerdictTotals(700, 45, 100, 2_100, 700 + 160, 2_100, 0, 0));
         assertThat(verdict().notes()).contains("Gaps of 45 s in all count on neither side.");
     }
 

@@ -48,7 +48,9 @@ public record ServerStatus(int nodes, int wanted, boolean advises, Optional<Verd
      * @param ran nodes
      * @param swell nodes, without the controller
      * @param late share of the requests
+     * @param swellLate an estimate of that share with Swell's nodes
      * @param guessed share of the time
      */
-    public record VerdictStep(long at, int seconds, double ran, double swell, double late, double guessed) {}
+    public record VerdictStep(
+            long at, int seconds, double ran, double swell, double late, double swellLate, double guessed) {}
 }

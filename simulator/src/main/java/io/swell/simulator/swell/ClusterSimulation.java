@@ -58,11 +58,11 @@ public final class ClusterSimulation {
     private final Map<String, String> troubles = new TreeMap<>();
     private final List<PlayedDeployment> servers;
     private final SimulatedPusher pusher;
-    private final PlayedController controller;
+    final PlayedController controller;
     private final Agenda agenda = new Agenda();
     private long turns;
 
-    private ClusterSimulation(SwellSettings settings, List<Load> loads, double phase) {
+    ClusterSimulation(SwellSettings settings, List<Load> loads, double phase) {
         this.settings = settings;
         this.loads = loads;
         Map<DeploymentId, LoadMeter> meters = new LinkedHashMap<>();
@@ -131,7 +131,7 @@ public final class ClusterSimulation {
         return platform;
     }
 
-    private ClusterOutcome play(DoubleConsumer progress) {
+    ClusterOutcome play(DoubleConsumer progress) {
         List<Load> requested =
                 loads.stream().filter(load -> load.trace().size() > 0).toList();
         double end = seconds(loads);

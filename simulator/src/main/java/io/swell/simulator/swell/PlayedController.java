@@ -56,13 +56,13 @@ final class PlayedController {
     }
 
     final Autoscaler autoscaler;
+    final NodeScaler scaler;
 
     private final Map<DeploymentId, PlayedDeployment> deployments;
     private final Map<String, NodePoolConfig> pools = new HashMap<>();
     private final Platform platform;
     private final boolean startsAtOnce;
     private final ReplicaFleet fleet;
-    private final NodeScaler scaler;
     private final long quietMicros;
     private final Duration maxWarmUp;
     private final int earlierNodes;
@@ -229,7 +229,7 @@ final class PlayedController {
                 .ifPresent(node -> node.obey(order, deployment, after(now, deployment.conditions.coldStart())));
     }
 
-    private void carryOut(NodeCommand command, long now) {
+    void carryOut(NodeCommand command, long now) {
         if (command instanceof NodeCommand.Seal seal) {
             node(seal.host()).ifPresent(node -> node.seal(now));
         } else if (command instanceof NodeCommand.Call call) {

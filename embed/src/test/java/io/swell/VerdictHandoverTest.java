@@ -1,0 +1,82 @@
+package io.swell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import akka.cluster.typed.Cluster;
+import com.typesafe.config.ConfigFactory;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.shared.protocol.ServerStatus;
+import java.time.Duration;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Test;
+
+/** A rollout of identical nodes without a state folder. */
+class VerdictHandoverTest {
+
+    private static final String NODE =
+            """
+            akka.remote.artery.canonical.port = 0
+            swell.cluster.state-folder = null
+            swell.deployments.shop { server = true, autoscaling { max-replicas = 5, slo.wait = 1s, recommend-only = true } }
+            """;
+
+    @Test
+    void theNewNodeContinuesTheVerdictOfTheOld() {
+        MeterRegistry meters = new SimpleMeterRegistry();
+        try (Swell old = Swell.node(ConfigFactory.parseString(NODE)).start()) {
+            var load = old.server("shop");
+            eventually(() -> {
+                load.begin(() -> "GET /", null).ended(null);
+                assertThat(requests(old)).isPositive();
+                assertThat(shop(old).reason())
+                        .startsWith("would run")
+                        .contains("a node starts in")
+                        .doesNotContain("replica");
+            });
+            String seed = "akka.cluster.seed-nodes = [\"%s\"]"
+                    .formatted(Cluster.get(old.currentSystem()).selfMember().address());
+            try (Swell next = Swell.node(ConfigFactory.parseString(NODE + seed))
+                    .metrics(meters)
+                    .start()) {
+                next.server("shop");
+                eventually(() -> assertThat(shop(next).running()).isEqualTo(2));
+                long counted = requests(next);
+
+                stop(old);
+
+                eventually(() -> assertThat(
+                                meters.get("swell.verdict.requests").gauge().value())
+                        .isGreaterThanOrEqualTo((double) counted));
+            }
+        }
+    }
+
+    private static void stop(Swell node) {
+        node.close();
+    }
+
+    private static void eventually(ThrowingRunnable check) {
+        await().atMost(Duration.ofMinutes(2)).ignoreExceptions().untilAsserted(check);
+    }
+
+    private static DeploymentStatus shop(Swell node) {
+        return node.status(Duration.ofSeconds(2))
+                .toCompletableFuture()
+                .join()
+                .deployments()
+                .get(0);
+    }
+
+    private static long requests(Swell node) {
+        return shop(node)
+                .more()
+                .server()
+                .flatMap(ServerStatus::verdict)
+                .orElseThrow()
+                .totals()
+                .requests();
+    }
+}
