@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { playedAt, targets, thinned, waitsAt, withinSlots, withoutZeros } from "../../main/resources/io/swell/node/page/history.js";
+import { playedAt, targets, thinned, waitsAt, withGaps, withinSlots, withoutZeros } from "../../main/resources/io/swell/node/page/history.js";
 
 const COLUMNS = ["arrivals", "late", "failures", "rejections", "queued", "working", "target", "running", "starting", "draining"];
 
@@ -49,4 +49,13 @@ test("requests beyond the slots of running and draining replicas count as waitin
   const burst = { ...history([0, 2, 4], 6, [1, 1, null]), working: [9, 27, null] };
   assert.deepEqual(withinSlots(burst, 6), { ...burst, working: [9, 12, null], queued: [1, 16, null] });
   assert.deepEqual(withinSlots(burst, 0), burst);
+});
+
+test("the plot of a verdict is interrupted only where steps are missing", () => {
+  const [first, second, last] = [0, 10_000, 50_000].map((at) => ({ at, seconds: 10 }));
+
+  const { at, steps } = withGaps([first, second, last]);
+
+  assert.deepEqual(at.map(Math.round), [0, 10, 10, 20, 20, 50, 60]);
+  assert.deepEqual(steps, [first, first, second, second, null, last, last]);
 });

@@ -66,7 +66,8 @@ record Overview(HeaderView header, List<RowView> rows) {
                 target,
                 replicaSeconds(past.hour().found()),
                 status.processes().size(),
-                status.nodes().map(Overview::troubles).orElse(List.of()));
+                status.nodes().map(Overview::troubles).orElse(List.of()),
+                !rows.isEmpty() && rows.stream().allMatch(RowView::server));
         Controller controller = new Controller(address, past.seconds().watchedMillis());
         return new Overview(new HeaderView(nowMillis, null, controller, cluster), rows);
     }

@@ -2,7 +2,7 @@
 
 import uPlot from "./uPlot.js";
 import { h, say } from "./dom.js";
-import { clock, minute, number } from "./format.js";
+import { clock, day, minute, number } from "./format.js";
 
 /** @typedef {import("./types.js").Column} Column */
 
@@ -68,9 +68,10 @@ export class ChartStack {
   range = [0, 1];
   element = h("div", { class: "stack" });
   time = h("span", { class: "time" });
-  sync = uPlot.sync("time");
 
-  constructor() {
+  /** @param {string} name unique on the page */
+  constructor(name) {
+    this.sync = uPlot.sync(name);
     this.observer = new ResizeObserver(() => this.charts.forEach((chart) => chart.resize()));
     this.observer.observe(this.element);
     this.scheme = matchMedia("(prefers-color-scheme: dark)");
@@ -103,6 +104,10 @@ export class ChartStack {
     this.range = [from, Math.max(to, from + 10)];
   }
 
+  spansDays() {
+    return this.range[1] - this.range[0] > 86_400;
+  }
+
   repaint() {
     this.charts.forEach((chart) => chart.plot?.redraw(false, true));
   }
@@ -116,7 +121,7 @@ export class ChartStack {
   /** @param {number | null | undefined} index of the moment under the crosshair */
   point(index) {
     const at = index === null || index === undefined ? undefined : this.charts[0]?.columns[0][index];
-    say(this.time, typeof at === "number" ? clock(at) : "now");
+    say(this.time, typeof at === "number" ? (this.spansDays() ? day : clock)(at) : "now");
     this.charts.forEach((chart) => chart.tell(index));
   }
 
@@ -243,9 +248,9 @@ class Chart {
             size: isLast ? 22 : 0,
             gap: 4,
             space: 90,
-            incrs: [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800],
+            incrs: [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, ...[1, 2, 3, 6, 12, 24, 48, 96, 168, 336].map((hours) => hours * 3600)],
             values: (plot, splits, _axis, _space, step) =>
-              splits.map((at) => (isLast && hasRoom(plot, at) ? (step < 60 ? clock(at) : minute(at)) : "")),
+              splits.map((at) => (isLast && hasRoom(plot, at) ? (this.stack.spansDays() ? day : step < 60 ? clock : minute)(at) : "")),
           },
           {
             ...text,

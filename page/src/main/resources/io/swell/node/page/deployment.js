@@ -8,6 +8,7 @@ import { knee } from "./knee.js";
 import { orders } from "./orders.js";
 import { requests } from "./requests.js";
 import { responses } from "./response.js";
+import { verdict } from "./verdict.js";
 import { whatIf } from "./what-if.js";
 
 /** @typedef {import("./types.js").Detail} Detail */
@@ -41,7 +42,8 @@ export function deployment(name) {
   const outcome = h("strong");
   const reason = h("span");
   const change = h("p", { class: "change" });
-  const stack = new ChartStack();
+  const stack = new ChartStack("load");
+  const comparison = verdict();
   const decisions = h("ol", { class: "decisions" });
   const more = h("button", {
     class: "more",
@@ -71,69 +73,8 @@ export function deployment(name) {
   let latest = null;
   /** @type {string | null} */
   let chosen = null;
-
-  const load = stack.add(
-    "Ongoing requests",
-    190,
-    {
-      capacity: { label: "replicas can take", color: "--capacity", fill: "--capacity", path: "none" },
-      waiting: { label: "waiting", color: "--queue", path: "line", fill: "--queue", downTo: "running" },
-      running: { label: "running", color: "--load", path: "line", fill: "--load-fill" },
-    },
-    { keys: ["running", "waiting", "capacity"] },
-  );
-  const response = stack.add(
-    "Response time, mean",
-    90,
-    {
-      waiting: { label: "waiting", color: "--queue", path: "line", fill: "--queue", downTo: "working" },
-      working: { label: "at a replica", color: "--load", path: "line", fill: "--load-fill" },
-    },
-    { format: duration, steps: TIME_STEPS, keys: ["working", "waiting"] },
-  );
-  const waiting = stack.add(
-    "Wait for a replica or a CPU",
-    90,
-    {
-      p99: { label: "99 % within", color: "--queue", fill: "--bad-fill", downTo: "promised" },
-      promised: { label: "goal", color: "--text", dash: [5, 4], rare: true },
-      p50: { label: "half within", color: "--load" },
-    },
-    {
-      format: duration,
-      steps: TIME_STEPS,
-      keys: ["p50", "p99", "promised"],
-    },
-  );
-  const replicas = stack.add(
-    "Replicas",
-    130,
-    {
-      draining: { label: "draining", color: "--ghost", fill: "--ghost-fill", downTo: "starting" },
-      starting: { label: "starting", color: "--queue", fill: "--queue-fill", downTo: "running" },
-      target: { label: "target", color: "--text", dash: [5, 4] },
-      running: { label: "running", color: "--good", fill: "--good-fill" },
-      whatIf: { label: "what if", color: "--what-if", rare: true },
-    },
-    {
-      steps: [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 50_000],
-      keys: ["running", "target", "starting", "draining", "whatIf"],
-    },
-  );
-  const slotsEach = stack.add("Slots of a replica", 70, {
-    slots: { label: "slots", color: "--text", dash: [5, 4] },
-    busy: { label: "busy", color: "--load", path: "line", fill: "--load-fill" },
-  });
-  const processors = stack.add("CPU", 70, {
-    declared: { label: "declared", color: "--text", dash: [5, 4] },
-    used: { label: "used", color: "--load", path: "line", fill: "--load-fill" },
-  });
-  const rates = stack.add("Requests per second", 90, {
-    all: { label: "all", color: "--load", path: "line" },
-    late: { label: "late", color: "--queue", path: "line" },
-    failed: { label: "failed", color: "--bad", path: "line" },
-    rejected: { label: "rejected", color: "--ghost", path: "line" },
-  });
+  /** @type {ReturnType<typeof addCharts> | null} */
+  let charts = null;
 
   const ranges = Object.entries(RANGES).map(([label, seconds]) =>
     h(
@@ -187,6 +128,7 @@ export function deployment(name) {
     dead,
     bottleneck,
     declare,
+    comparison.element,
     columns,
   );
 
@@ -195,9 +137,11 @@ export function deployment(name) {
       return;
     }
     const { settings, status } = latest;
+    charts ??= addCharts(stack, Boolean(status.server));
+    const { load, response, waiting, replicas, slotsEach, processors, rates } = charts;
     const since = latest.history.at[Math.max(0, latest.history.running.findIndex((value) => value !== null))];
     const length = Math.min(span, latest.history.until - since);
-    const history = withinSlots(thinned(latest.history, length), settings?.slots ?? 0);
+    const history = withinSlots(thinned(latest.history, length), status.server ? 0 : (settings?.slots ?? 0));
     const first = Math.max(0, history.running.findIndex((value) => value !== null));
     const at = [...history.at, history.until];
     /** @param {Column} column */
@@ -225,7 +169,7 @@ export function deployment(name) {
       busy: series(held(history.working.map((value, i) => (value === null ? null : value / Math.max(1, history.running[i] ?? 0))))),
     });
     processors.set(at, {
-      declared: series(held(history.running.map((value) => (value === null ? null : value * (settings?.cpu ?? 0))))),
+      declared: series(held(history.running.map((value) => (value === null || status.server ? null : value * (settings?.cpu ?? 0))))),
       used: series(held(history.cpu ?? [])),
     });
     const measured = responses(history);
@@ -241,13 +185,13 @@ export function deployment(name) {
       promised: series(at.map(() => settings?.promisedWait ?? null)),
       p50: series(waited.map((step) => step?.p50Seconds ?? null)),
     });
-    const changes = status.decisions.filter(isChange);
+    const changes = status.server?.advises ? [] : status.decisions.filter(isChange);
     replicas.set(
       at,
       {
         draining: { drawn: sum(history.running, history.starting, history.draining), values: held(history.draining), now: observed.draining },
         starting: { drawn: sum(history.running, history.starting), values: held(history.starting), now: observed.starting },
-        target: { drawn: held(targets(history, changes)), now: status.target },
+        target: { drawn: status.server?.advises ? at.map(() => null) : held(targets(history, changes)), now: status.target },
         running: { drawn: held(history.running), now: observed.running },
         whatIf: { drawn: at.map((time) => playedAt(played, time)), now: played?.changed.replicas.at(-1) },
       },
@@ -276,7 +220,7 @@ export function deployment(name) {
       return;
     }
     const latestFirst = [...status.decisions].reverse();
-    const short = latestFirst.filter((decision) => isChange(decision) || BY_HAND.includes(decision.explanation.code)).slice(0, FEW);
+    const short = latestFirst.filter((decision) => isChange(decision) || decision.explanation.headline.includes("→") || BY_HAND.includes(decision.explanation.code)).slice(0, FEW);
     more.hidden = latestFirst.length === short.length;
     say(more, isLong ? "Show changes only" : `Show all ${latestFirst.length}, with those that changed nothing`);
     const drawn = JSON.stringify([status.decisions, isLong, chosen]);
@@ -296,7 +240,7 @@ export function deployment(name) {
             "button",
             { "aria-pressed": decision.at === chosen, onclick: () => choose(decision.at) },
             h("time", { datetime: decision.at }, moment(decision.at)),
-            h("strong", {}, headline(decision.before, decision.after)),
+            h("strong", {}, status.server?.advises ? decision.explanation.headline : headline(decision.before, decision.after)),
             h("span", {}, unbroken(decision.at === chosen ? decision.explanation.cause : decision.explanation.summary || decision.explanation.cause)),
             decision.at === chosen && h("dl", {}, ...numbers(decision).flatMap(([term, value]) => [h("dt", {}, term), h("dd", {}, value)])),
           ),
@@ -315,12 +259,12 @@ export function deployment(name) {
     const history = latest?.history;
     const i = (history?.at.filter((at) => at <= Date.parse(decision.at) / 1000).length ?? 0) - 1;
     /** @type {[string, string][]} */
-    const found = decision.desired === null ? [] : [["The policy wanted", number(decision.desired) + " replicas"]];
+    const found = decision.desired === null ? [] : [["The policy wanted", number(decision.desired) + (latest?.status?.server ? " nodes" : " replicas")]];
     if (history && i >= 0 && history.working[i] !== null) {
       found.push(
         ["Requests running", number(history.working[i] ?? 0)],
         ["Requests waiting", number(history.queued[i] ?? 0)],
-        ["Replicas running", number(history.running[i] ?? 0)],
+        [latest?.status?.server ? "Nodes running" : "Replicas running", number(history.running[i] ?? 0)],
       );
     }
     return found;
@@ -341,6 +285,7 @@ export function deployment(name) {
     misfit.hidden = !sizing?.advice;
     sized.hidden = !sizing?.reason || !misfit.hidden;
     columns.hidden = status === null;
+    comparison.show(status?.server ?? null);
     if (!status) {
       say(trouble, `No deployment is named ${name}.`);
       return;
@@ -353,15 +298,15 @@ export function deployment(name) {
     say(sized, sentence(sizing?.reason ?? ""));
     state.dataset.state = detail.state ?? "idle";
     const warming = status.observed.warming > 0 ? `, ${count(status.observed.warming)} warming up` : "";
-    say(health, `${count(status.observed.running)} of ${plural(status.target, "replica")}${warming} · ${status.fixed ? "a fixed number" : "policy " + status.policy}`);
-    const isShort = status.observed.running < status.target;
-    say(outcome, isShort ? `Should have ${plural(status.target, "replica")}, has ${count(status.observed.running)}. ` : `Holds ${plural(status.target, "replica")}. `);
+    const running = status.server ? plural(status.observed.running, "node") : `${count(status.observed.running)} of ${plural(status.target, "replica")}`;
+    say(health, `${running}${warming} · ${status.fixed ? "a fixed number" : "policy " + status.policy}${status.server?.advises ? " · Swell only advises" : ""}`);
+    say(outcome, size(status));
     say(reason, sentence(unbroken(status.explanation.cause)));
     change.hidden = !status.applied;
     say(change, status.applied ? applied(status.applied) : "");
     document.title = name + " · Swell";
     actions.show(status);
-    experiment.show(detail.settings);
+    experiment.show(status.server?.advises ? null : detail.settings);
     list();
     fill(places, status.hosts.length === 0 && h("li", {}, "No replica runs."), ...status.hosts.map((host) => h("li", {}, host)));
     draw();
@@ -373,9 +318,90 @@ export function deployment(name) {
     show,
     end() {
       stack.end();
+      comparison.end();
       notable.end();
     },
   };
+}
+
+/**
+ * @param {ChartStack} stack
+ * @param {boolean} isServer
+ */
+function addCharts(stack, isServer) {
+  const load = stack.add(
+    "Ongoing requests",
+    190,
+    {
+      capacity: { label: isServer ? "nodes can take" : "replicas can take", color: "--capacity", fill: "--capacity", path: "none" },
+      waiting: { label: "waiting", color: "--queue", path: "line", fill: "--queue", downTo: "running" },
+      running: { label: "running", color: "--load", path: "line", fill: "--load-fill" },
+    },
+    { keys: ["running", "waiting", "capacity"] },
+  );
+  const response = stack.add(
+    "Response time, mean",
+    90,
+    {
+      waiting: { label: "waiting", color: "--queue", path: "line", fill: "--queue", downTo: "working" },
+      working: { label: isServer ? "working" : "at a replica", color: "--load", path: "line", fill: "--load-fill" },
+    },
+    { format: duration, steps: TIME_STEPS, keys: ["working", "waiting"] },
+  );
+  const waiting = stack.add(
+    isServer ? "Wait for a thread, connection or CPU" : "Wait for a replica, connection or CPU",
+    90,
+    {
+      p99: { label: "99 % within", color: "--queue", fill: "--bad-fill", downTo: "promised" },
+      promised: { label: "goal", color: "--text", dash: [5, 4], rare: true },
+      p50: { label: "half within", color: "--load" },
+    },
+    {
+      format: duration,
+      steps: TIME_STEPS,
+      keys: ["p50", "p99", "promised"],
+    },
+  );
+  const replicas = stack.add(
+    isServer ? "Nodes" : "Replicas",
+    130,
+    {
+      draining: { label: "draining", color: "--ghost", fill: "--ghost-fill", downTo: "starting" },
+      starting: { label: "starting", color: "--queue", fill: "--queue-fill", downTo: "running" },
+      target: { label: "target", color: "--text", dash: [5, 4], rare: true },
+      running: { label: "running", color: "--good", fill: "--good-fill" },
+      whatIf: { label: "what if", color: "--what-if", rare: true },
+    },
+    {
+      steps: [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 50_000],
+      keys: ["running", "target", "starting", "draining", "whatIf"],
+    },
+  );
+  const slotsEach = stack.add(isServer ? "Running requests of a node" : "Slots of a replica", 70, {
+    slots: { label: isServer ? "full at" : "slots", color: "--text", dash: [5, 4] },
+    busy: { label: isServer ? "running" : "busy", color: "--load", path: "line", fill: "--load-fill" },
+  });
+  const processors = stack.add("CPU", 70, {
+    declared: { label: "declared", color: "--text", dash: [5, 4], rare: true },
+    used: { label: "used", color: "--load", path: "line", fill: "--load-fill" },
+  });
+  const rates = stack.add("Requests per second", 90, {
+    all: { label: "all", color: "--load", path: "line" },
+    late: { label: "late", color: "--queue", path: "line" },
+    failed: { label: "failed", color: "--bad", path: "line" },
+    rejected: { label: "rejected", color: "--ghost", path: "line" },
+  });
+  return { load, response, waiting, replicas, slotsEach, processors, rates };
+}
+
+/** @param {import("./types.js").Status} status */
+function size({ server, observed, target }) {
+  if (server?.advises) {
+    return `${plural(server.nodes, "node runs", "nodes run")}; Swell would run ${count(server.wanted)}. `;
+  }
+  const wanted = plural(target, server ? "node" : "replica");
+  const differs = server ? observed.running !== target : observed.running < target;
+  return differs ? `Should have ${wanted}, has ${count(observed.running)}. ` : `Holds ${wanted}. `;
 }
 
 /** @param {import("./types.js").Decision} decision */

@@ -65,6 +65,11 @@ export function minute(seconds) {
   return minuteFormat.format(seconds * 1000);
 }
 
+/** @param {number} seconds since 1970 */
+export function day(seconds) {
+  return dayFormat.format(seconds * 1000);
+}
+
 /** @param {number} count @param {string} one @param {string} [many] */
 export function plural(count, one, many = one + "s") {
   return whole.format(count) + " " + (count === 1 ? one : many);

@@ -117,3 +117,18 @@ export function playedAt(played, time) {
   }
   return played.changed.replicas.at(next === -1 ? -1 : next - 1) ?? null;
 }
+
+/**
+ * The points of a verdict's plot: the beginning and the end of each step, and null where steps are missing.
+ *
+ * @template {{at: number, seconds: number}} Step
+ * @param {Step[]} timeline
+ */
+export function withGaps(timeline) {
+  const points = timeline.flatMap((step, i) => {
+    const end = step.at / 1000 + step.seconds;
+    const gap = timeline[i + 1]?.at > end * 1000 ? [{ at: end, step: null }] : [];
+    return [{ at: step.at / 1000, step }, { at: end - 0.001, step }, ...gap];
+  });
+  return { at: points.map((point) => point.at), steps: points.map((point) => point.step) };
+}

@@ -8,6 +8,9 @@ import { poolCard } from "./pools.js";
 
 /** @typedef {import("./types.js").ClusterNode} ClusterNode */
 
+/** This resource only marks the nodes of servers, and says nothing about how full they are. */
+const SERVER = "swell-server";
+
 /** Most names of deployments in a row. */
 const MOST_NAMES = 8;
 
@@ -48,6 +51,9 @@ export function nodes() {
   /** @param {import("./types.js").Nodes} message */
   function show({ header, nodes: all, pools, indispensable }) {
     numbers.show(header);
+    if (header.cluster) {
+      body.closest(".nodes")?.classList.toggle("servers", header.cluster.onlyServers);
+    }
     if (!header.away) {
       const present = pools?.pools ?? [];
       poolCards(present.map((pool) => pool.name)).forEach((card, i) => card.update(present[i], header.at));
@@ -93,8 +99,9 @@ function trouble(node) {
  * @param {import("./types.js").Room[]} room
  */
 function inUse(room) {
-  const used = room.filter((each) => each.used > 0);
-  return used.length > 0 ? used : room.slice(0, 1);
+  const amounts = room.filter((each) => each.resource !== SERVER);
+  const used = amounts.filter((each) => each.used > 0);
+  return used.length > 0 ? used : amounts.slice(0, 1);
 }
 
 /**

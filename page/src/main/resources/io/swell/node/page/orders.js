@@ -18,7 +18,8 @@ export function orders(name) {
   let kind = "scale";
 
   const replicas = h("input", { type: "number", min: 0, max: 100_000, step: 1, required: true, inputmode: "numeric" });
-  const replicasLine = h("label", {}, "Replicas", replicas);
+  const unit = h("span");
+  const replicasLine = h("label", {}, unit, replicas);
   const duration = h("select", {}, ...Object.keys(DURATIONS).map((label) => h("option", {}, label)));
   const reason = h("input", { maxlength: 200, placeholder: "optional, for the log" });
   const durationLine = h("label", {}, "For how long", duration);
@@ -52,6 +53,8 @@ export function orders(name) {
     say(go, LABELS[order]);
     replicasLine.hidden = order !== "scale";
     replicas.disabled = order !== "scale";
+    say(unit, status?.server ? "Nodes" : "Replicas");
+    replicas.min = status?.server ? "1" : "0";
     replicas.value = String(status?.target ?? 1);
     durationLine.hidden = order === "resume";
     say(problem, "");
@@ -98,7 +101,8 @@ export function orders(name) {
   /** @param {import("./types.js").Status} latest */
   function show(latest) {
     status = latest;
-    const key = JSON.stringify(latest.order);
+    const scales = !latest.server?.advises;
+    const key = JSON.stringify([latest.order, scales]);
     if (key === drawn) {
       return;
     }
@@ -108,9 +112,9 @@ export function orders(name) {
       buttons,
       held && h("span", { class: "held" }, sentence(held)),
       held && h("button", { class: "main", onclick: resume }, "Resume"),
-      h("button", { onclick: call.open }, "Call …"),
-      h("button", { onclick: () => open("scale") }, "Scale …"),
-      held?.kind !== "paused" && h("button", { onclick: () => open("pause") }, "Pause …"),
+      !latest.server && h("button", { onclick: call.open }, "Call …"),
+      scales && h("button", { onclick: () => open("scale") }, "Scale …"),
+      scales && held?.kind !== "paused" && h("button", { onclick: () => open("pause") }, "Pause …"),
     );
   }
 

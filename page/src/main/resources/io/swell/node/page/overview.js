@@ -9,7 +9,7 @@ import { draw, sparkline } from "./sparkline.js";
 /** @typedef {import("./types.js").Header} Header */
 
 const STATES = {
-  trouble: "Replicas do not work or fit on no node",
+  trouble: "Requests are stuck, or replicas do not work or fit on no node",
   late: "Requests are late, fail, meet a bottleneck, or wait for more replicas than the target",
   held: "Scaled or paused manually",
   scaling: "Scaling",
@@ -33,7 +33,7 @@ const COLUMNS = [
   { name: "Requests/s", key: "rate", right: true, value: (row) => -row.rate },
   { name: "Ongoing", key: "ongoing", right: true, value: (row) => -row.ongoing },
   { name: "Late or failed", key: "late", right: true, value: (row) => -(row.late ?? -1) },
-  { name: "Replicas", key: "replicas", right: true, value: (row) => -row.target },
+  { name: "Size", key: "replicas", right: true, value: (row) => -row.target },
   { name: "Why", key: "why", value: (row) => row.why },
 ];
 
@@ -84,10 +84,14 @@ export function band() {
       set("attention", `${count(cluster.attention)} of ${count(cluster.deployments)}`, "need attention");
       set("rate", number(cluster.rate), "requests/s");
       set("late", percent(cluster.late), "late or failed in 5 min");
-      set("replicas", `${count(cluster.running)} of ${count(cluster.target)}`, "replicas run");
+      if (cluster.onlyServers) {
+        set("replicas", count(cluster.running), cluster.running === 1 ? "node serves" : "nodes serve");
+      } else {
+        set("replicas", `${count(cluster.running)} of ${count(cluster.target)}`, "replicas run");
+      }
       const hour = Math.min(3600, (at - cluster.since) / 1000);
-      set("cost", count(cluster.replicaSeconds), "replica-seconds in " + (hour > 3500 ? "1 h" : duration(hour)));
-      set("nodes", count(cluster.nodes), cluster.nodes === 1 ? "node" : "nodes");
+      set("cost", count(cluster.replicaSeconds), (cluster.onlyServers ? "node" : "replica") + "-seconds in " + (hour > 3500 ? "1 h" : duration(hour)));
+      set("nodes", count(cluster.nodes), cluster.nodes === 1 ? "node in all" : "nodes in all");
     }
   }
 
@@ -399,7 +403,7 @@ function cells(name) {
     ongoing.classList.toggle("bad", row.state === "late" && row.queued > row.ongoing - row.queued);
     say(late, percent(row.late));
     late.classList.toggle("bad", row.state === "late" && (row.late ?? 0) > 0.01);
-    say(replicas, `${count(row.replicas.running)} / ${count(row.target)}`);
+    say(replicas, row.server ? plural(row.replicas.running, "node") : `${count(row.replicas.running)} / ${count(row.target)}`);
     say(why, unbroken(row.summary));
     why.title = row.why;
   }

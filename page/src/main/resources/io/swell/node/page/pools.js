@@ -119,7 +119,7 @@ function chart({ timeline: { stepSeconds, paid, used }, usage }, at) {
   return h(
     "figure",
     {},
-    h("figcaption", {}, key("ghost", "paid"), key("load", "used by replicas"), key("text", "fixed fleet")),
+    h("figcaption", {}, key("ghost", "paid"), key("load", "needed"), key("text", "fixed fleet")),
     h("div", { class: "scale" }, h("span", {}, count(most)), h("span", {}, "0")),
     svg(
       "svg",
@@ -152,8 +152,8 @@ function bill(usage) {
     "table",
     { class: "bill" },
     h("tr", { class: "soft" }, h("th", {}, "Paid for"), h("td", {}, "Node-hours"), isPriced && h("td", {}, "Price"), h("td", {}, "Share")),
-    ...largestFirst.slice(0, MOST_DEPLOYMENTS).map(([name, seconds]) => row("Replicas of " + name, seconds)),
-    rest > 0 && row("Other replicas", rest),
+    ...largestFirst.slice(0, MOST_DEPLOYMENTS).map(([name, seconds]) => row("Deployment " + name, seconds)),
+    rest > 0 && row("Other deployments", rest),
     row("Spare capacity", usage.spare),
     row("Starting", usage.starting),
     row("Draining", usage.draining),

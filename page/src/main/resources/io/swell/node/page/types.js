@@ -29,6 +29,7 @@
  * @property {Order | null} order
  * @property {string} why
  * @property {string} summary the same in short
+ * @property {boolean} server whether its replicas are nodes
  */
 
 /**
@@ -43,6 +44,7 @@
  * @property {number} replicaSeconds
  * @property {number} nodes
  * @property {string[]} poolTroubles
+ * @property {boolean} onlyServers whether all replicas are nodes
  */
 
 /**
@@ -146,7 +148,18 @@
  * @property {Order | null} order
  * @property {Explanation} explanation
  * @property {Decision[]} decisions
+ * @property {Server | null} server
  */
+
+/**
+ * @typedef {object} Server
+ * @property {number} nodes
+ * @property {number} wanted
+ * @property {boolean} advises whether something other than Swell sets the number of nodes
+ * @property {{sentence: string, notes: string[], timeline: VerdictStep[]} | null} verdict
+ */
+
+/** @typedef {{at: number, seconds: number, ran: number, swell: number, late: number, swellLate: number, guessed: number}} VerdictStep */
 
 /** @typedef {(number | null)[]} Column */
 

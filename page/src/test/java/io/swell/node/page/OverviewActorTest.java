@@ -45,7 +45,8 @@ class OverviewActorTest {
     }
 
     private static RowView row(String name, int ongoing) {
-        return new RowView(name, "steady", 0, ongoing, 0, 1, new Observed(1, 0, 0, 0, 0), null, null, "why", "why");
+        return new RowView(
+                name, "steady", 0, ongoing, 0, 1, new Observed(1, 0, 0, 0, 0), null, null, "why", "why", false);
     }
 
     private CompletableFuture<Overview> question() {

@@ -35,6 +35,7 @@ public record HeaderView(long at, @Nullable String away, Controller controller, 
      * @param target replicas that there should be
      * @param replicaSeconds replicas starting, running or draining over the last hour
      * @param poolTroubles why node pools do not get or lose the nodes that they should
+     * @param onlyServers whether all replicas are nodes
      */
     public record Cluster(
             long since,
@@ -46,7 +47,8 @@ public record HeaderView(long at, @Nullable String away, Controller controller, 
             int target,
             double replicaSeconds,
             int nodes,
-            List<String> poolTroubles) {}
+            List<String> poolTroubles,
+            boolean onlyServers) {}
 
     /** The same data, marked as old. */
     public HeaderView away(String why) {

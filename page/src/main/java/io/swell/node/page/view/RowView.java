@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     requests
  * @param why the problem, or else the reason of the present decision
  * @param summary the same in short
+ * @param server whether its replicas are nodes
  */
 public record RowView(
         String name,
@@ -27,7 +28,8 @@ public record RowView(
         @Nullable Double late,
         @Nullable Order order,
         String why,
-        String summary) {
+        String summary,
+        boolean server) {
 
     /** The state of a deployment, most urgent first. */
     public enum State {
@@ -79,10 +81,16 @@ public record RowView(
                 deployment.order(),
                 problem.isEmpty() ? deployment.reason() : problem,
                 problem.isEmpty()
-                        ? warming(deployment.observed().warming())
+                        ? advice(deployment)
+                                + warming(deployment.observed().warming())
                                 + dead(deployment.countDeadJobs())
                                 + deployment.explanation().summary()
-                        : problem);
+                        : problem,
+                deployment.server() != null);
+    }
+
+    private static String advice(DeploymentView deployment) {
+        return deployment.advice().isEmpty() ? "" : deployment.advice() + " · ";
     }
 
     private static String warming(int replicas) {
@@ -109,7 +117,8 @@ public record RowView(
         if (replicas.starting() > 0
                 || replicas.warming() > 0
                 || replicas.draining() > 0
-                || replicas.running() != deployment.target()) {
+                || (replicas.running() != deployment.target()
+                        && deployment.advice().isEmpty())) {
             return State.SCALING;
         }
         return deployment.target() == 0 && deployment.ongoing() == 0 ? State.IDLE : State.STEADY;
