@@ -2,8 +2,10 @@ package io.swell.controller.autoscaling;
 
 import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
+import io.swell.controller.autoscaling.adaptive.Hold;
 import io.swell.controller.autoscaling.adaptive.Interval;
 import io.swell.controller.autoscaling.adaptive.Interval.Pace;
+import io.swell.controller.slots.CallUse;
 import io.swell.controller.slots.Fullness;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.controller.slots.SlotLimit;
@@ -21,26 +23,24 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     private static final long SHORTEST_INTERVAL_MICROS = 200_000;
     private static final long LONGEST_INTERVAL_MICROS = 1_500_000;
 
-    /** Time without load is passed on in steps of this length, up to what the sizing remembers. */
-    private static final double IDLE_STEP_SECONDS = 5;
-
-    private static final double LONGEST_IDLE_SECONDS = 3_600;
+    /** After a time without load, the news are taken to be of the last so many seconds. */
+    private static final double NEWS_SECONDS = 5;
 
     /** The reserve covers what measured slots lack of their reach beyond this share. */
     private static final double NEARLY = 0.8;
 
     /** Replicas for unproven slots stay until their throughput is measured. Their removal then shows whether calls wait for a lock. */
-    private static final long UNPROVEN_HOLD_MICROS = 20_000_000;
+    private final Hold bridging = new Hold(20);
 
-    /** Null outside of a controller. */
-    private @Nullable LoadAccount account;
+    /** Outside of a controller it only has the slots. */
+    private LoadAccount account = new LoadAccount(SlotConfig.fixed(1));
 
+    private boolean isInController;
     private @Nullable AdaptiveSizing sizing;
     private int maxReplicas;
     private int wanted;
     private boolean waitsForNode;
-    private int forUnprovenSlots;
-    private long unprovenUntilMicros;
+    private boolean isBridging;
     private long seenMicros;
     private long seenIntegral;
     private long seenArrivals;
@@ -60,6 +60,9 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
 
     @Override
     public void watch(AutoscalingContext context) {
+        if (!isInController) {
+            account.reconfigure(SlotConfig.fixed(context.slots()));
+        }
         AdaptiveSizing its = sizing;
         boolean hasNewBound = maxReplicas != context.config().maxReplicas();
         maxReplicas = context.config().maxReplicas();
@@ -77,22 +80,18 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
 
     void weighBy(LoadAccount known) {
         account = known;
-    }
-
-    private int unit(AutoscalingContext context) {
-        return account == null ? context.slots() : account.config().first();
+        isInController = true;
     }
 
     void nodeStart(double seconds, boolean isWaiting) {
         waitsForNode = isWaiting;
         if (sizing != null) {
-            sizing.nodeStart(
-                    seconds == 0 && account != null ? account.capacity().startSeconds() : seconds, isWaiting);
+            sizing.nodeStart(seconds == 0 ? account.capacity().startSeconds() : seconds, isWaiting);
         }
     }
 
     int lastingReplicas() {
-        return wanted > sized ? sized : Integer.MAX_VALUE;
+        return isBridging ? sized : Integer.MAX_VALUE;
     }
 
     double burstRate() {
@@ -109,12 +108,10 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
 
     /** The first evaluation only reads where the counters stand. */
     private void begin(AutoscalingContext context) {
-        sizing = sizing(context.config(), unit(context), context.target());
+        sizing = sizing(context.config(), account.config().first(), context.target());
         if (restored != null && sizing.restore(restored)) {
             sizing.continueFrom(context.target());
-            if (account != null) {
-                account.headroom().restore(sizing.restoredHeadroom());
-            }
+            account.headroom().restore(sizing.restoredHeadroom());
         }
         restored = null;
         hasLearned = false;
@@ -133,78 +130,64 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     }
 
     private boolean hasBackgroundWork() {
-        return account != null && account.fullness(0).busyReplicas() > 0.5;
+        return account.fullness(0).busyReplicas() > 0.5;
     }
 
     private void observe(AdaptiveSizing its, AutoscalingContext context) {
         double allowed = context.config().slo().violations();
-        its.configure(waitSeconds(context.config()), allowed, unit(context), maxReplicas);
+        its.configure(waitSeconds(context.config()), allowed, account.config().first(), maxReplicas);
         double seconds = (context.nowMicros() - seenMicros) / 1e6;
-        if (isIdle()) {
-            for (seconds = Math.min(seconds, LONGEST_IDLE_SECONDS);
-                    seconds > IDLE_STEP_SECONDS;
-                    seconds -= IDLE_STEP_SECONDS) {
-                observe(its, new Interval(IDLE_STEP_SECONDS, 0, 0, 0, 0, 0, 0, context.running(), false, 1), allowed);
-            }
+        if (isIdle() && seconds > NEWS_SECONDS) {
+            observe(
+                    its,
+                    new Interval(seconds - NEWS_SECONDS, 0, 0, 0, 0, 0, 0, 1, context.running(), false, Pace.USUAL),
+                    allowed);
+            seconds = NEWS_SECONDS;
         }
         observe(its, interval(context, seconds), allowed);
-        int most = waitsForNode
-                ? Math.min(maxReplicas, context.running() + 1)
-                : maxReplicas; // slots grow sooner than nodes start
-        boolean computes = account != null && account.slowdown() == Slowdown.CPU; // then they would need nodes
-        int forSlots = atProvenSlots(its);
-        forUnprovenSlots = computes ? 0 : Math.min(forUnprovenSlots, context.target());
-        if (forSlots >= forUnprovenSlots || context.nowMicros() >= unprovenUntilMicros) {
-            forUnprovenSlots = forSlots;
-            unprovenUntilMicros = context.nowMicros() + UNPROVEN_HOLD_MICROS;
-        }
-        wanted = Math.max(sized, Math.min(most, forUnprovenSlots));
+        wanted = Math.max(sized, forUnprovenSlots(its, context));
+        isBridging = wanted > sized || (isBridging && context.target() > sized);
         hasLearned = true;
     }
 
     private void observe(AdaptiveSizing its, Interval interval, double allowed) {
         sized = its.observe(interval);
-        if (account != null) {
-            // Late calls are divided between slots and CPUs by where calls wait.
-            // An overload or a full pool says nothing about CPUs.
-            boolean isOverloaded = interval.waiting() > interval.running()
-                    || account.capacity().use().poolSlots() > 0;
-            double forCpu = isOverloaded ? 0 : account.capacity().use().waitingForCpu();
-            double ofCpu = forCpu > 0 ? forCpu / (forCpu + interval.waiting() / interval.weight()) : 0;
-            account.headroom().observe(interval.seconds(), interval.ended(), interval.late(), ofCpu, allowed);
-        }
+        // Late calls are divided between slots and CPUs by where calls wait.
+        // An overload or a full pool says nothing about CPUs.
+        CallUse use = account.capacity().use();
+        double queued = (seenQueued + interval.queued()) / 2;
+        double forCpu = queued > interval.slots() * interval.busy() || use.poolSlots() > 0 ? 0 : use.waitingForCpu();
+        double ofCpu = forCpu > 0 ? forCpu / (forCpu + queued) : 0;
+        account.headroom().observe(interval.seconds(), interval.ended(), interval.late(), ofCpu, allowed);
     }
 
     private Interval interval(AutoscalingContext context, double seconds) {
-        double ongoing = Math.max(0, (context.integralMicros() - seenIntegral) / 1e6 / seconds);
-        double waiting = Math.min(ongoing, (seenQueued + context.liveQueued()) / 2);
-        double calls = ongoing - waiting;
-        Fullness full = account == null ? null : account.fullness(calls);
-        double weight = full == null ? 1 : unit(context) / full.callsPerReplica();
-        if (account != null && account.config().isMeasured()) {
-            calls = Math.min(
-                    calls, (double) account.capacity().present() * context.running()); // more are an error of the means
+        double ongoing = (context.integralMicros() - seenIntegral) / 1e6 / seconds;
+        double calls = Math.max(0, ongoing - (seenQueued + context.liveQueued()) / 2);
+        Fullness full = account.fullness(calls);
+        if (account.config().isMeasured()) { // more are an error of the means
+            calls = Math.min(calls, (double) account.capacity().present() * context.running());
         }
         return new Interval(
                 seconds,
-                weight * waiting,
-                full == null ? calls : unit(context) * full.busyReplicas(),
                 (double) (context.counts().arrivals() - seenArrivals),
                 (double) (context.counts().ends() - seenEnds),
                 (double) (context.counts().lateWaits() - seenLate),
-                weight * context.liveQueued() * (full == null ? 1 : full.curableShare()),
+                context.liveQueued() * full.curableShare(),
+                calls - account.capacity().use().waitingForCpu(),
+                full.busyReplicas(),
+                full.callsPerReplica(),
                 context.running(),
                 context.target() > context.running(),
-                weight,
-                account == null ? calls : calls - account.capacity().use().waitingForCpu(),
-                account == null ? Pace.USUAL : pace(account));
+                pace());
     }
 
-    private static Pace pace(LoadAccount account) {
+    private Pace pace() {
         if (account.isStalled()) {
             return Pace.STALLED;
         }
-        if (account.capacity().limit() == SlotLimit.CONTENTION
+        SlotLimit limit = account.capacity().limit();
+        if ((limit == SlotLimit.CONTENTION || limit == SlotLimit.HEAP)
                 && account.capacity().reach() <= account.config().first()) {
             return Pace.CONTENDED;
         }
@@ -212,13 +195,17 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     }
 
     /** The sizing plans with the slots that a replica can get. But no call must wait for slots that are still untried. */
-    private int atProvenSlots(AdaptiveSizing its) {
-        return account == null
-                        || account.capacity().proven()
-                                >= NEARLY * account.capacity().reach()
+    private int forUnprovenSlots(AdaptiveSizing its, AutoscalingContext context) {
+        int proven = account.capacity().proven();
+        int needed = proven >= NEARLY * account.capacity().reach()
                 ? 0
-                : WholeReplicas.up(
-                        (double) its.concurrency() / account.capacity().proven());
+                : WholeReplicas.up((double) its.concurrency() / proven);
+        bridging.add(needed, context.nowMicros() / 1e6);
+        if (account.slowdown() == Slowdown.CPU) {
+            return 0; // neither slots nor replicas on the same nodes would help
+        }
+        int most = waitsForNode ? context.running() + 1 : Math.max(needed, context.target());
+        return Math.min(bridging.highest(), Math.min(most, maxReplicas));
     }
 
     private static double waitSeconds(AutoscalingConfig config) {
@@ -262,7 +249,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
             return null;
         }
         hasLearned = false;
-        return sizing.save(account == null ? 1 : account.headroom().factor());
+        return sizing.save(account.headroom().factor());
     }
 
     @Override
@@ -288,8 +275,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         if (its == null) {
             return "";
         }
-        return its.sum(account != null && account.config().kind() == SlotConfig.Kind.SERVER ? "node" : "replica")
-                + (wanted > sized && account != null
+        return its.sum(account.config().kind() == SlotConfig.Kind.SERVER ? "node" : "replica")
+                + (wanted > sized
                         ? ", and " + wanted + " until more than "
                                 + account.capacity().proven() + " slots have proved themselves"
                         : "")

@@ -80,6 +80,15 @@ public enum DecisionReason {
         };
     }
 
+    /** Whether the target is kept only since reports are missing or late. */
+    boolean waitsForReports() {
+        return switch (this) {
+            case NO_REPORTS, CONTROLLER_LAGGING, BELOW_HALF_COVERAGE, UNREACHABLE_PROCESS, MISSING_COULD_CHANGE_IT ->
+                true;
+            default -> false;
+        };
+    }
+
     /** Its name in the status and in metrics. */
     public String code() {
         return name().toLowerCase(Locale.ROOT);

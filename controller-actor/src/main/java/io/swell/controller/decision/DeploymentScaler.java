@@ -412,16 +412,26 @@ public final class DeploymentScaler {
         return target;
     }
 
-    /** The replicas that it needs room for. Slots grow sooner than a node starts, so none is launched for a queue that they may clear. */
+    /** The replicas that it needs room for. */
     public ReplicaNeed need() {
-        ReplicaNeed need = latest == null || latest.target() != target
-                ? ReplicaNeed.exactly(target)
-                : ReplicaNeed.of(
-                        latest, target, overrides.rulesAt(latest.atMicros()).bounds(), budget != null);
-        if (account.maySlotsClearQueue()) {
-            return need.atMost(Math.max(1, account.replicas()));
+        if (latest == null || latest.target() != target) {
+            return ReplicaNeed.exactly(target);
         }
-        return account.hasLastingQueue() ? need : need.atMost(Math.max(account.replicas(), policy.lastingReplicas()));
+        int most = Math.max(account.replicas(), worthNodes());
+        ReplicaBounds bounds = overrides.rulesAt(latest.atMicros()).bounds();
+        return latest.reason().waitsForReports()
+                ? ReplicaNeed.exactly(Math.min(target, bounds.clamp(most)))
+                : ReplicaNeed.of(latest, target, bounds, budget != null).atMost(most);
+    }
+
+    /**
+     * The most replicas for which nodes are launched. Slots grow sooner than a node starts, so replicas that only bridge that time get none.
+     * If the slots stop growing and the queue stays, they get nodes one replica at a time.
+     */
+    public int worthNodes() {
+        return account.maySlotsClearQueue()
+                ? 1
+                : Math.max(policy.lastingReplicas(), account.hasLastingQueue() ? account.replicas() + 1 : 0);
     }
 
     /**

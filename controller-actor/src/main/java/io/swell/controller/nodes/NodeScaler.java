@@ -264,9 +264,8 @@ public final class NodeScaler {
         int needed = need(id, limitsOnNodes);
         DeploymentScaler scaler = autoscaler.of(id);
         // Replicas that only bridge the growth of the slots are gone before they could move to a new node.
-        return scaler.account().maySlotsClearQueue()
-                ? Math.min(needed, Math.max(Math.max(1, scaler.need().least()), fleet.running(id) - fleet.outgrown(id)))
-                : needed;
+        int placed = Math.max(scaler.need().least(), fleet.running(id) - fleet.outgrown(id));
+        return Math.min(needed, Math.max(placed, scaler.worthNodes()));
     }
 
     /** The number for an outside scaler of a cluster without pools. It is not 0 while load could go unseen without a node. */

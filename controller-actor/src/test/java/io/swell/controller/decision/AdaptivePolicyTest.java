@@ -108,10 +108,31 @@ class AdaptivePolicyTest {
                     new Counts(30 * second, 5 * second, 0)));
             if (second == 30) {
                 assertThat(state.target()).isGreaterThan(5);
+                assertThat(state.need().replicas()).isOne();
             }
         }
 
         assertThat(state.target()).isEqualTo(2);
+    }
+
+    @Test
+    void replicasForUnprovenSlotsGetNoNodesWhileReportsAreMissing() {
+        DeploymentScaler state = of(deployment().bounds(1, 50)).state();
+        state.account().reconfigure(new SlotConfig(200, SlotConfig.Kind.AUTO, 0));
+        for (long second = 0; second <= 30; second++) {
+            state.decide(new Observation(
+                    second * 1_000_000,
+                    0,
+                    5,
+                    second * 5_000_000,
+                    1,
+                    Coverage.complete(second < 30 ? 1 : 0),
+                    new Counts(30 * second, 5 * second, 0)));
+        }
+
+        assertThat(state.explain().reason()).isEqualTo(DecisionReason.NO_REPORTS);
+        assertThat(state.target()).isGreaterThan(5);
+        assertThat(state.need().replicas()).isOne();
     }
 
     private record Counts(long arrivals, long ends, long lateWaits) implements RequestCounts {}

@@ -196,9 +196,7 @@ class MeasuredSlotsTest {
         OnNodes exact = onNodes(slots + ", autoscaling.share-when-quiet = false", rising, pool);
         OnNodes sharing = onNodes(slots, rising, pool);
 
-        assertThat(sharing.mostNodes())
-                .as("a full pool that no host sees is taken for a lock in each replica")
-                .isBetween(3, 3 * exact.mostNodes());
+        assertThat(sharing.mostNodes()).isBetween(3, exact.mostNodes() + 2);
         assertThat(sharing.calls().violationRate()).isLessThan(exact.calls().violationRate() + 0.02);
     }
 
@@ -258,7 +256,7 @@ class MeasuredSlotsTest {
                 .calls();
 
         assertThat(calls.peakReplicas()).isGreaterThan(2);
-        assertThat(calls.replicaSeconds()).as("in 500 s").isLessThan(3 * 500);
+        assertThat(calls.replicaSeconds()).as("in 500 s").isLessThan(1_200);
     }
 
     @Test

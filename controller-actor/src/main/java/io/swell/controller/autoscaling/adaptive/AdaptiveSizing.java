@@ -18,7 +18,7 @@ import java.util.Objects;
  * reserve    caution × (3 σ + drift)
  *            drift = 10 % × load × √(start / 1 min), less the trend
  *            σ = √(load × cost / (2 window))        the scatter of random arrivals; window = a call's time + 2 slo.wait
- *            caution                                1 at first; falls to 0 while few requests are late ({@link Allowance})
+ *            caution                                1 at first; falls to 0 while few requests are late ({@link Allowance}); 1 behind a lock
  * need       load + trend + queue + reserve, rounded up
  * target     the highest need of 3 min ({@link Hold}), and at least a sudden load that came twice ({@link Waves}), plus 3 σ
  * </pre>
@@ -42,6 +42,9 @@ public final class AdaptiveSizing {
     /** What is over within this time orders no replicas: a pause, a late report, the first requests to a cold JVM. */
     static final double MOMENT_SECONDS = 10;
 
+    /** With a pool's {@code keep-empty} and a drain, nodes are gone about five minutes after their load. */
+    private static final double HOLD_SECONDS = 180;
+
     /** Of {@link #save}. */
     private static final int FORMAT = 5;
 
@@ -50,8 +53,8 @@ public final class AdaptiveSizing {
     private final ColdStart start = new ColdStart();
     private final Allowance allowance = new Allowance();
     private final Waves waves = new Waves(load -> WholeReplicas.up(load + scatter(load)));
-    private final Hold held = new Hold();
-    private final Hold heldCalls = new Hold();
+    private final Hold held = new Hold(HOLD_SECONDS);
+    private final Hold heldCalls = new Hold(HOLD_SECONDS);
 
     private double waitSeconds;
     private double allowedShare;
@@ -100,10 +103,12 @@ public final class AdaptiveSizing {
         now += interval.seconds();
         start.observe(interval, now);
         allowance.observe(interval);
-        cost.observe(interval, slots, window());
-        rate.observe(interval, window(), start.seconds());
-        need = need(interval);
-        boolean isTrickle = cost.hasFewCalls() && interval.waitingNow() <= interval.running();
+        cost.observe(interval, window());
+        // Waits behind a lock are not counted as late.
+        double caution = interval.pace() == Interval.Pace.CONTENDED ? 1 : allowance.caution(allowedShare, now);
+        rate.observe(interval, window(), start.seconds(), caution == 0);
+        need = need(interval, caution);
+        boolean isTrickle = cost.hasFewCalls() && interval.queued() <= interval.slots() * interval.busy();
         int most = !cost.isCold() ? maxReplicas : Math.max(1, isTrickle ? 0 : 2 * interval.replicas());
         held.add(Math.min(most, need.replicas()), now);
         if (!cost.isCold() && !interval.isStalled()) {
@@ -114,18 +119,18 @@ public final class AdaptiveSizing {
         return target();
     }
 
-    private Need need(Interval interval) {
+    private Need need(Interval interval, double caution) {
         double each = cost.replicaSeconds();
         double ofRate = rate.mean() * each;
         double load = Math.max(ofRate, cost.lastingBusy());
         double trend = trend(load, rate.rise() * each);
         double drift = Math.max(0, DRIFT * load * Math.sqrt(start.seconds() / 60) - trend);
-        double reserve = allowance.caution(allowedShare, now) * (scatter(load) + drift);
-        double waiting =
-                interval.isStalled() || interval.waitingNow() == 0 ? 0 : interval.waitingNow() / interval.weight();
+        double reserve = caution * (scatter(load) + drift);
+        double waiting = interval.isStalled() ? 0 : interval.queued();
         double toDrain =
-                Math.min(interval.waitingNow() / slots, waiting * each / Math.max(MOMENT_SECONDS, start.seconds()));
-        double spare = interval.replicas() - load - trend - reserve;
+                Math.min(waiting / interval.slots(), waiting * each / Math.max(MOMENT_SECONDS, start.knownSeconds()));
+        // Replicas beyond its own target only bridge a time, and must not be held.
+        double spare = Math.min(interval.replicas(), target()) - load - trend - reserve;
         boolean isLate = waiting > 0 && (lateSeconds > 0 || interval.late() > 0);
         lateSeconds = isLate ? lateSeconds + interval.seconds() : 0;
         meanWaiting += (waiting - meanWaiting) * Math.min(1, 2 * interval.seconds() / MOMENT_SECONDS);

@@ -9,6 +9,9 @@ final class ArrivalRate {
     /** So many standard deviations may be chance. */
     private static final double CHANCE = 2;
 
+    /** A jump by chance is held for minutes, and so is a reserve of its own. So many times the deviations make such jumps rare. */
+    private static final double CALM_DOUBT = 2;
+
     private double age;
     private double present;
     private double mean;
@@ -18,19 +21,23 @@ final class ArrivalRate {
     private double missingSeconds;
     private double beforePause;
 
-    /** @param window seconds over which the present rate is taken */
-    void observe(Interval interval, double window, double startSeconds) {
+    /**
+     * @param window seconds over which the present rate is taken
+     * @param isCalm whether the load needs no reserve
+     */
+    void observe(Interval interval, double window, double startSeconds, boolean isCalm) {
         double seconds = interval.seconds();
         age += seconds;
         double rate = (interval.arrivals() - delayed(interval)) / seconds;
         present += (rate - present) * weight(seconds, window);
         mean += (rate - mean) * weight(seconds, Math.max(window, MEAN_SECONDS));
-        double chance = chance(Math.max(mean, present), window);
+        double doubt = isCalm ? CALM_DOUBT : 1;
+        double chance = doubt * chance(Math.max(mean, present), window);
         mean = Math.max(present - chance, Math.min(present + chance, mean));
         double past = Math.max(TREND_SECONDS, startSeconds); // a trend is continued for no longer than it was seen
         earlier += (mean - earlier) * weight(seconds, past);
 
-        rise = Math.max(0, mean - earlier - chance(mean, past)) * (startSeconds / past + 0.5);
+        rise = Math.max(0, mean - earlier - doubt * chance(mean, past)) * (startSeconds / past + 0.5);
     }
 
     /** The arrivals that only make up for those that were just missing. A paused JVM or a late report is no burst. */
@@ -43,7 +50,9 @@ final class ArrivalRate {
         }
         double expected = beforePause * interval.seconds();
         double before = missing;
-        if (missing > 0 || interval.arrivals() < expected - CHANCE * Math.sqrt(expected)) {
+        boolean isPause = interval.seconds() < AdaptiveSizing.MOMENT_SECONDS
+                && interval.arrivals() < expected - CHANCE * Math.sqrt(expected);
+        if (missing > 0 || isPause) {
             missing = Math.max(0, missing + expected - interval.arrivals());
         }
         return Math.max(0, before - missing);

@@ -33,9 +33,10 @@ final class CallCost {
 
     private Sums usual = Sums.NONE;
     private Sums latest = Sums.NONE;
+    private Sums whenFull = Sums.NONE;
     private double callsBefore;
 
-    /** Behind a lock or a pool, a replica is full long before its slots are. Only the highest cost tells what it can take. */
+    /** Behind a lock or a pool, a replica is full long before its slots are. Only the cost during the last queue tells what it can take. */
     private double contended;
 
     private double measuredSeconds;
@@ -45,10 +46,9 @@ final class CallCost {
     private double meanEnded;
     private double lastingBusy;
 
-    void observe(Interval interval, int slots, double window) {
+    void observe(Interval interval, double window) {
         double seconds = interval.seconds();
-        double busy = interval.running() / slots;
-
+        double busy = interval.busy();
         if (interval.isStalled()) {
             return;
         }
@@ -66,23 +66,28 @@ final class CallCost {
         boolean isOverdue =
                 interval.ended() == 0 && !hasFewCalls() && interval.calls() * seconds > FEW_CALLS * callSeconds();
         if (hasCalls && !isOverdue) {
-            learn(interval, busy, window);
+            learn(interval, window);
         }
-        // The mean may be from before the slots were cut.
-        double atPresentSlots = Math.max(usual.cost(), callSeconds() * interval.weight() / slots);
-        double highest = Math.max(atPresentSlots, contended * (1 - seconds / CONTENTION_MEMORY_SECONDS));
-        // At worst, a replica serves one call at a time.
-        contended = interval.pace() == Pace.CONTENDED ? Math.min(highest, callSeconds()) : 0;
+        boolean isContended = interval.pace() == Pace.CONTENDED;
+        whenFull = isContended ? whenFull : Sums.NONE;
+        contended = isContended ? contended * Math.exp(-seconds / CONTENTION_MEMORY_SECONDS) : 0;
     }
 
-    private void learn(Interval interval, double busy, double window) {
+    private void learn(Interval interval, double window) {
         double seconds = interval.seconds();
         double ended = interval.ended() + (interval.calls() - callsBefore) / 2; // one that has only begun counts half
-        Sums more = new Sums(busy * seconds, interval.calls() * seconds, ended);
+        Sums more = new Sums(interval.busy() * seconds, interval.calls() * seconds, ended);
         callsBefore = interval.calls();
         latest = latest.plus(more, 0);
+        if (interval.queued() > 0 && interval.busy() > 0.9 * interval.replicas()) {
+            whenFull = whenFull.plus(more, Math.min(seconds / window, interval.ended() / (2 * FEW_CALLS)));
+            // A stall begins with a growing queue too. Then the cost rises only with the usual time of a call.
+            double most =
+                    interval.ended() < 0.8 * interval.arrivals() ? callSeconds() / interval.slots() : callSeconds();
+            contended = Math.min(whenFull.cost(), Math.max(contended, most));
+        }
         // Only until a replica is on its way: calls that have become dearer may be the beginning of a stall.
-        dearerSeconds = interval.waitingNow() > 0 && !interval.isStarting() && latest.cost() > 2 * usual.cost()
+        dearerSeconds = interval.queued() > 0 && !interval.isStarting() && latest.cost() > 2 * usual.cost()
                 ? dearerSeconds + seconds
                 : 0;
         double lasting = window + AdaptiveSizing.MOMENT_SECONDS / 2;
@@ -105,8 +110,9 @@ final class CallCost {
         return usual.ended < FEW_CALLS;
     }
 
+    /** At worst, a contended replica serves one call at a time. */
     double replicaSeconds() {
-        return Math.max(usual.cost(), contended);
+        return Math.max(usual.cost(), Math.min(contended, callSeconds()));
     }
 
     double callSeconds() {

@@ -6,15 +6,19 @@ package io.swell.controller.autoscaling.adaptive;
  */
 final class ColdStart {
 
-    /** Assumed until one was measured. */
-    private static final double ASSUMED_SECONDS = 12;
+    /** Assumed until one was measured. Too long costs some reserve, while too short makes the first rise late. */
+    private static final double ASSUMED_SECONDS = 60;
 
     /** A longer time counts as this one, since it may have been a wait for capacity on a host or in a budget. */
     private static final double LONGEST_SECONDS = 300;
 
+    /** Stands for no measurement in a saved state. */
+    private static final double SAVED_UNKNOWN = 12;
+
     private static final double NOT_MEASURING = -1;
 
-    private double seconds = ASSUMED_SECONDS;
+    /** 0 until it is measured. */
+    private double seconds;
 
     private double nodeSeconds;
     private double orderedAt = NOT_MEASURING;
@@ -27,7 +31,7 @@ final class ColdStart {
                     now - interval.seconds(); // at the previous evaluation, so a start may be over before it is seen
         }
         if (orderedAt != NOT_MEASURING && interval.replicas() > replicas) {
-            seconds = Math.min(LONGEST_SECONDS, now - orderedAt - interval.seconds() / 2);
+            seconds = now - orderedAt - interval.seconds() / 2;
             orderedAt = NOT_MEASURING;
         }
         replicas = interval.replicas();
@@ -43,20 +47,24 @@ final class ColdStart {
     }
 
     double seconds() {
-        return Math.min(
-                LONGEST_SECONDS, seconds == ASSUMED_SECONDS && nodeSeconds > 0 ? nodeSeconds : seconds + nodeSeconds);
+        return knownSeconds() > 0 ? knownSeconds() : ASSUMED_SECONDS;
+    }
+
+    /** Without any assumption. */
+    double knownSeconds() {
+        return Math.min(LONGEST_SECONDS, seconds + nodeSeconds);
     }
 
     String words() {
-        String starts = seconds == ASSUMED_SECONDS ? "a replica is assumed to start" : "a replica starts";
+        String starts = seconds == 0 ? "a replica is assumed to start" : "a replica starts";
         return (nodeSeconds > 0 ? "a node starts" : starts) + " in " + Math.max(1, Math.round(seconds())) + " s";
     }
 
     double replicaSeconds() {
-        return seconds;
+        return seconds == 0 ? SAVED_UNKNOWN : seconds;
     }
 
     void restore(double measuredSeconds) {
-        seconds = Math.min(LONGEST_SECONDS, measuredSeconds);
+        seconds = measuredSeconds == SAVED_UNKNOWN ? 0 : measuredSeconds;
     }
 }

@@ -5,30 +5,28 @@ package io.swell.controller.autoscaling.adaptive;
  * it comes from a counter that was reset.
  *
  * @param seconds length of the interval, more than 0
- * @param waiting slots for the requests that waited, on average
- * @param running slots that were busy, on average; a full CPU counts like full slots
  * @param late requests that waited longer than {@code slo.wait}
- * @param waitingNow slots for the requests that wait at the end of the interval
- * @param replicas replicas that serve at the end of the interval
- * @param isStarting whether further replicas are starting
- * @param weight slots that a request takes
+ * @param queued requests that wait at the end of the interval, and that more replicas would help
  * @param calls requests that ran, on average
+ * @param busy replicas whose slots or CPU they filled
+ * @param slots running requests that fill a replica
+ * @param replicas that serve at the end of the interval
+ * @param isStarting whether further replicas are starting
  */
 public record Interval(
         double seconds,
-        double waiting,
-        double running,
         double arrivals,
         double ended,
         double late,
-        double waitingNow,
+        double queued,
+        double calls,
+        double busy,
+        double slots,
         int replicas,
         boolean isStarting,
-        double weight,
-        double calls,
         Pace pace) {
 
-    /** Why calls do not take their usual time. Contended calls wait for each other inside a replica, even at its fewest slots. */
+    /** Why calls do not take their usual time. Contended calls compete for a lock, a pool or the heap of a replica, even at its fewest slots. */
     public enum Pace {
         USUAL,
         STALLED,
@@ -40,40 +38,12 @@ public record Interval(
         if (!(seconds > 0)) {
             throw new IllegalArgumentException("seconds must be more than 0, was: " + seconds);
         }
-        waiting = countable(waiting);
-        running = countable(running);
         arrivals = countable(arrivals);
         ended = countable(ended);
         late = countable(late);
-        waitingNow = countable(waitingNow);
+        queued = countable(queued);
         calls = countable(calls);
-    }
-
-    /** Only requests fill the slots. */
-    public Interval(
-            double seconds,
-            double waiting,
-            double running,
-            double arrivals,
-            double ended,
-            double late,
-            double waitingNow,
-            int replicas,
-            boolean isStarting,
-            double weight) {
-        this(
-                seconds,
-                waiting,
-                running,
-                arrivals,
-                ended,
-                late,
-                waitingNow,
-                replicas,
-                isStarting,
-                weight,
-                running / weight,
-                Pace.USUAL);
+        busy = countable(busy);
     }
 
     boolean isStalled() {

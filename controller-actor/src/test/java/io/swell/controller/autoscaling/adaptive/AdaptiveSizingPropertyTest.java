@@ -35,9 +35,10 @@ class AdaptiveSizingPropertyTest {
                     any(random),
                     any(random),
                     any(random),
+                    1 + random.nextInt(20),
                     (int) any(random),
                     random.nextBoolean(),
-                    1));
+                    List.of(Interval.Pace.values()).get(random.nextInt(4))));
             assertThat(target).as("interval %d", i).isBetween(1, MOST);
         }
         assertThat(sizing.sum("replica") + sizing.background())

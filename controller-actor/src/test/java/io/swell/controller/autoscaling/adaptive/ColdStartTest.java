@@ -11,10 +11,10 @@ class ColdStartTest {
     private double now;
 
     @Test
-    void isTwelveSecondsUntilAStartWasMeasured() {
+    void isAMinuteUntilAStartWasMeasured() {
         see(100, 2, 0);
 
-        assertThat(coldStart.seconds()).isEqualTo(12);
+        assertThat(coldStart.seconds()).isEqualTo(60);
     }
 
     @Test
@@ -41,7 +41,7 @@ class ColdStartTest {
     void anOrderFromBeforeTheFirstIntervalIsNotMeasured() {
         see(30, 2, 1);
         see(1, 3, 0);
-        assertThat(coldStart.seconds()).isEqualTo(12);
+        assertThat(coldStart.seconds()).isEqualTo(60);
 
         see(30, 3, 1);
         see(1, 4, 0);
@@ -88,7 +88,7 @@ class ColdStartTest {
     private void see(double seconds, int running, int starting) {
         for (double t = 0; t < seconds; t += 0.5) {
             now += 0.5;
-            coldStart.observe(new Interval(0.5, 0, 0, 0, 0, 0, 0, running, starting > 0, 1), now);
+            coldStart.observe(new Interval(0.5, 0, 0, 0, 0, 0, 0, 1, running, starting > 0, Interval.Pace.USUAL), now);
         }
     }
 }

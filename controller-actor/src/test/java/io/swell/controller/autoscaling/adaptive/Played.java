@@ -29,7 +29,6 @@ final class Played {
     private final Deque<Double> readyAt = new ArrayDeque<>();
     private int running;
     private double now;
-    private double queuedSum;
     private double runningSum;
     private int came;
     private int ended;
@@ -77,7 +76,6 @@ final class Played {
             late += now - waiting.poll() > promisedSeconds ? 1 : 0;
             ends.add(now - Math.log(1 - random.nextDouble()));
         }
-        queuedSum += waiting.size();
         runningSum += ends.size();
         replicaSeconds += STEP * (running + readyAt.size());
     }
@@ -85,17 +83,17 @@ final class Played {
     private void evaluate() {
         int target = sizing.observe(new Interval(
                 STEPS_PER_INTERVAL * STEP,
-                queuedSum / STEPS_PER_INTERVAL,
-                runningSum / STEPS_PER_INTERVAL,
                 came,
                 ended,
                 late - lateBefore,
                 waiting.size(),
+                runningSum / STEPS_PER_INTERVAL,
+                runningSum / STEPS_PER_INTERVAL / slots,
+                slots,
                 running,
                 !readyAt.isEmpty(),
-                1));
+                Interval.Pace.USUAL));
         lateBefore = late;
-        queuedSum = 0;
         runningSum = 0;
         came = 0;
         ended = 0;

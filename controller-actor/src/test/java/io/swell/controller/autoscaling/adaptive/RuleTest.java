@@ -24,7 +24,7 @@ class RuleTest {
         int highest = 0;
         for (int second = 0; second < seconds; second++) {
             target = sizing.observe(new Interval(
-                    1, waiting, running, arrivals, ended, lateShare * ended, waiting, target, false, 1, running, pace));
+                    1, arrivals, ended, lateShare * ended, waiting, running, running / 10, 10, target, false, pace));
             highest = Math.max(highest, target);
         }
         return highest;
@@ -146,9 +146,15 @@ class RuleTest {
     }
 
     @Test
-    void contendedCallsKeepTheCostThatTheyHadWhenReplicasWereFull() {
+    void contendedCallsKeepTheCostThatTheyHadWhenReplicasWereLastFull() {
         pace = Pace.CONTENDED;
-        see(120, 100, 100, 40, 0);
+        for (double replicas : new double[] {8, 4}) {
+            for (int second = 0; second < 60; second++) {
+                target = (int) replicas;
+                see(1, 100, 100, 10 * replicas, 5);
+            }
+        }
+        see(30, 100, 100, 0.5, 0); // calls fail instantly
 
         see(600, 100, 100, 10, 0);
         assertThat(target).isEqualTo(5);
@@ -156,6 +162,14 @@ class RuleTest {
         pace = Pace.USUAL;
         see(200, 100, 100, 10, 0);
         assertThat(target).isEqualTo(2);
+    }
+
+    @Test
+    void chanceKeepsNoReplicasForALoadThatNeedsNoReserve() {
+        load(6 * 3_600, 9.5);
+
+        assertThat(see(1, 525, 525, 105, 0)).isEqualTo(10);
+        assertThat(load(2, 12)).isGreaterThan(10);
     }
 
     @Test
