@@ -15,13 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.LongFunction;
+import java.util.function.BiFunction;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Plays drawn services and servers with {@code max-ongoing-requests = auto}, and gives each a bad minute when its policy is a minute old, and
@@ -36,12 +36,20 @@ class DrawnIncidentsTest {
     /** Share of the calls. */
     private static final double TOLERANCE = 0.01;
 
-    /**
-     * The seeds of services that miss an expectation, mostly since the policy removes a replica that an unseen lock, pool or quota needs.
-     * They are printed, and fail the test only with {@code -Dfirst}.
-     */
-    private static final Map<Age, Set<Long>> KNOWN_MISSES =
-            Map.of(Age.MINUTE, Set.of(33L, 57L, 78L), Age.DAY, Set.of(46L, 53L, 70L, 73L));
+    private static final double RECOVERY_SECONDS = 120;
+
+    /** A story of a day takes ten times as long as one of a minute, so only the profile {@code release} plays all of them. */
+    private static final int DAYS_FOR_ONE_PLAYED = Boolean.getBoolean("tests.release") ? 1 : 5;
+
+    /** The stories in which a known limit makes more calls late, each with its own tolerance. */
+    private static final Map<Story, Double> LATER_BY = Map.of(
+            // An unseen pool of 12 is 70 % full. Its waits neither fill the slots nor count as late.
+            Story.ofService(57, Age.MINUTE), 0.03,
+            // The calm day repeats the reports of two replicas, also while one runs. So the policy has no reserve left.
+            Story.ofService(46, Age.DAY), 0.2);
+
+    /** The same for failed calls. The calm day has let one replica seem to serve more calls than its quota allows. */
+    private static final Map<Story, Double> MORE_FAILED_BY = Map.of(Story.ofService(53, Age.DAY), 0.02);
 
     private static PrintWriter transcript;
 
@@ -59,17 +67,31 @@ class DrawnIncidentsTest {
     @ParameterizedTest
     @EnumSource
     void autoFailsNoMoreCallsThanFiveSlotsAndIsBackToNormalAfterTwoMinutes(Age age) {
-        check(80, seed -> Story.ofService(seed, age), (story, auto, expect) -> {
+        check(80, age, Story::ofService, DrawnIncidentsTest::expectNoWorseThanFiveSlots);
+    }
+
+    /** A single slot, a quota, and two shared pools: replicas are full although the load seems to need fewer. */
+    @ParameterizedTest
+    @ValueSource(longs = {46, 53, 70, 73})
+    void theSameHoldsAtTheLimitsThatAreHardestToSee(long seed) {
+        assertThat(misses(Story.ofService(seed, Age.DAY), DrawnIncidentsTest::expectNoWorseThanFiveSlots))
+                .isEmpty();
+    }
+
+    private static void expectNoWorseThanFiveSlots(Story story, PlayedStory auto, SoftAssertions expect) {
+        if (auto.failedShare(0) >= TOLERANCE || !isFlawlessLater(story, auto)) {
             PlayedStory five = play(story, "5");
-            expect.assertThat(auto.failedShare(0)).as("failed").isLessThan(five.failedShare(0) + TOLERANCE);
+            expect.assertThat(auto.failedShare(0))
+                    .as("failed")
+                    .isLessThan(five.failedShare(0) + MORE_FAILED_BY.getOrDefault(story, TOLERANCE));
             expectRecovery(story, auto, five, expect);
-        });
+        }
     }
 
     @ParameterizedTest
     @EnumSource
     void aServerGetsTheNodesThatHelpAndIsBackToNormalAfterTwoMinutes(Age age) {
-        check(20, seed -> Story.ofServer(seed, age), (story, server, expect) -> {
+        check(20, age, Story::ofServer, (story, server, expect) -> {
             double at = story.incidentAt();
             int before = server.mostNodes(at, at);
             double slowedCalls = Story.SLOWER * story.rate() * story.waitSeconds();
@@ -86,7 +108,7 @@ class DrawnIncidentsTest {
     @ParameterizedTest
     @EnumSource
     void aLeakOfConnectionsGetsOneNodeAtMost(Age age) {
-        check(10, seed -> Story.ofLeak(seed, age), (story, leaking, expect) -> expect.assertThat(
+        check(10, age, Story::ofLeak, (story, leaking, expect) -> expect.assertThat(
                         leaking.failedShare(story.incidentAt()))
                 .as("failed in the leak")
                 .isGreaterThan(0.1));
@@ -96,17 +118,27 @@ class DrawnIncidentsTest {
         void check(Story story, PlayedStory played, SoftAssertions expect);
     }
 
-    /** Checks these expectations, and what holds for every story. It names all stories that fail. */
-    private static void check(int seeds, LongFunction<Story> stories, Expectations own) {
+    /** Names all stories that fail. */
+    private static void check(int seeds, Age age, BiFunction<Long, Age, Story> stories, Expectations own) {
         List<String> failures = new ArrayList<>();
-        Seeds.check(Long.getLong("first", 1), seeds, seed -> {
-            Story story = stories.apply(seed);
-            PlayedStory played = play(story, "auto");
-            PlayedStory normal = story.incident() == Incident.NONE ? played : play(story.withoutIncident(), "auto");
-            SoftAssertions expect = new SoftAssertions();
-            own.check(story, played, expect);
+        Seeds.check(
+                Long.getLong("first", 1),
+                age == Age.DAY ? seeds / DAYS_FOR_ONE_PLAYED : seeds,
+                seed -> failures.addAll(misses(stories.apply(seed, age), own)));
+        assertThat(failures).withFailMessage("%s", String.join("\n", failures)).isEmpty();
+    }
+
+    /** Checks these expectations, and what holds for every story. */
+    private static List<String> misses(Story story, Expectations own) {
+        PlayedStory played = play(story, "auto");
+        SoftAssertions expect = new SoftAssertions();
+        own.check(story, played, expect);
+        boolean answersNothing =
+                Set.of(Incident.STALL, Incident.OUTAGE, Incident.LEAK).contains(story.incident());
+        if (answersNothing || (story.incident() != Incident.NONE && !isFlawlessLater(story, played))) {
+            PlayedStory normal = play(story.withoutIncident(), "auto");
             expectRecovery(story, played, normal, expect);
-            if (Set.of(Incident.STALL, Incident.OUTAGE, Incident.LEAK).contains(story.incident())) {
+            if (answersNothing) {
                 expect.assertThat(played.mostNodes(story.incidentAt(), story.incidentEnd()))
                         .as("nodes while nothing is answered")
                         .isLessThanOrEqualTo(normal.mostNodes(story.incidentAt(), story.incidentEnd()) + 1);
@@ -114,23 +146,26 @@ class DrawnIncidentsTest {
                         .as("nodes for catching up")
                         .isLessThanOrEqualTo(2 * normal.mostNodes(story.incidentAt(), story.seconds()) + 1);
             }
-            boolean isKnown = System.getProperty("first") == null
-                    && story.equals(Story.ofService(seed, story.age()))
-                    && KNOWN_MISSES.getOrDefault(story.age(), Set.of()).contains(seed);
-            Consumer<String> report = isKnown ? miss -> System.out.println("known miss: " + miss) : failures::add;
-            expect.errorsCollected()
-                    .forEach(error -> report.accept(
-                            story + ": " + String.valueOf(error.getMessage()).replaceAll("\\s+", " ")));
-        });
-        assertThat(failures).withFailMessage("%s", String.join("\n", failures)).isEmpty();
+        }
+        return expect.errorsCollected().stream()
+                .map(error -> story + ": " + String.valueOf(error.getMessage()).replaceAll("\\s+", " "))
+                .toList();
+    }
+
+    /** No control can then be better by the tolerance, so none is played. */
+    private static boolean isFlawlessLater(Story story, PlayedStory played) {
+        double later = story.incidentEnd() + RECOVERY_SECONDS;
+        return played.failedShare(later) < TOLERANCE && played.lateShare(later) < TOLERANCE;
     }
 
     private static void expectRecovery(Story story, PlayedStory played, PlayedStory control, SoftAssertions expect) {
-        double later = story.incidentEnd() + 120;
+        double later = story.incidentEnd() + RECOVERY_SECONDS;
         expect.assertThat(played.failedShare(later))
                 .as("failed later")
                 .isLessThan(control.failedShare(later) + TOLERANCE);
-        expect.assertThat(played.lateShare(later)).as("late later").isLessThan(control.lateShare(later) + TOLERANCE);
+        expect.assertThat(played.lateShare(later))
+                .as("late later")
+                .isLessThan(control.lateShare(later) + LATER_BY.getOrDefault(story, TOLERANCE));
     }
 
     private static PlayedStory play(Story story, String slots) {
