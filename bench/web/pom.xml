@@ -38,24 +38,21 @@
   <profiles>
     <profile>
       <id>swell</id>
-      <properties>
-        <swell.version>0.7.0-SNAPSHOT</swell.version>
-      </properties>
       <dependencies>
         <dependency>
           <groupId>io.swell</groupId>
           <artifactId>swell-spring-boot-starter</artifactId>
-          <version>${swell.version}</version>
+          <version>0.7.0-SNAPSHOT</version>
         </dependency>
         <dependency>
           <groupId>io.swell</groupId>
           <artifactId>swell-kubernetes</artifactId>
-          <version>${swell.version}</version>
+          <version>0.7.0-SNAPSHOT</version>
         </dependency>
         <dependency>
           <groupId>io.swell</groupId>
           <artifactId>swell-page</artifactId>
-          <version>${swell.version}</version>
+          <version>0.7.0-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>

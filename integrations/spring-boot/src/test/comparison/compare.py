@@ -186,6 +186,8 @@ def serve(setup, side, name, *arguments):
         if setup.has_actuator and not wait(lambda: ask(port, "/actuator/health").status == 200, 120):
             sys.exit(f"{shop.log()}\n{setup.name} does not become healthy")
         facts = dict(responses(port))
+        if name == "with" and not shop.await_line("management listens", 300):
+            sys.exit(f"{shop.log()}\n{setup.name} starts no node")
         facts["WebSockets"] = collections.Counter(web_socket(port) for _ in range(100))
         if setup.has_actuator:
             facts.update(probes(port, management if name == "with" else None))
