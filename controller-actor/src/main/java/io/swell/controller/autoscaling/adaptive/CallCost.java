@@ -98,7 +98,9 @@ final class CallCost {
             usual = usual.plus(more, faded);
         }
         // The calls of a cold or nearly idle JVM must not be multiplied by the rate of a wave.
-        usual = latest.ended > FEW_CALLS && 2 * latest.cost() < usual.cost() ? latest : usual;
+        // But while a further replica warms up, the latest cost lacks an estimated share.
+        boolean isEstimate = interval.pace() == Pace.WARMING && interval.replicas() > 1 && !isCold();
+        usual = !isEstimate && latest.ended > FEW_CALLS && 2 * latest.cost() < usual.cost() ? latest : usual;
     }
 
     /** Whether it knows only the first calls, which load classes and open connections. */

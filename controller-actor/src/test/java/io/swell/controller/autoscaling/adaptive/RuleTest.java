@@ -115,6 +115,16 @@ class RuleTest {
     }
 
     @Test
+    void theDiscountForAWarmUpDoesNotLowerTheCost() {
+        load(600, 1.6);
+        pace = Pace.WARMING;
+
+        see(20, 80, 80, 4, 0);
+
+        assertThat(sizing.sum("node")).startsWith("80 requests a second fill 1.6 nodes");
+    }
+
+    @Test
     void aStallAddsNothing() {
         load(600, 0.5);
         pace = Pace.STALLED;
