@@ -35,7 +35,7 @@ import java.util.Set;
 /**
  * Runs one bench and prints its results. Arguments:
  * {@code NAME [--quick] [--json FILE] [--markdown FILE] [--shared DIR] [--first N] [--beside DIR]
- * [--server NAME] [--only NAMES] [--minutes N] [--data DIR] [--days N] [--callers N]}.
+ * [--server NAME] [--only NAMES] [--minutes N] [--data DIR] [--days N] [--callers N] [--deployments N] [--jvms N]}.
  *
  * <p>Exit code 1 if the figures cannot be valid or cannot be written, 2 for wrong arguments. A figure that misses its
  * limit is a result, not an error.
@@ -53,6 +53,8 @@ public final class BenchMain {
             "--minutes",
             "--data",
             "--days",
+            "--deployments",
+            "--jvms",
             "--callers");
     private static final Map<String, Bench> BENCHES = benches();
 

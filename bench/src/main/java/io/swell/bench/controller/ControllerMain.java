@@ -13,8 +13,11 @@ import io.swell.Swell;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.jvm.ChildCommands;
 import io.swell.bench.naive.NaiveSink;
+import io.swell.bench.sender.FleetPlan;
 import io.swell.controller.EmulatedMembers;
+import io.swell.controller.LocalController;
 import io.swell.controller.history.HistoryActor;
+import io.swell.controller.status.ClusterMetrics;
 import io.swell.node.NodeMain;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ClusterStatus;
@@ -69,6 +72,7 @@ public final class ControllerMain {
                 .on("gone", arguments1 -> main.each(arguments1, main::gone))
                 .on("unreachable", arguments1 -> main.each(arguments1, main::unreachable))
                 .on("status", ignored -> main.status())
+                .on("scrape", ignored -> main.scrapeRegularly())
                 .on("handles", ignored -> main.handles())
                 .on("taken", main::taken)
                 .on("admitAtBegin", main::admitAtBegin)
@@ -92,6 +96,7 @@ public final class ControllerMain {
     }
 
     private Map<String, ?> admit(ActorRef<ControllerCommand> controller, JsonNode arguments) {
+        FleetPlan.Machines.launch();
         boolean reports = arguments.get("reports").asBoolean();
         boolean hosts = arguments.get("hosts").asBoolean();
         return each(arguments, process -> EmulatedMembers.joined(controller, process, reports, hosts));
@@ -161,6 +166,16 @@ public final class ControllerMain {
         return Map.of(
                 "handles",
                 page.status().processes().stream().mapToLong(p -> p.handles()).sum());
+    }
+
+    /** Asks the controller for its metrics as often as Prometheus usually does. */
+    private Map<String, ?> scrapeRegularly() {
+        Runnable scrape = () -> LocalController.get(system)
+                .running()
+                .ifPresent(controller -> controller.tell(new ClusterMetrics.GetMetrics(system.ignoreRef())));
+        system.scheduler()
+                .scheduleAtFixedRate(Duration.ZERO, Duration.ofSeconds(15), scrape, system.executionContext());
+        return Map.of();
     }
 
     private Map<String, ?> members() {

@@ -9,6 +9,7 @@ import io.swell.bench.Rig;
 import io.swell.bench.Rig.Measured;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
+import io.swell.bench.sender.FleetPlan;
 import io.swell.cli.text.TextTable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,24 +19,16 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Measures a controller with 200 emulated processes and 2,000 deployments in each: under steady load, with ten times
+ * Measures the controller of a {@link FleetPlan}: while all deployments start, under steady load, with ten times
  * the reports, after the loss of a process, and after a fail-over to another node.
  */
 public final class Fleet implements Bench {
 
-    private static final int PROCESSES = 200;
-    private static final int DEPLOYMENTS = 2_000;
     private static final int SLEEPERS = 100;
     private static final long INTERVAL_MICROS = 1_000_000;
     private static final int CONTROLLER_HEAP_MEBIBYTES = 2_048;
     private static final int SENDER_HEAP_MEBIBYTES = 4_096;
     private static final double MEBIBYTE = 1024 * 1024;
-
-    /**
-     * Replicas that the load of each deployment needs: 200 handles have 2.5 requests each on average, so 500, and ten
-     * replicas serve 478 to 530.
-     */
-    private static final int REPLICAS_EACH = 10;
 
     private final BenchReport report = new BenchReport("fleet");
     private final List<String> findings = new ArrayList<>();
@@ -51,46 +44,66 @@ public final class Fleet implements Bench {
 
     @Override
     public String question() {
-        return "can a controller cope with 400,000 handles? 200 processes, 2,000 deployments, 20,000 replicas";
+        return "what does the controller need for thousands of services, workers and servers in a pool?";
     }
 
     @Override
     public BenchReport run(BenchMain.Call call) {
-        try (Rig rig = new Rig(configuration(), CONTROLLER_HEAP_MEBIBYTES, SENDER_HEAP_MEBIBYTES, "")) {
-            begin(rig, call.quick());
+        FleetPlan plan = new FleetPlan(call.number("--deployments", 2_000), call.number("--jvms", 200));
+        try (Rig rig = new Rig(configuration(plan), CONTROLLER_HEAP_MEBIBYTES, SENDER_HEAP_MEBIBYTES, "")) {
+            begin(rig, plan, call.quick());
             double empty = heap(rig.idle.ask("gc"));
-            Measured steady = measure(rig, "steady", call.quick() ? 5 : 20);
-            report.must(Must.atMost("controller CPU, steady load", "cores", 1, cores(steady)));
+            Measured steady = measure(rig, "steady", call.quick() ? 15 : 30);
+            report.must(Must.atMost(
+                    "controller CPU, steady load",
+                    "cores",
+                    Math.max(0.25, plan.deployments() / 10_000.0),
+                    cores(steady)));
+            finding(
+                    "%d deployments with %s replicas on %d JVMs.",
+                    plan.deployments(), rig.sender.ask("replicas").get("replicas"), plan.jvms());
             double heap = liveHeap(rig, empty, "steady");
-            report.must(Must.atMost("live heap beyond an empty controller's, steady load", "MiB", 256, heap));
-            burst(rig, call.quick(), empty, heap);
-            backToNormal(rig, call.quick(), steady);
-            rig.pause();
+            report.must(Must.atMost(
+                    "live heap beyond an empty controller's, for each 2,000 deployments",
+                    "MiB",
+                    256,
+                    heap * 2_000 / plan.deployments()));
             rig.site.requireEqualTotals();
-            loseOne(rig);
-            moveController(rig);
+            if (!"steady".equals(call.options().get("--only"))) {
+                burst(rig, plan, call.quick(), empty, heap);
+                backToNormal(rig, call.quick(), steady);
+                rig.site.requireEqualTotals();
+                loseOne(rig, plan);
+                moveController(rig, plan);
+            }
         }
         return finish();
     }
 
-    private static String configuration() {
-        StringBuilder text = new StringBuilder("swell.deployment-defaults.autoscaling { min-replicas = 5,")
-                .append(
-                        " max-replicas = 20, target-ongoing-requests = 53, downscale-delay = 5s, look-back-period = 5s }\n")
-                .append(BenchNode.deployments(DEPLOYMENTS + SLEEPERS));
+    private static String configuration(FleetPlan plan) {
+        StringBuilder text = new StringBuilder(plan.configuration());
         for (int i = 0; i < SLEEPERS; i++) {
-            text.append("swell.deployments.").append(BenchNode.deployment(DEPLOYMENTS + i));
+            text.append("swell.deployments.").append(BenchNode.deployment(plan.deployments() + i));
             text.append(".autoscaling { min-replicas = 0, downscale-delay = 1h, downscale-to-zero-delay = 1h }\n");
         }
         return text.toString();
     }
 
-    private static void begin(Rig rig, boolean quick) {
-        rig.site.admitHosts(0, PROCESSES, true);
-        rig.site.create(0, PROCESSES, DEPLOYMENTS, DEPLOYMENTS);
+    private void begin(Rig rig, FleetPlan plan, boolean quick) {
+        rig.sender.ask("fleet", Map.of("deployments", plan.deployments(), "jvms", plan.jvms()));
+        Rig.await("the cluster", () -> rig.controller.ask("members").get("up").asInt() == 2);
+        rig.controller.ask("scrape");
+        long began = System.nanoTime();
+        rig.site.admitHosts(0, plan.jvms(), true);
+        Rig.await(
+                "the first replicas",
+                () -> rig.sender.ask("replicas").get("deployments").asInt() == plan.deployments());
+        double seconds = (System.nanoTime() - began) / 1e9;
+        report.variant("first-starts").put("secondsUntilAllRun", seconds);
+        finding("First starts of 2 s each: all deployments ran %.0f s after the nodes had begun to join.", seconds);
+        rig.site.create(0, plan.jvms(), 0, 0);
         rig.site.drive("swell", 1, INTERVAL_MICROS);
-        rig.awaitCompiled(Duration.ofSeconds(quick ? 20 : 60));
-        Rig.await("the replicas", () -> number(rig, "running") == (long) REPLICAS_EACH * DEPLOYMENTS);
+        rig.awaitCompiled(Duration.ofSeconds(quick ? 50 : 120));
     }
 
     /**
@@ -109,8 +122,8 @@ public final class Fleet implements Bench {
      * Each process tries to report ten times as often. Meanwhile, deployments without load get their first requests,
      * one after another.
      */
-    private void burst(Rig rig, boolean quick, double empty, double steadyHeap) {
-        SleeperProbes probes = new SleeperProbes(rig, PROCESSES + 1, DEPLOYMENTS, quick ? 20 : SLEEPERS);
+    private void burst(Rig rig, FleetPlan plan, boolean quick, double empty, double steadyHeap) {
+        SleeperProbes probes = new SleeperProbes(rig, plan.jvms() + 1, plan.deployments(), quick ? 20 : SLEEPERS);
         rig.site.drive("swell", 1, INTERVAL_MICROS / 10);
         Rig.sleep(Duration.ofSeconds(3));
         probes.send();
@@ -142,11 +155,11 @@ public final class Fleet implements Bench {
      * The cluster reports a process as unreachable, then removes it. The controller keeps the process's load until the
      * removal and then drops it at once.
      */
-    private void loseOne(Rig rig) {
+    private void loseOne(Rig rig, FleetPlan plan) {
         letTargetsRest(rig);
         rig.controller.ask("scalings");
         rig.sender.ask("drop", Map.of("count", 1));
-        Map<String, Integer> lost = Map.of("first", PROCESSES - 1, "count", 1);
+        Map<String, Integer> lost = Map.of("first", plan.jvms() - 1, "count", 1);
         rig.controller.ask("unreachable", lost);
         Rig.sleep(Duration.ofSeconds(3));
         long began = System.nanoTime();
@@ -163,13 +176,13 @@ public final class Fleet implements Bench {
     /**
      * A new process replaces the lost one. Then the controller's node leaves, and the controller fails over to another.
      */
-    private void moveController(Rig rig) {
-        rig.site.admit(PROCESSES, 1);
-        rig.site.create(PROCESSES, 1, DEPLOYMENTS, DEPLOYMENTS);
+    private void moveController(Rig rig, FleetPlan plan) {
+        rig.site.admit(plan.jvms(), 1);
+        rig.site.create(plan.jvms(), 1, 0, 0);
         letTargetsRest(rig);
         rig.site.requireEqualTotals();
-        try (ControllerMove move = new ControllerMove(rig.site, configuration(), CONTROLLER_HEAP_MEBIBYTES)) {
-            move.expect(0, PROCESSES - 1, true).expect(PROCESSES, 1, false).run();
+        try (ControllerMove move = new ControllerMove(rig.site, configuration(plan), CONTROLLER_HEAP_MEBIBYTES)) {
+            move.expect(0, plan.jvms() - 1, true).expect(plan.jvms(), 1, false).run();
             requireNothingLowered("the controller moved", move.successor().ask("scalings"));
             Map<String, Object> figures = report.variant("controller-move");
             figures.put("leaveToDecidingMillis", move.handoverMillis());
@@ -224,7 +237,7 @@ public final class Fleet implements Bench {
     }
 
     private BenchReport finish() {
-        report.line("200 processes and replica hosts, emulated in one sender JVM; real controller JVMs. All entries");
+        report.line("Processes and replica hosts, emulated in one sender JVM; real controller JVMs. All entries");
         report.line("change every 1 s. Burst: reports due 10 times as often. Age: until the acknowledgement arrives.");
         report.line("");
         report.table(table);

@@ -27,13 +27,14 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * An emulated replica host. It carries out each order at once and repeats its report until the controller acknowledges
- * it. One actor that never answers stands for all replicas.
+ * it. One actor that never answers stands for all replicas. On an {@link EmulatedNode}, a start takes time.
  */
 final class EmulatedHost extends AbstractBehavior<HostCommand> {
 
@@ -41,6 +42,8 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
     enum Introduced implements HostCommand.Local {
         INSTANCE
     }
+
+    private record Started(ReplicaId replica) implements HostCommand.Local {}
 
     private enum Due implements HostCommand.Local {
         SOON,
@@ -56,6 +59,7 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
     private final ActorRef<ControllerCommand> controller;
     private final ActorRef<ReplicaCommand> replica;
     private final Traffic traffic;
+    private final Optional<EmulatedNode> node;
     private final Map<ReplicaId, HostedReplica> replicas = new LinkedHashMap<>();
     private final UnheardChanges unheard = new UnheardChanges();
     private Term highest = Term.NONE;
@@ -66,8 +70,9 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
             ProcessId process,
             ActorRef<ControllerCommand> controller,
             ActorRef<ReplicaCommand> replica,
-            Traffic traffic) {
-        return Behaviors.setup(context -> new EmulatedHost(context, process, controller, replica, traffic));
+            Traffic traffic,
+            Optional<EmulatedNode> node) {
+        return Behaviors.setup(context -> new EmulatedHost(context, process, controller, replica, traffic, node));
     }
 
     private EmulatedHost(
@@ -75,8 +80,10 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
             ProcessId process,
             ActorRef<ControllerCommand> controller,
             ActorRef<ReplicaCommand> replica,
-            Traffic traffic) {
+            Traffic traffic,
+            Optional<EmulatedNode> node) {
         super(context);
+        this.node = node;
         this.process = process;
         this.controller = controller;
         this.replica = replica;
@@ -88,8 +95,11 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
     public Receive<HostCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(StartReplica.class, this::onStartReplica)
-                .onMessage(DrainReplica.class, this::onDrainReplica)
-                .onMessage(StopReplica.class, order -> changed(order.replica(), replicas::remove))
+                .onMessage(Started.class, started -> onStarted(started.replica()))
+                .onMessage(HostCommand.SetSlots.class, this::onSetSlots)
+                .onMessage(
+                        DrainReplica.class, order -> changed(order.replica(), id -> moveTo(id, ReplicaPhase.DRAINED)))
+                .onMessage(StopReplica.class, order -> changed(order.replica(), this::remove))
                 .onMessage(ReportReceived.class, this::onReportReceived)
                 .onMessage(IntroduceController.class, introduction -> tellEverything())
                 .onMessage(Introduced.class, introduced -> tellEverything())
@@ -99,22 +109,44 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
 
     private Behavior<HostCommand> onStartReplica(StartReplica order) {
         traffic.orders.increment();
-        String version = order.spec().version();
+        ReplicaPhase first = node.isPresent() ? ReplicaPhase.STARTING : ReplicaPhase.RUNNING;
+        node.ifPresent(it -> {
+            it.setSlots(order.replica().deployment(), order.measuredSlots());
+            getContext().scheduleOnce(EmulatedNode.START_TIME, getContext().getSelf(), new Started(order.replica()));
+        });
         return changed(
                 order.replica(),
-                id -> replicas.putIfAbsent(
-                        id,
-                        Messages.hostedReplica(
-                                id, version, ReplicaPhase.RUNNING, "", replica, OptionalInt.empty(), 0, "")));
+                id -> replicas.putIfAbsent(id, hosted(id, order.spec().version(), first)));
     }
 
-    private Behavior<HostCommand> onDrainReplica(DrainReplica order) {
-        return changed(
-                order.replica(),
-                id -> replicas.computeIfPresent(
-                        id,
-                        (same, held) -> Messages.hostedReplica(
-                                id, held.version(), ReplicaPhase.DRAINED, "", held.ref(), OptionalInt.empty(), 0, "")));
+    private Behavior<HostCommand> onStarted(ReplicaId started) {
+        HostedReplica held = replicas.get(started);
+        return held != null && held.phase() == ReplicaPhase.STARTING
+                ? changed(started, id -> moveTo(id, ReplicaPhase.RUNNING))
+                : this;
+    }
+
+    private Behavior<HostCommand> onSetSlots(HostCommand.SetSlots order) {
+        node.ifPresent(it -> it.setSlots(order.deployment(), order.slots()));
+        return this;
+    }
+
+    private void remove(ReplicaId id) {
+        moveTo(id, ReplicaPhase.DRAINED);
+        replicas.remove(id);
+    }
+
+    private void moveTo(ReplicaId id, ReplicaPhase phase) {
+        HostedReplica held = replicas.get(id);
+        if (held != null) {
+            replicas.put(id, hosted(id, held.version(), phase));
+            int added = (phase == ReplicaPhase.RUNNING ? 1 : 0) - (held.phase() == ReplicaPhase.RUNNING ? 1 : 0);
+            node.ifPresent(it -> it.addReplicas(id.deployment(), added));
+        }
+    }
+
+    private HostedReplica hosted(ReplicaId id, String version, ReplicaPhase phase) {
+        return Messages.hostedReplica(id, version, phase, "", replica, OptionalInt.empty(), 0, "");
     }
 
     private Behavior<HostCommand> changed(ReplicaId id, Consumer<ReplicaId> change) {
@@ -169,17 +201,18 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
         long base = unheard.base();
         boolean everything = base == HostReport.EVERYTHING;
         List<ReplicaId> told = everything ? List.copyOf(replicas.keySet()) : unheard.sinceBase();
-        HostReport report = Messages.hostReport(
+        HostReport report = new HostReport(
                 process,
                 base,
                 unheard.send(),
                 0,
                 1,
-                RESOURCES,
+                node.map(EmulatedNode::resources).orElse(RESOURCES),
                 false,
                 told.stream().flatMap(id -> Stream.ofNullable(replicas.get(id))).toList(),
                 told.stream().filter(id -> !replicas.containsKey(id)).toList(),
-                getContext().getSelf());
+                getContext().getSelf(),
+                node.map(EmulatedNode::toReport));
         HostReportParts.split(report).forEach(controller::tell);
     }
 

@@ -20,10 +20,13 @@ import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.PusherCommand.ReportAcknowledged;
 import io.swell.shared.protocol.PusherCommand.SnapshotNeeded;
+import io.swell.shared.protocol.Readings;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.report.EmulatedPusher;
+import io.swell.shared.report.PendingReadings;
 import io.swell.shared.timer.SingleTimer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
@@ -39,6 +42,9 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
      * @param changing share of the handles that change, counted from the first
      */
     record Follow(double changing) implements PusherCommand.Local {}
+
+    /** Adds the meters and the readings of an application. */
+    record Run(EmulatedApplication application) implements PusherCommand.Local {}
 
     /** Ends the reports on the process's own schedule. */
     enum Halt implements PusherCommand.Local {
@@ -97,6 +103,9 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
     private final Traffic traffic;
     private final SingleTimer timer;
     private final RandomGenerator random;
+    private final PendingReadings readings = new PendingReadings();
+
+    private Optional<EmulatedApplication> application = Optional.empty();
     private boolean follows;
     private double changing;
     private List<? extends WireMessage> last = List.of();
@@ -141,6 +150,7 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
     public Receive<PusherCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Follow.class, this::onFollow)
+                .onMessage(Run.class, this::onRun)
                 .onMessage(Halt.class, halt -> onHalt())
                 .onMessage(Due.class, due -> onDue())
                 .onMessage(Report.class, this::onReport)
@@ -159,6 +169,12 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
         long nowNanos = System.nanoTime();
         pusher.begin(nowNanos, random.nextDouble());
         arm(nowNanos);
+        return this;
+    }
+
+    private Behavior<PusherCommand> onRun(Run run) {
+        application = Optional.of(run.application());
+        run.application().registerWith(pusher);
         return this;
     }
 
@@ -228,9 +244,14 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
     private void push(boolean urgent, long nowNanos) {
         sentNanos = nowNanos;
         isUnsent = false;
+        application.ifPresent(it -> it.advance(readings, nowNanos));
         List<MetricsReport> parts = pusher.collect(urgent, nowNanos);
         List<PushMetrics> messages = parts.stream()
-                .map(part -> new PushMetrics(part, getContext().getSelf(), directory))
+                .map(part -> new PushMetrics(
+                        part,
+                        getContext().getSelf(),
+                        directory,
+                        part.part() == 0 ? readings.collect(part, controller::tell, nowNanos) : Readings.NONE))
                 .toList();
         messages.forEach(controller::tell);
         traffic.messages.add(messages.size());
@@ -240,6 +261,10 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
     }
 
     private Behavior<PusherCommand> onReportAcknowledged(ReportAcknowledged ack) {
+        if (readings.acknowledged(ack)) {
+            pusher.want();
+        }
+        application.ifPresent(it -> ack.backlogs().ifPresent(it::obey));
         if (!pusher.acknowledge(ack.term(), ack.sequence())) {
             return this;
         }
@@ -248,7 +273,7 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
         if (follows && pusher.waitNanos(System.nanoTime()) == 0) {
             traffic.coalesced.increment(); // the next report was due while this one was in flight
         }
-        pusher.grant(ack.nextInterval());
+        pusher.grant(readings.limit(ack.nextInterval()));
         return onDue();
     }
 
@@ -274,7 +299,10 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
     }
 
     private Behavior<PusherCommand> onLook(Look look) {
-        look.answer().complete(new Looks(handles.ongoing(), handles.count(), !isUnsent && !pusher.isInFlight(), last));
+        long ongoing = handles.ongoing()
+                + application.map(EmulatedApplication::ongoing).orElse(0L);
+        int count = handles.count() + (application.isPresent() ? FleetPlan.PER_APPLICATION : 0);
+        look.answer().complete(new Looks(ongoing, count, !isUnsent && !pusher.isInFlight(), last));
         return this;
     }
 

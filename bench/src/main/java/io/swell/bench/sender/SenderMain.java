@@ -14,6 +14,8 @@ import io.swell.bench.sender.EmulatedProcess.Looks;
 import io.swell.controller.ControllerSingleton;
 import io.swell.node.NodeMain;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
@@ -29,10 +31,13 @@ import io.swell.shared.protocol.columns.PackedLoad;
 import io.swell.shared.timer.PreciseTimer;
 import io.swell.shared.timer.SingleTimer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
@@ -64,6 +69,9 @@ public final class SenderMain {
     private final Drainage drainage;
     private final List<ActorRef<HostCommand>> hosts = new ArrayList<>();
     private final List<ActorRef<PusherCommand>> processes = new ArrayList<>();
+    private final Map<ProcessId, EmulatedNode> nodes = new HashMap<>();
+    private final Map<DeploymentId, Integer> runningReplicas = new ConcurrentHashMap<>();
+    private Optional<FleetPlan> fleet = Optional.empty();
     private int handlesPerProcess;
 
     private SenderMain(int port, int controllerPort, int sinkPort) {
@@ -82,6 +90,8 @@ public final class SenderMain {
         SenderMain sender = new SenderMain(
                 Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
         new ChildCommands()
+                .on("fleet", sender::fleet)
+                .on("replicas", ignored -> sender.replicas())
                 .on("hosts", sender::hosts)
                 .on("introduceController", ignored -> sender.introduceController())
                 .on("create", sender::create)
@@ -98,12 +108,34 @@ public final class SenderMain {
                 .serve();
     }
 
+    /** Hosts and processes that are created from now on belong to this {@link FleetPlan}. */
+    private Map<String, ?> fleet(JsonNode arguments) {
+        fleet = Optional.of(new FleetPlan(
+                arguments.get("deployments").asInt(), arguments.get("jvms").asInt()));
+        return Map.of();
+    }
+
+    private EmulatedNode node(FleetPlan plan, ProcessId process) {
+        return nodes.computeIfAbsent(process, first -> new EmulatedNode(plan, process, runningReplicas));
+    }
+
+    /** What runs on the fleet's nodes. */
+    private Map<String, ?> replicas() {
+        return Map.of(
+                "deployments",
+                runningReplicas.values().stream().filter(count -> count > 0).count(),
+                "replicas",
+                runningReplicas.values().stream().mapToInt(count -> count).sum());
+    }
+
     /** Creates emulated replica hosts. */
     private Map<String, ?> hosts(JsonNode arguments) {
         int first = arguments.get("first").asInt();
         for (int i = 0; i < arguments.get("count").asInt(); i++) {
             var process = BenchNode.process(first + i);
-            hosts.add(spawn(EmulatedHost.create(process, controller, replica, traffic), "host-" + (first + i)));
+            hosts.add(spawn(
+                    EmulatedHost.create(process, controller, replica, traffic, fleet.map(plan -> node(plan, process))),
+                    "host-" + (first + i)));
         }
         return Map.of();
     }
@@ -126,9 +158,12 @@ public final class SenderMain {
             var handles =
                     new EmulatedHandles(process.address(), handlesPerProcess, deployments, load, System.nanoTime());
             SingleTimer timer = new PreciseTimer(clock);
-            processes.add(spawn(
-                    EmulatedProcess.create(process, handles, surroundings, timer, random.split()),
-                    "process-" + (first + i)));
+            int jvm = first + i;
+            ActorRef<PusherCommand> actor = spawn(
+                    EmulatedProcess.create(process, handles, surroundings, timer, random.split()), "process-" + jvm);
+            fleet.ifPresent(plan ->
+                    actor.tell(new EmulatedProcess.Run(new EmulatedApplication(plan, jvm, node(plan, process)))));
+            processes.add(actor);
         }
         return Map.of();
     }
