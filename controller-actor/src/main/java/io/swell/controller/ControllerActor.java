@@ -339,6 +339,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
             backlogs.take(message.report().process(), readings.offers(), nowMicros);
             readings.servers().forEach(this::onServerUse);
             readings.host().forEach(hostIntake::take);
+            readings.canaries().forEach(trials::take);
         }
         if (answers.add(message, receipt, nowMicros)) {
             turns.withTheRound();

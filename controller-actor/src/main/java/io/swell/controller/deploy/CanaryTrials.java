@@ -17,6 +17,7 @@ import io.swell.controller.saved.AppliedDeployment.Canary;
 import io.swell.controller.saved.SavedTexts;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.CanaryReading;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.Calls;
 import io.swell.shared.protocol.ControllerCommand.CanaryCounts;
@@ -42,6 +43,14 @@ public final class CanaryTrials {
     /** Checks, and so seconds, in which all processes send a new controller their counts. */
     private static final int CATCH_UP_CHECKS = 5;
 
+    /** A process with a canary reports every 2 s at least. After so many checks without counts, it may have given the canary up. */
+    private static final int CONFIRMED_CHECKS = 3;
+
+    private record Caller(ActorRef<DirectoryCommand> directory, DeploymentId deployment) {}
+
+    /** A caller has reported that it follows the command with this fingerprint. */
+    private record Confirmation(int command, long untilCheck) {}
+
     private final ActorContext<ControllerCommand> context;
     private final Term term;
     private final AppliedDeployments deployments;
@@ -55,12 +64,15 @@ public final class CanaryTrials {
     /** The latest counts of each process, by trial. */
     private final Map<DeploymentId, Map<ActorRef<DirectoryCommand>, CanaryCounts>> counts = new HashMap<>();
 
+    private final Map<Caller, Confirmation> confirmations = new HashMap<>();
+
     /** A trial lasts longer by the warm-up of its replicas, in which their timeouts do not count. */
     private final Map<DeploymentId, Long> extraMillis = new HashMap<>();
 
     /** Until 0, no trial ends because its time is over: counts of its calls may be missing after a fail-over. */
     private int checksToCatchUp;
 
+    private long checks;
     private boolean isCheckPlanned;
 
     /** Time to check all trials. */
@@ -107,6 +119,7 @@ public final class CanaryTrials {
     private void forget(DeploymentId id) {
         counts.remove(id);
         extraMillis.remove(id);
+        confirmations.keySet().removeIf(each -> each.deployment().equals(id));
         tell(id, 0, List.of());
     }
 
@@ -117,19 +130,32 @@ public final class CanaryTrials {
         }
     }
 
-    /** Takes the counts of a process. If their trial has ended, the message about its end was lost and is repeated. */
+    /** Takes the counts from a report. */
+    public void take(CanaryReading reading) {
+        CanaryCounts latest = reading.counts();
+        count(latest);
+        if (counts.containsKey(latest.deployment())) {
+            confirmations.put(
+                    new Caller(latest.directory(), latest.deployment()),
+                    new Confirmation(reading.command(), checks + CONFIRMED_CHECKS));
+        }
+    }
+
+    /** Takes the counts of a process. If no trial runs, the message about the end may have been lost, and is repeated. */
     public void count(CanaryCounts latest) {
         DeploymentId id = latest.deployment();
-        if (deployments.trial(id).isPresent() && deployments.version(id) == latest.version()) {
-            counts.computeIfAbsent(id, started -> new HashMap<>()).put(latest.directory(), latest);
-        } else {
+        if (deployments.trial(id).isEmpty()) {
             latest.directory().tell(order(id, latest.version(), 0, List.of()));
+        } else if (deployments.version(id) == latest.version()) {
+            counts.computeIfAbsent(id, started -> new HashMap<>()).put(latest.directory(), latest);
         }
     }
 
     /** Checks all trials, and returns whether one has ended; the next turn carries that out. */
     public boolean check(long nowMicros) {
         isCheckPlanned = false;
+        checks++;
+        confirmations.values().removeIf(each -> each.untilCheck() < checks);
         boolean hasEnded = false;
         if (deployer.knowsWhatRuns()) {
             for (DeploymentId id : deployments.onTrial()) {
@@ -191,7 +217,13 @@ public final class CanaryTrials {
 
     private void tell(DeploymentId id, double share, List<ReplicaAddress> replicas) {
         TryReplicas order = order(id, deployments.version(id), share, replicas);
-        routing.interested(id).forEach(directory -> directory.tell(order));
+        int command = order.fingerprint();
+        for (ActorRef<DirectoryCommand> directory : routing.interested(id)) {
+            Confirmation confirmed = confirmations.get(new Caller(directory, id));
+            if (confirmed == null || confirmed.command() != command) {
+                directory.tell(order);
+            }
+        }
     }
 
     private TryReplicas order(DeploymentId id, long version, double share, List<ReplicaAddress> replicas) {

@@ -12,6 +12,7 @@ import io.swell.controller.autoscaling.AutoscalingContext;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.CanaryReading;
 import io.swell.shared.protocol.ChangeAnswer;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus.Trial;
@@ -29,6 +30,7 @@ import io.swell.shared.protocol.HostCommand.DrainReplica;
 import io.swell.shared.protocol.HostCommand.IntroduceController;
 import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.MetricsReport;
+import io.swell.shared.protocol.Readings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -162,6 +164,23 @@ class CanaryTrialsTest {
             Fragile.isMissing = false;
         }
         assertThat(applied().why()).contains("no such model");
+    }
+
+    @Test
+    void repeatsItsCommandToAProcessThatNoLongerConfirmsIt() {
+        tryNew(600_000);
+        TryReplicas order = expectTrial(1);
+        var counts = new CanaryCounts(cluster.directory.getRef(), ECHO, order.version(), new Calls(3, 0), Calls.NONE);
+        controller.tell(new ControllerCommand.PushMetrics(
+                cluster.queued(2, 1, 0),
+                cluster.pusher.getRef(),
+                cluster.directory.getRef(),
+                new Readings(
+                        List.of(), List.of(), List.of(), List.of(new CanaryReading(counts, order.fingerprint())))));
+
+        assertThat(expectTrial(1)).isEqualTo(order);
+        operator.awaitAssert(
+                Duration.ofSeconds(20), () -> assertThat(applied().why()).contains("of 3 calls"));
     }
 
     @Test

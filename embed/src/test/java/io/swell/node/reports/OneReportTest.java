@@ -8,7 +8,11 @@ import akka.remote.artery.RemoteInstrument;
 import com.typesafe.config.ConfigFactory;
 import io.swell.NodeBuilder;
 import io.swell.Swell;
+import io.swell.replica.RequestContext;
+import io.swell.replica.RequestHandler;
 import io.swell.server.ServerRequest;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.ControllerCommand.ChangeDeployment;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.HistoryCommand;
 import io.swell.shared.protocol.SeedCommand;
@@ -75,6 +79,13 @@ class OneReportTest {
         CompletionStage<String> place(String order);
     }
 
+    public static final class Echo implements RequestHandler<String, String> {
+        @Override
+        public CompletionStage<String> handle(String text, RequestContext request) {
+            return CompletableFuture.completedFuture(text);
+        }
+    }
+
     /** Has one job at any time. */
     private record Mails(Set<String> running, String name) implements QueueConsumer {
         @Override
@@ -122,6 +133,7 @@ class OneReportTest {
                     node.client("orders" + i, Orders.class).place("orders" + i);
                 }
                 await().atMost(PATIENCE).until(() -> running.size() == 2 * count);
+                startCanary(node);
                 MESSAGES.clear();
                 await().atMost(PATIENCE).untilAsserted(OneReportTest::requireSteadyIntervals);
                 assertThat(controller
@@ -129,13 +141,30 @@ class OneReportTest {
                                 .toCompletableFuture()
                                 .join()
                                 .deployments())
-                        .hasSize(2 * count + 1)
+                        .hasSize(2 * count + 2)
                         .allMatch(it -> it.running() > 0);
             } finally {
                 end.complete("done");
                 request.ended(null);
             }
         }
+    }
+
+    private static void startCanary(Swell node) {
+        node.handle("echo", String.class, String.class)
+                .call("first")
+                .toCompletableFuture()
+                .join();
+        String changed = "{\"handler\":\"%s\",\"handler-config\":{\"model\":2}}".formatted(Echo.class.getName());
+        node.controller()
+                .tell(new ChangeDeployment(
+                        new DeploymentId("echo"),
+                        changed,
+                        ChangeDeployment.ANY,
+                        false,
+                        0.1,
+                        Duration.ofHours(1).toMillis(),
+                        node.currentSystem().ignoreRef()));
     }
 
     private static void requireSteadyIntervals() {
@@ -150,6 +179,7 @@ class OneReportTest {
                 .noneMatch(push -> push.report().urgent())
                 .map(PushMetrics::readings)
                 .allMatch(readings -> readings.offers().isEmpty())
+                .anyMatch(readings -> !readings.canaries().isEmpty())
                 .anyMatch(readings -> !readings.servers().isEmpty())
                 .anyMatch(readings -> !readings.host().isEmpty());
     }
@@ -160,9 +190,10 @@ class OneReportTest {
                 akka.cluster.seed-nodes = ["akka://swell@127.0.0.1:%d"]
                 swell { cluster.state-folder = null, handle.request-timeout = 5m }
                 swell.node-pools.general { provider = external, resources.cpu = 64, max-nodes = 2 }
+                swell.deployments.echo.handler = "%s"
                 swell.deployments.shop { server = true, autoscaling { max-replicas = 10, slo.wait = 500ms } }
                 """
-                        .formatted(seed));
+                        .formatted(seed, Echo.class.getName()));
         for (int i = 0; i < count; i++) {
             text.append(
                     """

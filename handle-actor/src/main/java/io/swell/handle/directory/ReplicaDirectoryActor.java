@@ -6,6 +6,7 @@ import akka.actor.Identify;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
@@ -20,6 +21,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.NearestKey;
 import io.swell.shared.probes.NodeState;
+import io.swell.shared.protocol.CanaryReading;
 import io.swell.shared.protocol.ControllerCommand.CanaryCounts;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.DirectoryCommand.DeploymentRoutes;
@@ -57,10 +59,10 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     private record GraceOver(ReplicaId replica) implements DirectoryCommand.Local {}
 
     /** The controller needs the counts of calls, if the trial has not ended. */
-    private record CountsDue(TryReplicas order, long number) implements DirectoryCommand.Local {}
+    private record CountsDue(DeploymentId deployment) implements DirectoryCommand.Local {}
 
-    /** The controller has not repeated an order to try replicas in time, so the trial ends. */
-    private record Unwatched(DeploymentId deployment, long number) implements DirectoryCommand.Local {}
+    /** The controller has neither repeated its command nor acknowledged counts in time, so the trial ends. */
+    private record Unwatched(DeploymentId deployment) implements DirectoryCommand.Local {}
 
     /** No handle has used the deployment for a while. */
     private record Unused(DeploymentId deployment) implements DirectoryCommand.Local {}
@@ -73,10 +75,10 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
 
     private static final Duration IDENTIFICATION = Duration.ofSeconds(5);
 
-    /** Time from an order to try replicas to the counts of calls. */
+    /** Time from a command or an acknowledgement to the next counts of a trial. */
     private static final Duration COUNTING = Duration.ofMillis(500);
 
-    /** Time without orders after which a trial ends: longer than a fail-over in a small cluster. */
+    /** Time without either after which a trial ends: longer than a fail-over in a small cluster. */
     private static final Duration UNWATCHED = Duration.ofSeconds(15);
 
     /**
@@ -101,10 +103,9 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     /** The nodes that do not answer. */
     private final Map<Address, NodeState> silent = new HashMap<>();
 
-    /** By deployment with a trial, the number of the latest order. */
-    private final Map<DeploymentId, Long> latestOrders = new HashMap<>();
+    /** By deployment with a trial, the latest command. */
+    private final Map<DeploymentId, TryReplicas> trials = new HashMap<>();
 
-    private long orders;
     private HeldRouting held = HeldRouting.NOTHING;
 
     /** Starts without routes. */
@@ -141,6 +142,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
         return newReceiveBuilder()
                 .onMessage(RoutingUpdate.class, this::onRoutingUpdate)
                 .onMessage(TryReplicas.class, this::onTryReplicas)
+                .onMessage(CanaryWatched.class, watched -> continueTrial(watched.deployment()))
                 .onMessage(CountsDue.class, this::onCountsDue)
                 .onMessage(Unwatched.class, this::onUnwatched)
                 .onMessage(SubscribeHandle.class, this::onSubscribeHandle)
@@ -199,45 +201,51 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
                 table.publish();
             }
             if (table.trial() == null) {
-                latestOrders.remove(order.deployment());
+                trials.remove(order.deployment());
             } else {
-                latestOrders.put(order.deployment(), ++orders);
-                getContext().scheduleOnce(COUNTING, getContext().getSelf(), new CountsDue(order, orders));
-                getContext().scheduleOnce(UNWATCHED, getContext().getSelf(), new Unwatched(order.deployment(), orders));
+                trials.put(order.deployment(), order);
             }
         });
+        return continueTrial(order.deployment());
+    }
+
+    private Behavior<DirectoryCommand> continueTrial(DeploymentId deployment) {
+        if (trials.containsKey(deployment)) {
+            timers.startSingleTimer(new Unwatched(deployment), UNWATCHED);
+            if (!timers.isTimerActive(new CountsDue(deployment))) {
+                timers.startSingleTimer(new CountsDue(deployment), COUNTING);
+            }
+        }
         return this;
     }
 
+    /** The pusher adds the counts to its next report. */
     private Behavior<DirectoryCommand> onCountsDue(CountsDue due) {
-        DeploymentId deployment = due.order().deployment();
-        CanaryTrial trial = find(deployment).map(DeploymentTable::trial).orElse(null);
-        if (trial != null && isLatest(deployment, due.number())) {
-            due.order()
-                    .controller()
-                    .tell(new CanaryCounts(
-                            getContext().getSelf(),
-                            deployment,
-                            trial.version(),
-                            CanaryTrial.calls(trial.tried()),
-                            CanaryTrial.calls(trial.others())));
+        TryReplicas order = trials.get(due.deployment());
+        CanaryTrial trial = find(due.deployment()).map(DeploymentTable::trial).orElse(null);
+        if (trial != null && order != null) {
+            CanaryCounts counts = new CanaryCounts(
+                    getContext().getSelf(),
+                    due.deployment(),
+                    trial.version(),
+                    CanaryTrial.calls(trial.tried()),
+                    CanaryTrial.calls(trial.others()));
+            getContext()
+                    .getSystem()
+                    .eventStream()
+                    .tell(new EventStream.Publish<>(new CanaryReading(counts, order.fingerprint())));
         }
         return this;
     }
 
     private Behavior<DirectoryCommand> onUnwatched(Unwatched silence) {
-        if (isLatest(silence.deployment(), silence.number())) {
-            latestOrders.remove(silence.deployment());
+        if (trials.remove(silence.deployment()) != null) {
             find(silence.deployment()).ifPresent(table -> {
                 table.endTrial();
                 table.publish();
             });
         }
         return this;
-    }
-
-    private boolean isLatest(DeploymentId deployment, long number) {
-        return latestOrders.getOrDefault(deployment, 0L) == number;
     }
 
     private Behavior<DirectoryCommand> onSubscribeHandle(SubscribeHandle subscribe) {

@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import io.swell.handle.directory.CanaryWatched;
 import io.swell.shared.config.MetricsPusherSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
@@ -17,6 +18,7 @@ import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.BacklogChanges;
 import io.swell.shared.protocol.BacklogCommand;
 import io.swell.shared.protocol.BacklogOffer;
+import io.swell.shared.protocol.CanaryReading;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
@@ -43,8 +45,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * Reports the load of all handles of its JVM to the controller, with one timer and one message. {@link ProcessReports}
- * decides when to report and what. The same message carries the {@link Readings} of the JVM's workers, servers and replica host. The
- * last two publish theirs on the event stream.
+ * decides when to report and what. The same message carries the {@link Readings} of the JVM's workers, servers, canaries and replica
+ * host. The last three publish theirs on the event stream.
  *
  * <p>If it died, a successor would not know the meters of existing handles. So it is spawned once per actor system, as
  * a system actor, and does nothing that could throw an exception.
@@ -85,6 +87,8 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
     private record ServerRead(ServerUse use) implements PusherCommand.Local {}
 
     private record HostRead(HostMetrics part) implements PusherCommand.Local {}
+
+    private record CanaryRead(CanaryReading reading) implements PusherCommand.Local {}
 
     private record HandleGone(HandleId handle) implements PusherCommand.Local {}
 
@@ -152,6 +156,8 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
                 new EventStream.Subscribe<>(ServerUse.class, context.messageAdapter(ServerUse.class, ServerRead::new)));
         events.tell(new EventStream.Subscribe<>(
                 HostMetrics.class, context.messageAdapter(HostMetrics.class, HostRead::new)));
+        events.tell(new EventStream.Subscribe<>(
+                CanaryReading.class, context.messageAdapter(CanaryReading.class, CanaryRead::new)));
         arm(nowNanos);
     }
 
@@ -166,6 +172,7 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
                 .onMessage(NoteOffer.class, this::onNoteOffer)
                 .onMessage(ServerRead.class, read -> hurryIf(readings.note(read.use(), nanoTime.getAsLong())))
                 .onMessage(HostRead.class, read -> hurryIf(readings.note(read.part())))
+                .onMessage(CanaryRead.class, read -> hurryIf(readings.note(read.reading(), nanoTime.getAsLong())))
                 .onMessage(Due.class, due -> onDue())
                 .onMessage(PusherCommand.ReportAcknowledged.class, this::onReportAcknowledged)
                 .onMessage(PusherCommand.SnapshotNeeded.class, this::onSnapshotNeeded)
@@ -211,6 +218,9 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
 
     private Behavior<PusherCommand> onReportAcknowledged(PusherCommand.ReportAcknowledged message) {
         absence.reportAnswered();
+        readings.canariesIn(message)
+                .forEach(canary ->
+                        directory.tell(new CanaryWatched(canary.counts().deployment())));
         if (readings.acknowledged(message)) {
             reports.hurry();
         }
@@ -227,6 +237,7 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
                         offer.asMessage(reader(offer.deployment().name()))));
         singly.servers().forEach(controller::tell);
         singly.host().forEach(controller::tell);
+        singly.canaries().forEach(canary -> controller.tell(canary.counts()));
     }
 
     private void tellReaders(BacklogChanges changes, Term term) {

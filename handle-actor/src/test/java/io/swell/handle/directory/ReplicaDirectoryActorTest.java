@@ -18,6 +18,7 @@ import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.probes.NodeState;
+import io.swell.shared.protocol.CanaryReading;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.Calls;
 import io.swell.shared.protocol.ControllerCommand.CanaryCounts;
@@ -336,6 +337,10 @@ class ReplicaDirectoryActorTest {
     @Test
     void reportsTheCallsOfACanaryTrialAndEndsItIfTheControllerIsSilent() {
         TestProbe<ControllerCommand> controller = kit.createTestProbe();
+        TestProbe<CanaryReading> pusher = kit.createTestProbe();
+        Adapter.toClassic(kit.system())
+                .eventStream()
+                .subscribe(Adapter.toClassic(pusher.getRef()), CanaryReading.class);
         subscribe();
         tell(1, 1, true, whole(ECHO, List.of(r1)));
         table();
@@ -346,13 +351,14 @@ class ReplicaDirectoryActorTest {
         assertThat(routable(trial)).containsExactly("r1");
         assertThat(requireNonNull(trial.replicas().tried()).replicas()).hasSize(1);
 
-        time.timePasses(Duration.ofMillis(500));
-        controller.expectMessage(new CanaryCounts(directory, ECHO, 3, Calls.NONE, Calls.NONE));
-        time.timePasses(Duration.ofSeconds(10));
-        directory.tell(order);
-        reach(NodeState.REACHABLE); // waits until the order is processed
-        time.timePasses(Duration.ofSeconds(10));
-        controller.expectMessageClass(CanaryCounts.class);
+        for (DirectoryCommand renewal : List.of(order, new CanaryWatched(ECHO), new CanaryWatched(ECHO))) {
+            directory.tell(renewal);
+            reach(NodeState.REACHABLE); // waits until the renewal is processed
+            time.timePasses(Duration.ofSeconds(10));
+            pusher.expectMessage(new CanaryReading(
+                    new CanaryCounts(directory, ECHO, 3, Calls.NONE, Calls.NONE), order.fingerprint()));
+        }
+        controller.expectNoMessage(Duration.ZERO);
         handle.expectNoMessage(Duration.ZERO);
 
         time.timePasses(Duration.ofSeconds(15));

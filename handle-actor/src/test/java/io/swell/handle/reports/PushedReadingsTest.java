@@ -3,8 +3,13 @@ package io.swell.handle.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.eventstream.EventStream;
+import io.swell.handle.directory.CanaryWatched;
 import io.swell.shared.protocol.BacklogCommand;
 import io.swell.shared.protocol.BacklogOffer;
+import io.swell.shared.protocol.CanaryReading;
+import io.swell.shared.protocol.ControllerCommand.Calls;
+import io.swell.shared.protocol.ControllerCommand.CanaryCounts;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import io.swell.shared.protocol.MetricsReport;
@@ -68,6 +73,58 @@ class PushedReadingsTest {
         fixture.acknowledge(next(List.of(OFFER)), Duration.ofMinutes(1));
         fixture.pass(2_000);
         next(List.of());
+    }
+
+    @Test
+    void aCanaryGoesOnOnlyOnceItsCountsAreAcknowledged() {
+        fixture.registered();
+        CanaryReading reading = countCanary(0);
+        fixture.pass(100);
+        assertThat(fixture.controller
+                        .expectMessageClass(PushMetrics.class)
+                        .readings()
+                        .canaries())
+                .containsExactly(reading);
+        fixture.pass(1_500); // that report is lost
+        fixture.acknowledge(fixture.nextReport());
+        fixture.toDirectory.expectNoMessage(Duration.ZERO);
+
+        fixture.pass(1_000);
+        fixture.acknowledge(fixture.nextReport());
+        fixture.toDirectory.expectMessage(new CanaryWatched(PusherFixture.ECHO));
+
+        countCanary(0);
+        fixture.pass(100);
+        fixture.nothingSent();
+        countCanary(1);
+        assertThat(fixture.nextReport().urgent()).isTrue();
+    }
+
+    @Test
+    void anOldControllerGetsTheCountsOfACanaryAsAMessage() {
+        CanaryReading reading = countCanary(0);
+        fixture.pusher.tell(new PusherCommand.ReportAcknowledged(
+                PusherFixture.TERM,
+                fixture.nextReport().sequence(),
+                PusherFixture.INTERVAL,
+                true,
+                false,
+                Optional.empty()));
+
+        fixture.controller.expectMessage(reading.counts());
+    }
+
+    private CanaryReading countCanary(int failed) {
+        var reading = new CanaryReading(
+                new CanaryCounts(fixture.directory, PusherFixture.ECHO, 2, new Calls(5, failed), Calls.NONE), 7);
+        TestProbe<String> after = fixture.kit.createTestProbe();
+        var events = fixture.kit.system().eventStream();
+        events.tell(new EventStream.Subscribe<>(String.class, after.getRef()));
+        events.tell(new EventStream.Publish<>(reading));
+        events.tell(new EventStream.Publish<>("published"));
+        after.expectMessage("published");
+        fixture.letPusherCatchUp();
+        return reading;
     }
 
     private void offer() {

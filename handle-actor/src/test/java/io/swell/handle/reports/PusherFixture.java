@@ -40,8 +40,8 @@ final class PusherFixture implements AutoCloseable {
     final ManualTime time = ManualTime.get(kit.system());
     final ManualClock clock = new ManualClock();
     final TestProbe<ControllerCommand> controller = kit.createTestProbe(ControllerCommand.class);
-    final ActorRef<DirectoryCommand> directory =
-            kit.createTestProbe(DirectoryCommand.class).getRef();
+    final TestProbe<DirectoryCommand> toDirectory = kit.createTestProbe();
+    final ActorRef<DirectoryCommand> directory = toDirectory.getRef();
     final ActorRef<PusherCommand> pusher = kit.spawn(MetricsPusherActor.create(
             PROCESS, SETTINGS, controller.getRef(), directory, clock.nanoSource(), ByHand::new, () -> HALF));
     private long lastHandle;

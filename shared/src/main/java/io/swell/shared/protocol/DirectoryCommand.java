@@ -12,6 +12,7 @@ import io.swell.shared.protocol.routes.RoutesPiece;
 import io.swell.shared.protocol.routes.RoutesReader;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Everything a process's replica directory accepts. */
@@ -31,12 +32,13 @@ public sealed interface DirectoryCommand {
 
     /**
      * Replicas of a configuration on trial, which get a share of the calls. They are in no {@link RoutingUpdate}. Repeated every
-     * second: after 15 s without it, all calls go to the other replicas again.
+     * second, unless the process confirms it in a {@link CanaryReading}. After 15 s with neither a repetition nor an acknowledgement of that
+     * reading, all calls go to the other replicas again.
      *
      * @param version of the change on trial
      * @param share of the calls that they get
      * @param replicas all of them; none once the trial is over
-     * @param controller receives {@link ControllerCommand.CanaryCounts}
+     * @param controller receives {@link ControllerCommand.CanaryCounts} from nodes of version 0.6
      */
     record TryReplicas(
             Term term,
@@ -45,7 +47,16 @@ public sealed interface DirectoryCommand {
             double share,
             List<ReplicaAddress> replicas,
             ActorRef<ControllerCommand> controller)
-            implements DirectoryCommand, WireMessage {}
+            implements DirectoryCommand, WireMessage {
+
+        /** A hash of the command that is equal in all JVMs, which those of records and actor references need not be. */
+        public int fingerprint() {
+            List<String> names = replicas.stream()
+                    .map(each -> each.replica() + " " + each.warming())
+                    .toList();
+            return Objects.hash(term.number(), version, share, names);
+        }
+    }
 
     /**
      * One deployment's part of an update, decoded.

@@ -2,6 +2,7 @@ package io.swell.shared.report;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.BacklogOffer;
+import io.swell.shared.protocol.CanaryReading;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
@@ -24,7 +25,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Keeps the {@link Readings} of a process for its next report. Offers and the host's metrics are state, and are repeated until they are
+ * Keeps the {@link Readings} of a process for its next report. Offers, canaries and the host's metrics are repeated until they are
  * acknowledged. A server's reading describes one second, and is sent once.
  *
  * <p>A controller of version 0.6 does not answer a report with readings. So each such report needs an acknowledgement before it that
@@ -44,6 +45,9 @@ public final class PendingReadings {
     /** Upper bound for the field names and numbers of one entry in CBOR. */
     private static final int ENTRY_BYTES = 320;
 
+    /** The same for a canary, with its deployment's name and an actor's address. */
+    private static final int CANARY_BYTES = 640;
+
     /** Limits what piles up while no controller takes readings. */
     private static final long SERVER_NANOS = 2 * LONGEST_INTERVAL.toNanos();
 
@@ -56,6 +60,7 @@ public final class PendingReadings {
     private final Set<DeploymentId> changed = new LinkedHashSet<>();
     private final List<Noted<ServerUse>> servers = new ArrayList<>();
     private final List<HostMetrics> host = new ArrayList<>();
+    private final PendingCanaries canaries = new PendingCanaries();
 
     private Term term = Term.NONE;
     private boolean areAllowed;
@@ -98,9 +103,13 @@ public final class PendingReadings {
         return heap - before >= URGENT_HEAP_GROWTH;
     }
 
+    public boolean note(CanaryReading reading, long nowNanos) {
+        return canaries.note(reading, nowNanos);
+    }
+
     /** The time until the next report, given the time that the controller asks for. */
     public Duration limit(Duration interval) {
-        return (hasServers || !offers.isEmpty()) && interval.compareTo(LONGEST_INTERVAL) > 0
+        return (hasServers || !offers.isEmpty() || canaries.areAny()) && interval.compareTo(LONGEST_INTERVAL) > 0
                 ? LONGEST_INTERVAL
                 : interval;
     }
@@ -111,12 +120,15 @@ public final class PendingReadings {
      * @param tooLarge receives metrics that need messages of their own
      */
     public Readings collect(MetricsReport part, Consumer<HostMetrics> tooLarge, long nowNanos) {
+        canaries.forgetEnded(nowNanos);
         if (!areAllowed) {
             return Readings.NONE;
         }
         areAllowed = false;
         withdrawStale(nowNanos);
         int room = FRAME_BYTES - ReportFormat.bytes(part.names(), part.load());
+        List<CanaryReading> counted = canaries.first(Math.max(1, room / 2 / CANARY_BYTES));
+        room -= counted.size() * CANARY_BYTES;
         List<BacklogOffer> fitting = new ArrayList<>();
         for (DeploymentId deployment : changed) {
             BacklogOffer offer = offerOf(deployment);
@@ -131,9 +143,14 @@ public final class PendingReadings {
             host.forEach(tooLarge);
             host.clear();
         }
-        inFlight = new Readings(fitting, takeServers(), List.copyOf(host));
+        inFlight = new Readings(fitting, takeServers(), List.copyOf(host), counted);
         inFlightSequence = part.sequence();
         return inFlight;
+    }
+
+    /** The canaries of the report that is acknowledged. To be called before {@link #acknowledged}. */
+    public List<CanaryReading> canariesIn(ReportAcknowledged ack) {
+        return ack.term().equals(term) && ack.sequence() == inFlightSequence ? inFlight.canaries() : List.of();
     }
 
     /** Takes any acknowledgement, even a late one. */
@@ -146,7 +163,7 @@ public final class PendingReadings {
         if (!ack.term().equals(term)) {
             term = ack.term();
             changed.addAll(offers.keySet());
-            return areAllowed && !(changed.isEmpty() && servers.isEmpty());
+            return areAllowed && (!changed.isEmpty() || !servers.isEmpty() || canaries.areAny());
         }
         if (ack.sequence() != inFlightSequence) {
             return false;
@@ -157,6 +174,7 @@ public final class PendingReadings {
             }
         }
         host.removeAll(inFlight.host());
+        canaries.confirm(inFlight.canaries());
         inFlight = Readings.NONE;
         return hasLeftOutOffers;
     }
@@ -166,7 +184,12 @@ public final class PendingReadings {
         if (!isControllerOld) {
             return Readings.NONE;
         }
-        Readings all = new Readings(changed.stream().map(this::offerOf).toList(), takeServers(), List.copyOf(host));
+        Readings all = new Readings(
+                changed.stream().map(this::offerOf).toList(),
+                takeServers(),
+                List.copyOf(host),
+                canaries.first(Integer.MAX_VALUE));
+        canaries.confirm(all.canaries());
         changed.clear();
         host.clear();
         return all;

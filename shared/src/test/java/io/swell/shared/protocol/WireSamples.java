@@ -116,7 +116,11 @@ final class WireSamples {
                                         Optional.empty())),
                                 List.of(),
                                 List.of(new ControllerCommand.HostMetrics(
-                                        PROCESS, 1, 0, 1, List.of(), Optional.empty())))),
+                                        PROCESS, 1, 0, 1, List.of(), Optional.empty())),
+                                List.of(new CanaryReading(
+                                        new ControllerCommand.CanaryCounts(
+                                                directory, ECHO, 4, new Calls(7, 3), Calls.NONE),
+                                        -5)))),
                 new ControllerCommand.SayGoodbye(PROCESS, Long.MAX_VALUE),
                 new ControllerCommand.TermRefused(new Term(3, -17)),
                 new ControllerCommand.HostReport(
