@@ -38,6 +38,11 @@ public final class Autoscaler {
     /** Smaller adjustments of the wall clock are ignored. */
     private static final long WALL_STEP_MILLIS = 500;
 
+    /** More processes report in more than two rounds. A decision in each round would cost deployments times processes. */
+    private static final int MANY_PROCESSES = 32;
+
+    private static final long PAUSE_MICROS = 500_000;
+
     private final ClusterLoad load = new ClusterLoad(this::sample);
     private final CustomMetrics metrics = new CustomMetrics(this::touchIfCustom);
     private final ScaledDeployments deployments;
@@ -284,7 +289,7 @@ public final class Autoscaler {
             if (decision.changesTarget()) {
                 changes.add(new Change(next.state.id(), decision));
             }
-            deployments.touchAt(next, next.state.dueMicros());
+            deployments.decided(next, nowMicros);
             if (next.keeper != null) {
                 policyStates.decided(next.keeper, nowMicros);
             }
@@ -341,7 +346,8 @@ public final class Autoscaler {
             lastReporters = reporters;
             deployments.forEach(deployments::touch);
         }
-        load.takeChanged(deployments::touch);
+        long pauseMicros = reporters.known() > MANY_PROCESSES ? PAUSE_MICROS : 0;
+        load.takeChanged(ordinal -> deployments.loadChanged(ordinal, pauseMicros, nowMicros));
         deployments.touchDue(nowMicros);
     }
 

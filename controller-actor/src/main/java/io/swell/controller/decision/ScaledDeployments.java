@@ -52,6 +52,10 @@ final class ScaledDeployments {
         int running;
         int slots;
         private boolean isDirty;
+        private boolean isPostponed;
+        private long decidedMicros = Long.MIN_VALUE;
+        private int decidedOngoing;
+        private int decidedQueued;
         /** Null without a budget. */
         @Nullable
         SharedBudget budget;
@@ -126,17 +130,34 @@ final class ScaledDeployments {
         }
     }
 
-    /** Handles may report load for a deployment that does not exist. */
-    void touch(int ordinal) {
+    /**
+     * A report has changed the load. Handles may report load for a deployment that does not exist.
+     *
+     * @param pauseMicros least time between two decisions, unless the load or the queue has more than doubled
+     */
+    void loadChanged(int ordinal, long pauseMicros, long nowMicros) {
         Scaled scaled = at(ordinal);
-        if (scaled != null) {
+        if (scaled == null) {
+            return;
+        }
+        long earliest = scaled.decidedMicros + pauseMicros;
+        if (nowMicros >= earliest
+                || scaled.load.ongoing() > 2L * scaled.decidedOngoing
+                || scaled.load.queued() > 2L * scaled.decidedQueued) {
             touch(scaled);
+        } else if (!scaled.isPostponed) {
+            scaled.isPostponed = true;
+            due.schedule(scaled.slot, Math.min(earliest, scaled.state.dueMicros()));
         }
     }
 
-    /** A decision is due at that time, though nothing happens; {@link DueDeployments#NEVER} for none. */
-    void touchAt(Scaled scaled, long micros) {
-        due.schedule(scaled.slot, micros);
+    /** Schedules the decision that is due next though nothing happens. */
+    void decided(Scaled scaled, long nowMicros) {
+        scaled.isPostponed = false;
+        scaled.decidedMicros = nowMicros;
+        scaled.decidedOngoing = scaled.load.ongoing();
+        scaled.decidedQueued = scaled.load.queued();
+        due.schedule(scaled.slot, scaled.state.dueMicros());
     }
 
     void touchDue(long nowMicros) {
