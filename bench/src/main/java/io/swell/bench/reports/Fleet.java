@@ -26,8 +26,7 @@ public final class Fleet implements Bench {
 
     private static final int SLEEPERS = 100;
     private static final long INTERVAL_MICROS = 1_000_000;
-    private static final int CONTROLLER_HEAP_MEBIBYTES = 2_048;
-    private static final int SENDER_HEAP_MEBIBYTES = 4_096;
+
     private static final double MEBIBYTE = 1024 * 1024;
 
     private final BenchReport report = new BenchReport("fleet");
@@ -50,10 +49,12 @@ public final class Fleet implements Bench {
     @Override
     public BenchReport run(BenchMain.Call call) {
         FleetPlan plan = new FleetPlan(call.number("--deployments", 2_000), call.number("--jvms", 200));
-        try (Rig rig = new Rig(configuration(plan), CONTROLLER_HEAP_MEBIBYTES, SENDER_HEAP_MEBIBYTES, "")) {
+        try (Rig rig = new Rig(configuration(plan), heapMebibytes(plan), heapMebibytes(plan), "")) {
             begin(rig, plan, call.quick());
             double empty = heap(rig.idle.ask("gc"));
+            long starts = replicaStarts(rig);
             Measured steady = measure(rig, "steady", call.quick() ? 15 : 30);
+            finding("Replicas started under the steady load: %d.", replicaStarts(rig) - starts);
             report.must(Must.atMost(
                     "controller CPU, steady load",
                     "cores",
@@ -80,6 +81,10 @@ public final class Fleet implements Bench {
         return finish();
     }
 
+    private static int heapMebibytes(FleetPlan plan) {
+        return 768 + 256 * plan.deployments() / FleetPlan.PER_APPLICATION;
+    }
+
     private static String configuration(FleetPlan plan) {
         StringBuilder text = new StringBuilder(plan.configuration());
         for (int i = 0; i < SLEEPERS; i++) {
@@ -95,15 +100,23 @@ public final class Fleet implements Bench {
         rig.controller.ask("scrape");
         long began = System.nanoTime();
         rig.site.admitHosts(0, plan.jvms(), true);
-        Rig.await(
-                "the first replicas",
-                () -> rig.sender.ask("replicas").get("deployments").asInt() == plan.deployments());
+        rig.site.create(0, plan.jvms(), 0, 0);
+        rig.site.drive("swell", 1, INTERVAL_MICROS);
+        for (int running = 0; running < plan.deployments(); running = deploymentsRunning(rig)) {
+            int before = running;
+            Rig.await(
+                    "more than " + before + " deployments to run",
+                    Duration.ofSeconds(1),
+                    () -> deploymentsRunning(rig) > before);
+        }
         double seconds = (System.nanoTime() - began) / 1e9;
         report.variant("first-starts").put("secondsUntilAllRun", seconds);
         finding("First starts of 2 s each: all deployments ran %.0f s after the nodes had begun to join.", seconds);
-        rig.site.create(0, plan.jvms(), 0, 0);
-        rig.site.drive("swell", 1, INTERVAL_MICROS);
         rig.awaitCompiled(Duration.ofSeconds(quick ? 50 : 120));
+    }
+
+    private static int deploymentsRunning(Rig rig) {
+        return rig.sender.ask("replicas").get("deployments").asInt();
     }
 
     /**
@@ -181,7 +194,7 @@ public final class Fleet implements Bench {
         rig.site.create(plan.jvms(), 1, 0, 0);
         letTargetsRest(rig);
         rig.site.requireEqualTotals();
-        try (ControllerMove move = new ControllerMove(rig.site, configuration(plan), CONTROLLER_HEAP_MEBIBYTES)) {
+        try (ControllerMove move = new ControllerMove(rig.site, configuration(plan), heapMebibytes(plan))) {
             move.expect(0, plan.jvms() - 1, true).expect(plan.jvms(), 1, false).run();
             requireNothingLowered("the controller moved", move.successor().ask("scalings"));
             Map<String, Object> figures = report.variant("controller-move");
@@ -260,6 +273,10 @@ public final class Fleet implements Bench {
 
     private static double heap(JsonNode gc) {
         return gc.get("heapBytes").asDouble() / MEBIBYTE;
+    }
+
+    private static long replicaStarts(Rig rig) {
+        return rig.sender.ask("traffic").get("orders").asLong();
     }
 
     private static long number(Rig rig, String name) {

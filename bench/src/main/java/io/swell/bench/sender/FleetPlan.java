@@ -67,7 +67,7 @@ public record FleetPlan(int deployments, int jvms) {
     public String configuration() {
         StringBuilder text = new StringBuilder(
                 """
-                swell.node-pools.%s { provider = "%s", resources { cpu = %s, %s = 1, memory = %dMiB }, max-nodes = %d }
+                swell.node-pools.%s { provider = "%s", resources { cpu = %s, %s = 1, memory = %dMiB }, max-nodes = %d, keep-empty = 1h }
                 swell.deployments {
                 """
                         .formatted(
@@ -92,7 +92,7 @@ public record FleetPlan(int deployments, int jvms) {
         return text.append("}\n").toString();
     }
 
-    /** Lists the emulated JVMs. The pool neither adds nor removes one: it has its most nodes, and the servers need them all. */
+    /** Lists the emulated JVMs. The pool neither adds nor removes one: it has its most nodes, and keeps empty ones. */
     public record Machines(NodePoolConfig pool) implements NodeProvider {
 
         private static volatile boolean run;
