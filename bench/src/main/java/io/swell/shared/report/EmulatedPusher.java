@@ -68,6 +68,9 @@ public final class EmulatedPusher {
     }
 
     public boolean acknowledge(Term term, long sequence) {
+        if (session.isLate(term, sequence)) {
+            schedule.acknowledgedLate();
+        }
         return session.acknowledge(term, sequence);
     }
 

@@ -173,7 +173,7 @@ class CanaryTrialsTest {
         var counts = new CanaryCounts(cluster.directory.getRef(), ECHO, order.version(), new Calls(3, 0), Calls.NONE);
         controller.tell(new ControllerCommand.PushMetrics(
                 cluster.queued(2, 1, 0),
-                cluster.pusher.getRef(),
+                cluster.kit.system().ignoreRef(),
                 cluster.directory.getRef(),
                 new Readings(
                         List.of(), List.of(), List.of(), List.of(new CanaryReading(counts, order.fingerprint())))));

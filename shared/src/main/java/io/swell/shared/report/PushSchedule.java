@@ -7,8 +7,13 @@ import java.time.Duration;
  * Decides when the next report is sent: an interval after the last one, as the controller set it. An urgent report is
  * sent earlier, but not sooner than {@code urgent-interval} after another urgent one. While a report is in flight, none
  * is sent before its acknowledgement or timeout.
+ *
+ * <p>The timeout grows while acknowledgements come late. Otherwise a controller that is more than one timeout behind would get reports faster
+ * than it reads them, until its heap is full.
  */
 final class PushSchedule {
+
+    private static final int MOST_TIMEOUTS = 8;
 
     private final long ackTimeoutNanos;
     private final long urgentNanos;
@@ -16,6 +21,10 @@ final class PushSchedule {
     private long lastNanos;
     private long lastUrgentNanos;
     private boolean urgent;
+    /** The report in flight counts as lost after so many times {@code ack-timeout}. */
+    private int timeouts = 1;
+
+    private boolean hadLateAnswer;
 
     /**
      * Starts the schedule.
@@ -42,7 +51,15 @@ final class PushSchedule {
         intervalNanos = interval.toNanos();
     }
 
+    /** A report that had counted as lost was acknowledged. */
+    void acknowledgedLate() {
+        timeouts = Math.min(MOST_TIMEOUTS, 2 * timeouts);
+        hadLateAnswer = true;
+    }
+
     void sent(long nowNanos) {
+        timeouts = hadLateAnswer ? timeouts : Math.max(1, timeouts / 2);
+        hadLateAnswer = false;
         lastNanos = nowNanos;
         if (urgent) {
             lastUrgentNanos = nowNanos;
@@ -56,7 +73,7 @@ final class PushSchedule {
      */
     long dueNanos(boolean inFlight) {
         long next = nextNanos();
-        long patience = lastNanos + ackTimeoutNanos;
+        long patience = lastNanos + timeouts * ackTimeoutNanos;
         return inFlight && patience - next > 0 ? patience : next;
     }
 

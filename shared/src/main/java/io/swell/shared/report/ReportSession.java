@@ -143,6 +143,11 @@ final class ReportSession {
         return true;
     }
 
+    /** Whether a valid controller acknowledges a report that was given up, and has not reached the one in flight. */
+    boolean isLate(Term from, long answered) {
+        return !from.isBefore(term) && answered > acknowledged && answered < inFlight;
+    }
+
     /** As {@link #acknowledge}; the next report will be a snapshot. */
     boolean startOver(Term from, long answered) {
         if (!accept(from) || answered != inFlight) {
