@@ -7,7 +7,10 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.transport.PayloadChannel;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Passes the hosts' measurements to the autoscaler, and the slots that it chooses to callers and hosts. */
 final class SlotOrders {
@@ -39,15 +42,29 @@ final class SlotOrders {
     void send() {
         List<DeploymentId> resized = state.autoscaler().takeResized();
         resized.forEach(routes::changed);
-        if (hasRead || !resized.isEmpty()) {
-            state.fleet().uses().forEach(this::correct);
+        if (hasRead) {
+            state.fleet().uses().forEach((process, use) -> correct(process, use, any -> true));
+        } else if (!resized.isEmpty()) {
+            correctOnly(new HashSet<>(resized));
         }
     }
 
-    private void correct(ProcessId process, HostUse use) {
+    /** In a large cluster some deployment is resized in each turn, so only its own hosts are looked at. */
+    private void correctOnly(Set<DeploymentId> resized) {
+        Set<ProcessId> hosts = new HashSet<>();
+        resized.forEach(id -> state.fleet().routable(id).forEach(replica -> hosts.add(replica.host())));
+        state.fleet().uses().forEach((process, use) -> {
+            if (hosts.contains(process)) {
+                correct(process, use, resized::contains);
+            }
+        });
+    }
+
+    private void correct(ProcessId process, HostUse use, Predicate<DeploymentId> which) {
         ActorRef<HostCommand> host = state.hosts().host(process);
         for (HostUse.Share share : use.deployments()) {
             if (host != null
+                    && which.test(share.deployment())
                     && share.measuredSlots() > 0
                     && state.specs().config(share.deployment()) != null
                     && share.measuredSlots() != of(share.deployment())) {

@@ -1,6 +1,7 @@
 package io.swell.controller.fleet.hosts;
 
 import io.swell.controller.crashes.Restraint.Sharing;
+import io.swell.controller.fleet.hosts.Holdings.Holding;
 import io.swell.controller.fleet.hosts.ReplicaLife.Stopped;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
@@ -12,7 +13,6 @@ import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +21,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The controller's record of one node that runs replicas: its resources, its replicas, and whether it can be reached. Free resources
- * are summed again after a change, so that rounding errors do not accumulate.
+ * The controller's record of one node that runs replicas: its resources, its replicas, and whether it can be reached.
  */
 public final class Host implements NodeFilter.Node<HostNeed> {
 
     private final ProcessId id;
     private final Map<ReplicaId, Replica> replicas = new LinkedHashMap<>();
+    private final Holdings holdings = new Holdings();
     private ResourceAmounts resources = ResourceAmounts.NONE;
     private boolean leaving;
     private HostNode node = HostNode.OUTSIDE;
@@ -203,18 +203,14 @@ public final class Host implements NodeFilter.Node<HostNeed> {
     public double fill() {
         double fullest = 0;
         for (Map.Entry<String, Double> offered : resources.amounts().entrySet()) {
-            double used = 0;
-            for (Replica replica : replicas.values()) {
-                used += replica.isServing() ? replica.held().amounts().getOrDefault(offered.getKey(), 0.0) : 0;
-            }
-            fullest = Math.max(fullest, used / offered.getValue());
+            fullest = Math.max(fullest, holdings.sum(offered.getKey(), Holding::isServing) / offered.getValue());
         }
         return fullest;
     }
 
     /** Whether a replica starts or runs here. */
     public boolean serves() {
-        return replicas.values().stream().anyMatch(Replica::isServing);
+        return holdings.any(Holding::isServing);
     }
 
     @Override
@@ -245,13 +241,33 @@ public final class Host implements NodeFilter.Node<HostNeed> {
     }
 
     public void add(Replica replica) {
+        remove(replica);
         replicas.put(replica.id(), replica);
+        holdings.add(replica.holding());
         recount();
     }
 
     public void remove(Replica replica) {
-        replicas.remove(replica.id());
-        recount();
+        Replica known = replicas.remove(replica.id());
+        if (known != null) {
+            holdings.remove(known.holding());
+            recount();
+        }
+    }
+
+    /** To be called after each change of {@link Replica#holding}. */
+    void changed(Replica replica, Holding before) {
+        Holding after = replica.holding();
+        if (!after.equals(before) && replica.equals(find(replica.id()))) {
+            holdings.remove(before);
+            holdings.add(after);
+            recount();
+        }
+    }
+
+    /** The processors that are reserved by replicas that need not move. */
+    double stayingCpu() {
+        return isVacated() ? 0 : holdings.sum(Packing.CPU, each -> each.isServing() && !each.hasOutgrownHost());
     }
 
     public @Nullable Replica find(ReplicaId replica) {
@@ -276,7 +292,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
         return new ArrayList<>(replicas.values());
     }
 
-    void recount() {
+    private void recount() {
         free = null;
         groups = null;
     }
@@ -284,10 +300,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
     /** Those of its replicas. */
     public Set<Neighbours> groups() {
         if (groups == null) {
-            groups = new HashSet<>(2);
-            for (Replica replica : replicas.values()) {
-                groups.add(replica.neighbours());
-            }
+            groups = holdings.groups();
         }
         return groups;
     }
@@ -337,7 +350,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
 
     /** Bytes of the heap that further replicas may take. Unlimited while none runs, since a new node would have no more. */
     public double spareHeap() {
-        return heap().filter(any -> replicas.values().stream().anyMatch(each -> !each.isStarting()))
+        return heap().filter(any -> holdings.any(each -> !each.isStarting()))
                 .map(HostHeap::spareBytes)
                 .orElse(Double.POSITIVE_INFINITY);
     }
@@ -349,10 +362,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
 
     /** The memory that its started replicas reserve. */
     public double startedBytes() {
-        return replicas.values().stream()
-                .filter(each -> !each.isStarting())
-                .mapToDouble(each -> Packing.memory(each.held()))
-                .sum();
+        return holdings.sum(Packing.MEMORY, each -> !each.isStarting());
     }
 
     /** Offered memory that is in use though no replica reserves it. An offer above the heap's size includes native memory, which is not measured. */
@@ -414,18 +424,16 @@ public final class Host implements NodeFilter.Node<HostNeed> {
 
     /** How many replicas with this need would fit, with a fraction. If they need nothing, an emptier host has more room. */
     public double roomFor(ResourceAmounts need) {
-        return need.amounts().entrySet().stream()
-                .filter(amount -> amount.getValue() > 0)
-                .mapToDouble(amount -> free(amount.getKey()) / amount.getValue())
-                .min()
-                .orElse(-replicas.size());
+        double room = need.amounts().isEmpty() ? -replicas.size() : Double.POSITIVE_INFINITY;
+        for (Map.Entry<String, Double> amount : need.amounts().entrySet()) {
+            room = Math.min(room, free(amount.getKey()) / amount.getValue());
+        }
+        return room;
     }
 
     private Map<String, Double> countFree() {
         Map<String, Double> amounts = new HashMap<>(resources.amounts());
-        for (Replica replica : replicas.values()) {
-            replica.held().amounts().forEach((name, amount) -> amounts.merge(name, -amount, Double::sum));
-        }
+        holdings.subtractFrom(amounts);
         amounts.computeIfPresent(Packing.MEMORY, (name, bytes) -> bytes - unreservedBytes());
         return amounts;
     }

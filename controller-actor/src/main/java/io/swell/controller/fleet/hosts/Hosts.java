@@ -34,6 +34,7 @@ public final class Hosts {
     /** Also of hosts whose first report is still to come. */
     private final Map<ProcessId, HostUse> uses = new HashMap<>();
 
+    private final Set<ProcessId> usedUp = new HashSet<>();
     private final long patienceMicros;
     private long settledAtMicros;
     private NodeSupply supply = NodeSupply.NONE;
@@ -155,17 +156,20 @@ public final class Hosts {
 
     /** Takes in what a host has measured, and returns whether its processors have become used up or free. */
     public boolean used(ProcessId process, HostUse use) {
-        HostUse before = isGone(process) ? use : uses.put(process, use);
+        if (isGone(process)) {
+            return false;
+        }
+        uses.put(process, use);
         Host host = hosts.get(process);
         if (host != null) {
             host.setUse(use);
         }
-        return use.usedUp() != (before != null && before.usedUp());
+        return use.usedUp() ? usedUp.add(process) : usedUp.remove(process);
     }
 
     /** Whether a host's processors are used up; if not, no deployment is starved. */
     public boolean anyIsUsedUp() {
-        return uses.values().stream().anyMatch(HostUse::usedUp);
+        return !usedUp.isEmpty();
     }
 
     /** Returns the host if it has reported and its reachability changed. */
@@ -188,6 +192,7 @@ public final class Hosts {
         unreachable.remove(process);
         mayRunController.remove(process);
         uses.remove(process);
+        usedUp.remove(process);
         gone.add(process);
         if (gone.size() > REMEMBERED_GONE) {
             gone.remove(gone.iterator().next());

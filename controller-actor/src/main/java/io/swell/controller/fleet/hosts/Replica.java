@@ -1,5 +1,6 @@
 package io.swell.controller.fleet.hosts;
 
+import io.swell.controller.fleet.hosts.Holdings.Holding;
 import io.swell.controller.fleet.hosts.ReplicaLife.Draining;
 import io.swell.controller.fleet.hosts.ReplicaLife.Running;
 import io.swell.controller.fleet.hosts.ReplicaLife.Starting;
@@ -102,13 +103,14 @@ public final class Replica {
         knownSinceMicros = now;
     }
 
-    Neighbours neighbours() {
-        return neighbours;
+    Holding holding() {
+        return new Holding(held, neighbours, isStarting(), isServing(), hasOutgrownHost);
     }
 
     public void setNeighbours(Neighbours group) {
+        Holding before = holding();
         neighbours = group;
-        host.recount();
+        host.changed(this, before);
     }
 
     public ReplicaLife life() {
@@ -121,8 +123,9 @@ public final class Replica {
     }
 
     public void hold(ResourceAmounts amounts) {
+        Holding before = holding();
         held = amounts;
-        host.recount();
+        host.changed(this, before);
     }
 
     /** It reserves more processors than its host was chosen for. */
@@ -137,17 +140,16 @@ public final class Replica {
     /** Checks whether a replica that has grown still fits. One that starts is left to finish: requests may wait for it. */
     public void checkFit(ResourceAmounts declared) {
         if (isRunning()) {
+            Holding before = holding();
             hasOutgrownHost = overbooksHost(declared);
             hasGrown = hasOutgrownHost;
+            host.changed(this, before);
         }
     }
 
     /** Whether its host lacks the processors for it, beside the other replicas that stay there. */
     private boolean overbooksHost(ResourceAmounts declared) {
-        double reserved = 0;
-        for (Replica each : host.replicas()) {
-            reserved += each == this || (each.isServing() && !each.mustMove()) ? Packing.cpu(each.held) : 0;
-        }
+        double reserved = host.stayingCpu() + (mustMove() ? Packing.cpu(held) : 0);
         return reserved > Packing.cpu(host.resources()) + TOLERATED_OVERBOOKING * Packing.cpu(declared);
     }
 
@@ -191,8 +193,9 @@ public final class Replica {
 
     /** To be called by its deployment only, which tracks the replicas that can be routed to. */
     public void moveTo(ReplicaLife next) {
+        Holding before = holding();
         life = next;
-        host.recount();
+        host.changed(this, before);
     }
 
     /** Sets its address, and returns whether that changed. */

@@ -46,8 +46,8 @@ final class HostChoice {
         if (!hosts.anyCouldHold(template.resources(), template.version())) {
             waived.add(NodeFilter.TOO_SMALL);
         }
-        if (!hosts.supply().mayGrowFor(template.resources(), template.version())
-                || !deployment.needsOtherProcessors(hosts)) {
+        if (!deployment.needsOtherProcessors(hosts)
+                || !hosts.supply().mayGrowFor(template.resources(), template.version())) {
             waived.add(NodeFilter.CPU_SATURATED);
         }
         return new HostNeed(

@@ -131,6 +131,9 @@ public final class Layout {
     private final Map<Pool, Growth> growths = new LinkedHashMap<>();
     private final List<Demand> misfits = new ArrayList<>();
     private final Map<ProcessId, String> useless = new HashMap<>();
+    /** Asked once for each plan, since it counts the pool's nodes and thousands of deployments may lack room. */
+    private final Map<Pool, Boolean> mayGrow = new HashMap<>();
+
     private final long now;
     private @Nullable Spread spread;
 
@@ -431,7 +434,7 @@ public final class Layout {
 
     public boolean mayGrowFor(ResourceAmounts need, String version) {
         return poolsFor(shapes.of(need), version).stream()
-                .anyMatch(pool -> pool.mayGrow(now) && !pauses(pool, version));
+                .anyMatch(pool -> mayGrow.computeIfAbsent(pool, first -> pool.mayGrow(now)) && !pauses(pool, version));
     }
 
     /** By the price for each of these replicas that one node takes; at equal prices, the node that they fill best. */

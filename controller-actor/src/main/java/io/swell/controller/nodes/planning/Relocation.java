@@ -65,9 +65,10 @@ final class Relocation {
         this.layout = layout;
         this.purpose = purpose;
         for (Room room : from) {
+            Map<DeploymentId, Double> cpu = cpuOfReplicas(room.member());
             for (Held replica : room.member().replicas()) {
                 if (replica.serving() && obstacle.isEmpty()) {
-                    add(replica.deployment(), room);
+                    add(replica.deployment(), cpu.getOrDefault(replica.deployment(), 0.0), room);
                 }
             }
         }
@@ -75,7 +76,7 @@ final class Relocation {
         left.sort(Comparator.comparingDouble(mover -> -scale.shareOf(mover.shape())));
     }
 
-    private void add(DeploymentId deployment, Room from) {
+    private void add(DeploymentId deployment, double cpu, Room from) {
         Demand demand = layout.demands.get(deployment);
         if (demand == null || !demand.canMove() || (purpose == Purpose.SAVING && demand.isFailing())) {
             obstacle = Optional.of(new StayReason(Cause.UNSETTLED_REPLICAS, deployment));
@@ -85,16 +86,15 @@ final class Relocation {
         if (shape.isNothing() && purpose == Purpose.SAVING) {
             obstacle = Optional.of(new StayReason(Cause.NO_RESOURCES, deployment));
         }
-        left.add(new Mover(deployment, shape, demand.version(), cpuOf(deployment, from.member()), from));
+        left.add(new Mover(deployment, shape, demand.version(), cpu, from));
     }
 
-    private static double cpuOf(DeploymentId deployment, HostState host) {
+    private static Map<DeploymentId, Double> cpuOfReplicas(HostState host) {
+        Map<DeploymentId, Double> cpu = new HashMap<>();
         for (HostUse.Share share : host.use().map(HostUse::deployments).orElse(List.of())) {
-            if (share.deployment().equals(deployment)) {
-                return share.cpu() / Math.max(1, share.replicas());
-            }
+            cpu.putIfAbsent(share.deployment(), share.cpu() / Math.max(1, share.replicas()));
         }
-        return 0;
+        return cpu;
     }
 
     /** Also moves what this plan has put on these nodes, such as spare room. */

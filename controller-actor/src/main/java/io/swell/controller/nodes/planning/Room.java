@@ -325,10 +325,11 @@ public final class Room implements NodeFilter.Node<Room.Need> {
         HostRank bestRank = null;
         for (Room room : rooms) {
             double fitting = room.capacityFor(need.shape());
-            if (fitting >= 1 && isAllowed.test(room)) {
+            if (fitting >= 1) {
                 HostRank rank = room.rank(need.shape(), others, fitting);
                 // The other filters come last, since few of many nodes get this far.
                 if ((bestRank == null || rank.compareTo(bestRank) < 0)
+                        && isAllowed.test(room)
                         && NodeFilter.first(need, room).isEmpty()) {
                     best = room;
                     bestRank = rank;
