@@ -10,6 +10,7 @@ import io.swell.bench.Rig.Measured;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.sender.FleetPlan;
+import io.swell.bench.sender.SenderMain;
 import io.swell.cli.text.TextTable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ public final class Fleet implements Bench {
                     "live heap beyond an empty controller's, for each 2,000 deployments",
                     "MiB",
                     256,
-                    heap * 2_000 / plan.deployments()));
+                    heap * 2_000 / Math.max(2_000, plan.deployments())));
             rig.site.requireEqualTotals();
             if (!"steady".equals(call.options().get("--only"))) {
                 burst(rig, plan, call.quick(), empty, heap);
@@ -86,7 +87,7 @@ public final class Fleet implements Bench {
     }
 
     private static String configuration(FleetPlan plan) {
-        StringBuilder text = new StringBuilder(plan.configuration());
+        StringBuilder text = new StringBuilder(SenderMain.LONG_QUEUE + plan.configuration());
         for (int i = 0; i < SLEEPERS; i++) {
             text.append("swell.deployments.").append(BenchNode.deployment(plan.deployments() + i));
             text.append(".autoscaling { min-replicas = 0, downscale-delay = 1h, downscale-to-zero-delay = 1h }\n");

@@ -34,8 +34,9 @@ final class EmulatedApplication {
     private final ProcessId process;
     private final EmulatedNode node;
     private final double callsPerSecond;
-    private final DeploymentId[] deployments = new DeploymentId[FleetPlan.PER_APPLICATION];
-    private final LoadMeter[] meters = new LoadMeter[FleetPlan.PER_APPLICATION];
+    private final DeploymentId[] deployments;
+    private final LoadMeter[] meters;
+    private final int workers;
     private final Set<String> readBacklogs = new HashSet<>();
     private final RandomGenerator random;
     private long advancedNanos = System.nanoTime();
@@ -45,6 +46,9 @@ final class EmulatedApplication {
     EmulatedApplication(FleetPlan plan, int jvm, EmulatedNode node) {
         this.process = BenchNode.process(jvm);
         this.node = node;
+        this.deployments = new DeploymentId[plan.perApplication()];
+        this.meters = new LoadMeter[plan.perApplication()];
+        this.workers = plan.workersPerApplication();
         this.callsPerSecond = FleetPlan.CALLS_PER_SECOND / plan.jvmsPerApplication();
         this.random = new SplittableRandom(jvm);
         for (int i = 0; i < meters.length; i++) {
@@ -61,6 +65,10 @@ final class EmulatedApplication {
         for (int i = 0; i < meters.length; i++) {
             pusher.register(new HandleId(deployments[i], i + 1), meters[i]);
         }
+    }
+
+    int handles() {
+        return meters.length;
     }
 
     long ongoing() {
@@ -104,7 +112,7 @@ final class EmulatedApplication {
                         false,
                         Optional.of(new ServerUse.Progress(callsPerSecond, 0, ""))),
                 nowNanos);
-        for (int i = 1; i <= FleetPlan.WORKERS; i++) {
+        for (int i = 1; i <= workers; i++) {
             DeploymentId worker = deployments[i];
             readings.note(
                     new BacklogOffer(

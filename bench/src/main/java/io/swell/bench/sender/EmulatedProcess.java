@@ -301,7 +301,8 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
     private Behavior<PusherCommand> onLook(Look look) {
         long ongoing = handles.ongoing()
                 + application.map(EmulatedApplication::ongoing).orElse(0L);
-        int count = handles.count() + (application.isPresent() ? FleetPlan.PER_APPLICATION : 0);
+        int count =
+                handles.count() + application.map(EmulatedApplication::handles).orElse(0);
         look.answer().complete(new Looks(ongoing, count, !isUnsent && !pusher.isInFlight(), last));
         return this;
     }

@@ -9,7 +9,7 @@ import io.swell.shared.config.ResourceAmounts;
 import java.util.stream.IntStream;
 
 /**
- * The deployments of the bench {@code fleet}. They belong to applications of 2,000 deployments each: one server, 100 workers, and services.
+ * The deployments of the bench {@code fleet}. They belong to applications of up to 2,000 each: one server, 5 % workers, and services.
  * Each JVM is a node of one pool, and runs one application: it calls all its services, and can read the backlogs of all its workers.
  */
 public record FleetPlan(int deployments, int jvms) {
@@ -19,8 +19,6 @@ public record FleetPlan(int deployments, int jvms) {
 
     /** Of a node. Only on a node that offers memory do first starts take turns. */
     static final int MEMORY_MIB = 3_000;
-
-    static final int WORKERS = 100;
 
     /** Of each service and worker, from all JVMs. */
     static final double CALLS_PER_SECOND = 200;
@@ -39,24 +37,32 @@ public record FleetPlan(int deployments, int jvms) {
 
     public FleetPlan {
         BenchFailure.unless(
-                deployments > 0 && deployments % PER_APPLICATION == 0,
-                "--deployments must be a multiple of 2000, was: " + deployments);
+                deployments > 0 && (deployments < PER_APPLICATION || deployments % PER_APPLICATION == 0),
+                "--deployments must be from 1 to 2000 or a multiple of 2000, was: " + deployments);
         BenchFailure.unless(
-                jvms >= 2 * deployments / PER_APPLICATION,
+                jvms >= 2 * Math.max(1, deployments / PER_APPLICATION),
                 "--jvms must be at least 2 for each 2000 deployments, was: " + jvms);
     }
 
-    static Kind kindOf(int deployment) {
+    int perApplication() {
+        return Math.min(deployments, PER_APPLICATION);
+    }
+
+    int workersPerApplication() {
+        return perApplication() / 20;
+    }
+
+    private Kind kindOf(int deployment) {
         int place = deployment % PER_APPLICATION;
-        return place == 0 ? Kind.SERVER : place <= WORKERS ? Kind.WORKER : Kind.SERVICE;
+        return place == 0 ? Kind.SERVER : place <= workersPerApplication() ? Kind.WORKER : Kind.SERVICE;
     }
 
     int firstDeploymentOf(int jvm) {
-        return jvm % (deployments / PER_APPLICATION) * PER_APPLICATION;
+        return jvm % (deployments / perApplication()) * perApplication();
     }
 
     double jvmsPerApplication() {
-        return (double) jvms * PER_APPLICATION / deployments;
+        return (double) jvms * perApplication() / deployments;
     }
 
     double cpusPerNode() {

@@ -53,7 +53,7 @@ public final class SenderMain {
      * Artery drops messages when its queue is full. The default of 3,072 holds 0.2 s of one message per handle, and here all
      * processes share one queue; this holds 8 s.
      */
-    private static final String LONG_QUEUE = "akka.remote.artery.advanced.outbound-message-queue-size = 131072\n";
+    public static final String LONG_QUEUE = "akka.remote.artery.advanced.outbound-message-queue-size = 131072\n";
 
     private final ActorSystem<Void> system;
     private final SwellSettings settings;
