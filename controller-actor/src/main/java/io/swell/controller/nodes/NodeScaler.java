@@ -120,7 +120,9 @@ public final class NodeScaler {
     /** A process can read the backlog of a worker or scale target. */
     public void offered(DeploymentId deployment, String address, long nowMicros) {
         Map<String, Long> readers = offers.computeIfAbsent(deployment, first -> new HashMap<>());
-        if (readers.put(address, nowMicros) == null) {
+        // Old offers are dropped whenever the number has doubled. A search for each new reader would cost JVMs times
+        // JVMs.
+        if (readers.put(address, nowMicros) == null && Integer.bitCount(readers.size()) == 1) {
             readers.values().removeIf(offered -> nowMicros - offered > OFFER_MICROS);
         }
     }

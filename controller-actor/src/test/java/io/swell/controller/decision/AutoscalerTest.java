@@ -90,6 +90,26 @@ class AutoscalerTest {
     }
 
     @Test
+    void withManyProcessesOnlyADoubledLoadIsDecidedWithinHalfASecond() {
+        deploy(1, config(1, 5));
+        autoscaler.load().admit(A, true, true);
+        for (int i = 0; i < 40; i++) {
+            autoscaler.load().admit(new ProcessId("other:1", i), true, true);
+        }
+        report(deployed.get(0), 0, 10, SECOND);
+        autoscaler.decide(SECOND);
+
+        report(deployed.get(0), 0, 15, SECOND + 1);
+        autoscaler.decide(SECOND + 1);
+        assertThat(evaluatedSince(SECOND + 1)).isEmpty();
+        assertThat(autoscaler.dueMicros()).isLessThanOrEqualTo(SECOND + SECOND / 2);
+
+        report(deployed.get(0), 0, 21, SECOND + 2);
+        autoscaler.decide(SECOND + 2);
+        assertThat(evaluatedSince(SECOND + 2)).isEqualTo(deployed);
+    }
+
+    @Test
     void decidesWhenRunningReplicasChange() {
         deploy(2, config(1, 5));
         autoscaler.load().admit(A, true, true);

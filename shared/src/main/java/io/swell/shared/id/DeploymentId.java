@@ -2,7 +2,6 @@ package io.swell.shared.id;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import java.util.regex.Pattern;
 
 /**
  * The name of a deployment, unique in the cluster.
@@ -12,7 +11,7 @@ import java.util.regex.Pattern;
  */
 public record DeploymentId(String name) implements Comparable<DeploymentId> {
 
-    private static final Pattern LEGAL = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
+    private static final int LONGEST = 63;
 
     /** The rule for names, as error messages state it. */
     public static final String RULE =
@@ -33,7 +32,14 @@ public record DeploymentId(String name) implements Comparable<DeploymentId> {
     }
 
     public static boolean isLegal(String name) {
-        return LEGAL.matcher(name).matches();
+        // No regular expression, since a large cluster's controller reads tens of thousands of names a second.
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            if (!((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || (c == '-' && i > 0))) {
+                return false;
+            }
+        }
+        return !name.isEmpty() && name.length() <= LONGEST;
     }
 
     @Override
