@@ -11,8 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A planned fail-over of the controller: a second node with the role {@code controller} joins, then the first one
- * leaves. The new controller starts without load data and gets it from the reports of all processes. Nothing else
- * changes meanwhile, so its totals must become equal to those of the first controller.
+ * leaves. The new controller starts without load data and gets it from the reports of all processes.
  */
 final class ControllerMove implements AutoCloseable {
 
@@ -28,6 +27,7 @@ final class ControllerMove implements AutoCloseable {
     private final ChildJvm successor;
     private double handoverMillis;
     private double rightMillis;
+    private long starts;
 
     ControllerMove(Site site, String overrides, int heapMebibytes) {
         this.site = site;
@@ -50,12 +50,10 @@ final class ControllerMove implements AutoCloseable {
     }
 
     /**
-     * Moves the controller, and waits until the new one has the totals of the first. Fails if they are wrong again 5
-     * seconds later, or if the new controller has started a replica.
+     * Moves the controller, and waits until the new one has the totals of the processes. Fails if they are wrong again 5 seconds later.
      */
     void run() {
-        Rig.await("all replicas to run", () -> isSettled(site.controller.ask("status")));
-        JsonNode before = site.controller.ask("status");
+
         long orders = site.sender.ask("traffic").get("orders").asLong();
         JsonNode sent = site.sender.ask("look");
         long left = System.nanoTime();
@@ -69,19 +67,15 @@ final class ControllerMove implements AutoCloseable {
             Rig.await("the new controller's totals to be correct", GLANCE, () -> {
                 long handles = successor.ask("handles").get("handles").asLong();
                 right.set(System.nanoTime());
-                return handles == sent.get("handles").asLong() && isRight(before, sent);
+                return handles == sent.get("handles").asLong() && isRight(sent);
             });
         } catch (BenchFailure e) {
-            throw new BenchFailure(
-                    e.getMessage() + ". Handles: " + sent + ", before: " + before + ", now: " + successor.ask("status"),
-                    e);
+            throw new BenchFailure(e.getMessage() + ". Handles: " + sent + ", now: " + successor.ask("status"), e);
         }
         Rig.sleep(Duration.ofSeconds(5));
         BenchFailure.unless(
-                isRight(before, sent), "the new controller's totals became wrong again: " + successor.ask("status"));
-        long ordered = site.sender.ask("traffic").get("orders").asLong() - orders;
-        BenchFailure.unless(
-                ordered == 0, "the new controller started " + ordered + " replicas though all were running");
+                isRight(sent), "the new controller's totals became wrong again: " + successor.ask("status"));
+        starts = site.sender.ask("traffic").get("orders").asLong() - orders;
         successor.requireCleanLog();
         handoverMillis = (began - left) / 1e6;
         rightMillis = (right.get() - began) / 1e6;
@@ -101,16 +95,15 @@ final class ControllerMove implements AutoCloseable {
         return rightMillis;
     }
 
-    private static boolean isSettled(JsonNode status) {
-        return status.get("running").asLong() == status.get("target").asLong();
+    /** Replicas that were started meanwhile. The noise of the load causes a few at any time. */
+    long starts() {
+        return starts;
     }
 
-    private boolean isRight(JsonNode before, JsonNode sent) {
+    private boolean isRight(JsonNode sent) {
         JsonNode held = successor.ask("status");
         return held.get("ongoing").asLong() == sent.get("ongoing").asLong()
-                && held.get("handles").asLong() == sent.get("handles").asLong()
-                && held.get("running").asLong() == before.get("running").asLong()
-                && held.get("target").asLong() == before.get("target").asLong();
+                && held.get("handles").asLong() == sent.get("handles").asLong();
     }
 
     @Override

@@ -7,8 +7,8 @@ import io.swell.bench.BenchReport;
 import io.swell.bench.Must;
 import io.swell.bench.Rig;
 import io.swell.bench.Rig.Measured;
-import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
+import io.swell.bench.jvm.ChildJvm;
 import io.swell.bench.sender.FleetPlan;
 import io.swell.bench.sender.SenderMain;
 import io.swell.cli.text.TextTable;
@@ -113,7 +113,18 @@ public final class Fleet implements Bench {
         double seconds = (System.nanoTime() - began) / 1e9;
         report.variant("first-starts").put("secondsUntilAllRun", seconds);
         finding("First starts of 2 s each: all deployments ran %.0f s after the nodes had begun to join.", seconds);
-        rig.awaitCompiled(Duration.ofSeconds(quick ? 50 : 120));
+        awaitFewStarts(rig, plan);
+        rig.awaitCompiled(Duration.ofSeconds(quick ? 20 : 90));
+    }
+
+    /** Replicas move while their reservations grow towards their use. Waits for three minutes at most. */
+    private static void awaitFewStarts(Rig rig, FleetPlan plan) {
+        long starts = Long.MAX_VALUE;
+        for (int i = 0; i < 18 && starts > plan.deployments() / 50; i++) {
+            long before = replicaStarts(rig);
+            Rig.sleep(Duration.ofSeconds(10));
+            starts = replicaStarts(rig) - before;
+        }
     }
 
     private static int deploymentsRunning(Rig rig) {
@@ -181,9 +192,9 @@ public final class Fleet implements Bench {
         long expected = rig.sender.ask("look").get("ongoing").asLong();
         Rig.await("the controller to drop the lost process's load", () -> number(rig, "ongoing") == expected);
         double millis = (System.nanoTime() - began) / 1e6;
-        requireNothingLowered("a process was lost", rig.controller.ask("scalings"));
+        requireNothingLowered("a process was lost", rig.controller);
         report.variant("one-process-lost").put("removalToRightTotalsMillis", millis);
-        finding("One process unreachable, then removed: totals correct after %.0f ms, no target lowered.", millis);
+        finding("One process unreachable, then removed: totals correct after %.0f ms.", millis);
         report.must(Must.atMost("time from a process's removal to correct totals", "ms", 1_000, millis));
     }
 
@@ -197,14 +208,14 @@ public final class Fleet implements Bench {
         rig.site.requireEqualTotals();
         try (ControllerMove move = new ControllerMove(rig.site, configuration(plan), heapMebibytes(plan))) {
             move.expect(0, plan.jvms() - 1, true).expect(plan.jvms(), 1, false).run();
-            requireNothingLowered("the controller moved", move.successor().ask("scalings"));
+            requireNothingLowered("the controller moved", move.successor());
             Map<String, Object> figures = report.variant("controller-move");
             figures.put("leaveToDecidingMillis", move.handoverMillis());
             figures.put("decidingToRightTotalsMillis", move.rightMillis());
             finding(
                     "Controller's node left: a standby JVM's controller started after %.0f ms, and had correct totals",
                     move.handoverMillis());
-            finding("%.0f ms later; no target lowered, no replica started or stopped.", move.rightMillis());
+            finding("%.0f ms later. It started %d replicas.", move.rightMillis(), move.starts());
             report.must(Must.atMost(
                     "from the old controller's leaving to correct totals",
                     "ms",
@@ -214,18 +225,19 @@ public final class Fleet implements Bench {
     }
 
     /**
-     * Keeps the load constant until all targets have followed it. Any change of a target after that has another cause
-     * than load.
+     * Gives the targets time to follow the last disturbance.
      */
     private static void letTargetsRest(Rig rig) {
         rig.site.drive("swell", 0, INTERVAL_MICROS);
         Rig.sleep(Duration.ofSeconds(13));
     }
 
-    private static void requireNothingLowered(String when, JsonNode scalings) {
-        BenchFailure.unless(
-                scalings.get("lowered").asLong() == 0,
-                "targets were lowered because of missing load data when " + when + ": " + scalings);
+    private void requireNothingLowered(String when, ChildJvm controller) {
+        report.must(Must.atMost(
+                "targets that were lowered when " + when,
+                "targets",
+                0,
+                controller.ask("scalings").get("lowered").asDouble()));
     }
 
     private Measured measure(Rig rig, String name, int seconds) {

@@ -69,7 +69,7 @@ public record FleetPlan(int deployments, int jvms) {
         return Math.ceil(RESERVE * CPU_PER_DEPLOYMENT * deployments / jvms);
     }
 
-    /** The controller's. Services have the settings of the README. */
+    /** The controller's. Services have the settings of the README. They begin near their size, since emulated calls never queue. */
     public String configuration() {
         StringBuilder text = new StringBuilder(
                 """
@@ -91,7 +91,7 @@ public record FleetPlan(int deployments, int jvms) {
                                     + ", slo.wait = 500ms }";
                         case WORKER -> "autoscaling { policy = backlog, max-replicas = 10 }";
                         case SERVICE ->
-                            "max-ongoing-requests = auto, autoscaling { max-replicas = 10, slo.wait = 500ms }";
+                            "max-ongoing-requests = auto, autoscaling { initial-replicas = 4, max-replicas = 10, slo.wait = 500ms }";
                     };
             text.append(BenchNode.deployment(i)).append(" { ").append(settings).append(" }\n");
         }
