@@ -75,7 +75,7 @@ final class SimulateCommand extends Subcommand {
     private static final int MOST_REPLICAS = 1_000_000;
     private static final int MOST_CALLERS = 1_000;
     private static final Map<String, Routing> BALANCERS =
-            Map.of("round-robin", Routing.IN_TURN, "least-busy", Routing.LEAST_BUSY);
+            Map.of("round-robin", Routing.IN_TURN, "least-busy", Routing.LEAST_BUSY, "random", Routing.RANDOM);
 
     /** Times before this one are seconds since the start of a trace. */
     private static final Instant FIRST_DATE = Instant.parse("1971-01-01T00:00:00Z");
@@ -168,7 +168,8 @@ final class SimulateCommand extends Subcommand {
     @Option(
             names = "--balancer",
             paramLabel = "NAME",
-            description = "How a server's load balancer chooses a node: round-robin (default) or least-busy.")
+            description =
+                    "How a server's load balancer chooses a node: round-robin (default), least-busy, or random as a Kubernetes Service.")
     private @Nullable String balancer;
 
     @Option(
@@ -373,7 +374,7 @@ final class SimulateCommand extends Subcommand {
         flags.require(
                 balancer == null || named.isPresent(),
                 "--balancer",
-                "must be round-robin or least-busy",
+                "must be round-robin, least-busy or random",
                 String.valueOf(balancer));
         return named;
     }

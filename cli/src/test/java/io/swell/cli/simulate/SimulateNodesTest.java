@@ -99,6 +99,10 @@ class SimulateNodesTest {
                         .toString())
                 .containsPattern("smallest fixed fleet +2 nodes")
                 .contains("200 threads and 8 connections", "picks the least busy node");
+        assertThat(CommandRun.of(flags.replace("least-busy", "random"), "--config", config, "--trace", table)
+                        .output()
+                        .toString())
+                .contains("picks a random node");
         assertThat(simulate("--node-start 5s --balancer least-busy", "web=" + table)
                         .refusal())
                 .contains("--balancer", "server = true");

@@ -3,7 +3,6 @@ package io.swell.cli.simulate.report;
 import io.swell.cli.text.Figures;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Outcome;
-import io.swell.simulator.Routing;
 import io.swell.simulator.swell.ClusterSimulation;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,12 @@ public final class Footnotes {
 
     private static String server(ClusterSimulation.Load load) {
         Conditions node = load.conditions();
-        boolean takesTurns = node.callers().balancer().orElseThrow() == Routing.IN_TURN;
+        String choice =
+                switch (node.callers().balancer().orElseThrow()) {
+                    case IN_TURN -> "takes turns";
+                    case RANDOM -> "picks a random node";
+                    default -> "picks the least busy node";
+                };
         String limit = load.deployment().measuresSlots()
                 ? node.slots() + " threads"
                 : "a limit of " + node.slots() + " requests";
@@ -45,7 +49,7 @@ public final class Footnotes {
             limit += " and no connection pool (--bottleneck N/node)";
         }
         return "In all fleets, a node of " + load.deployment().id() + " has " + limit + ", and the load balancer "
-                + (takesTurns ? "takes turns." : "picks the least busy node.");
+                + choice + ".";
     }
 
     private static String cpu(ClusterSimulation.Load load) {
