@@ -115,13 +115,19 @@ async function apply(step) {
   await rolledOut();
 }
 
+function create(...items) {
+  const file = join(folder, "objects.json");
+  writeFileSync(file, JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+  return kubectl("apply", "-f", file);
+}
+
 function patchHpa(spec) {
   return kubectl("patch", "hpa", "shop", "--type", "merge", "-p", JSON.stringify({ spec }));
 }
 
 /** Removes surplus pods without the HPA's delay. */
 async function shrink() {
-  await patchHpa({ maxReplicas: FEWEST_PODS });
+  await patchHpa({ minReplicas: FEWEST_PODS, maxReplicas: FEWEST_PODS });
   await atRest();
 }
 
@@ -169,6 +175,19 @@ function arrivals() {
     second -= Math.log(seed / 2147483647) / (BASE_RATE + height * (PEAK_RATE - BASE_RATE));
   }
   return seconds;
+}
+
+/** The CPU use of a pod that gets so many requests a second. The others get none meanwhile, so that Swell sees no wave. */
+async function cpuAt(podRate) {
+  const { metadata, status } = (await oldestFirst()).at(-1);
+  const allPods = service;
+  [service, rate] = [`http://${status.podIP}:8080`, podRate];
+  await sleep(30_000);
+  const first = uses.get(metadata.name);
+  await sleep(45_000);
+  const last = uses.get(metadata.name);
+  [service, rate] = [allPods, BASE_RATE];
+  return `${Math.round((1e6 * (last.seconds - first.seconds)) / (last.millis - first.millis))}m`;
 }
 
 function percent(part, whole) {
@@ -237,19 +256,12 @@ const steps = {
   /** The HPA aims at the CPU use of a pod with 70 % of its connections busy, as a team would find it in a load test. */
   async hpaWave() {
     await shrink();
-    rate = 0.7 * POD_RATE * FEWEST_PODS;
-    await sleep(30_000);
-    const before = new Map(uses);
-    await sleep(45_000);
-    const ofPods = (await pods()).map(({ metadata: { name } }) => (uses.get(name).seconds - before.get(name).seconds) / (uses.get(name).millis - before.get(name).millis));
-    const averageValue = `${Math.round((1e6 * ofPods.reduce((sum, use) => sum + use)) / ofPods.length)}m`;
+    const averageValue = await cpuAt(0.7 * POD_RATE);
     say(`the HPA's target is ${averageValue} of CPU`);
-    rate = BASE_RATE;
-    await sleep(45_000);
     const containerResource = { name: "cpu", container: "shop", target: { type: "AverageValue", averageValue } };
+    const { apiVersion, kind, spec } = await api("apis/autoscaling/v2", "horizontalpodautoscalers/shop");
     await kubectl("delete", "hpa", "shop"); // a new one remembers no earlier load
-    await apply("advise");
-    await patchHpa({ metrics: [{ type: "ContainerResource", containerResource }] });
+    await create({ apiVersion, kind, metadata: { name: "shop" }, spec: { ...spec, maxReplicas: 10, metrics: [{ type: "ContainerResource", containerResource }] } });
 
     const first = await verdict();
     await wave("HPA");
@@ -278,8 +290,8 @@ const steps = {
 
   /** Most pods go at once, and then the controller's pod is replaced. */
   async losses() {
-    await patchHpa({ minReplicas: 5 });
-    await until("five members", async () => (await metric("swell_nodes")) >= 5);
+    await patchHpa({ minReplicas: 5, maxReplicas: 5 });
+    await until("five members", async () => (await metric("swell_nodes")) === 5);
     await rolledOut();
     const { seconds } = (await verdict()).totals;
     await patchHpa({ minReplicas: FEWEST_PODS, maxReplicas: FEWEST_PODS });
@@ -332,7 +344,7 @@ const steps = {
     await wave("Swell, without its controller");
   },
 
-  /** Predicts both waves from the requests, and from the time that the present pods took to start. */
+  /** Predicts both waves from the requests, and from the time that the present pods took to start. Without a CPU time, the HPA aims at 70 % of the connections. */
   async simulate() {
     const readyAt = (pod) => pod.status.conditions.find(({ type }) => type === "Ready").lastTransitionTime;
     const starts = (await oldestFirst()).map((pod) => (Date.parse(readyAt(pod)) - Date.parse(pod.metadata.creationTimestamp)) / 1000);
@@ -341,10 +353,10 @@ const steps = {
     writeFileSync(trace, ["arrival_s,service_s", ...arrivals().map((second) => `${second},${WORK_MILLIS / 1000}`)].join("\n"));
     writeFileSync(
       config,
-      `swell.deployments.shop { server = true, autoscaling { min-replicas = 2, max-replicas = 10, slo.wait = 500ms } }
+      `swell.deployments.shop { server = true, max-ongoing-requests = 10, autoscaling { min-replicas = 2, max-replicas = 10, slo.wait = 500ms } }
        swell.node-pools.general { resources.cpu = 1, min-nodes = 2, max-nodes = 10 }`,
     );
-    const flags = `--cpu 5ms --bottleneck 10/node --warm-replicas 2 --cold-start 1s --node-start ${start} --pod-start ${start}`;
+    const flags = `--balancer random --warm-replicas 2 --cold-start 1s --node-start ${start} --pod-start ${start}`;
     say(`simulate ${flags}\n${(await run(join(root, "swell"), ["simulate", "--config", config, "--trace", trace, ...flags.split(" ")])).stdout}`);
   },
 
@@ -369,9 +381,7 @@ const uses = serveMetrics({
   readKubelet: () => read("http://127.0.0.1:8001/api/v1/nodes/machine/proxy/metrics/resource").catch(() => ""),
   gauge: (name) => (hidesGauge ? undefined : metric(name)),
 });
-const items = [{ apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } }, ...REGISTRATION];
-writeFileSync(join(folder, "metrics.json"), JSON.stringify({ apiVersion: "v1", kind: "List", items }));
-await kubectl("apply", "-f", join(folder, "metrics.json"));
+await create({ apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } }, ...REGISTRATION);
 
 let load;
 for (const name of chosen) {
