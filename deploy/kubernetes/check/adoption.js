@@ -1,7 +1,7 @@
-// Takes examples/beside-an-hpa through the steps of docs/integrate/beside-an-hpa.md and back, under load, in about 45 minutes:
+// Takes examples/beside-an-hpa through the steps of docs/integrate/beside-an-hpa.md and back, under load, in about an hour:
 //   (cd ../../../examples/beside-an-hpa && mvn compile dependency:copy-dependencies) && ../../../swell --version
 //   ./cluster start FOLDER && ./cluster run FOLDER node adoption.js [STEP]...
-// It plays one wave under the HPA and one under Swell. It fails if a request fails, or a container is restarted.
+// It plays one wave under the HPA, with and without advice, and under Swell. It fails if a request fails, or a container is restarted.
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
@@ -190,6 +190,17 @@ async function cpuAt(podRate) {
   return `${Math.round((1e6 * (last.seconds - first.seconds)) / (last.millis - first.millis))}m`;
 }
 
+/** The HPA aims at the CPU use of a pod with 70 % of its connections busy, as a team would find it in a load test. */
+async function tuneHpa() {
+  await shrink();
+  const averageValue = await cpuAt(0.7 * POD_RATE);
+  say(`the HPA's target is ${averageValue} of CPU`);
+  const containerResource = { name: "cpu", container: "shop", target: { type: "AverageValue", averageValue } };
+  const { apiVersion, kind, spec } = await api("apis/autoscaling/v2", "horizontalpodautoscalers/shop");
+  await kubectl("delete", "hpa", "shop"); // a new one remembers no earlier load
+  await create({ apiVersion, kind, metadata: { name: "shop" }, spec: { ...spec, maxReplicas: 10, metrics: [{ type: "ContainerResource", containerResource }] } });
+}
+
 function percent(part, whole) {
   return `${((100 * part) / whole).toFixed(2)} %`;
 }
@@ -236,6 +247,12 @@ const steps = {
     await rolledOut();
   },
 
+  /** Without Swell, whose own CPU use the HPA would count. */
+  async plainWave() {
+    await tuneHpa();
+    await wave("HPA");
+  },
+
   async measure() {
     await apply("measure");
     await until("waits in the application's metrics", () => metric("swell_request_wait_seconds_count"));
@@ -253,18 +270,10 @@ const steps = {
     await apply("advise");
   },
 
-  /** The HPA aims at the CPU use of a pod with 70 % of its connections busy, as a team would find it in a load test. */
-  async hpaWave() {
-    await shrink();
-    const averageValue = await cpuAt(0.7 * POD_RATE);
-    say(`the HPA's target is ${averageValue} of CPU`);
-    const containerResource = { name: "cpu", container: "shop", target: { type: "AverageValue", averageValue } };
-    const { apiVersion, kind, spec } = await api("apis/autoscaling/v2", "horizontalpodautoscalers/shop");
-    await kubectl("delete", "hpa", "shop"); // a new one remembers no earlier load
-    await create({ apiVersion, kind, metadata: { name: "shop" }, spec: { ...spec, maxReplicas: 10, metrics: [{ type: "ContainerResource", containerResource }] } });
-
+  async advisedWave() {
+    await tuneHpa();
     const first = await verdict();
-    await wave("HPA");
+    await wave("HPA, while Swell advises");
     const last = await verdict();
     const grown = (key) => last.totals[key] - first.totals[key];
     const figures = (seconds, late) => `${(grown(seconds) / 60).toFixed(1)} pod-minutes, ${percent(grown(late), grown("requests"))} late`;
