@@ -1,4 +1,4 @@
-// Takes examples/beside-an-hpa through the steps of docs/integrate/beside-an-hpa.md and back, under load, in about an hour:
+// Takes examples/beside-an-hpa through the steps of docs/integrate/beside-an-hpa.md and back, under load, in about an hour on an idle machine:
 //   (cd ../../../examples/beside-an-hpa && mvn compile dependency:copy-dependencies) && ../../../swell --version
 //   ./cluster start FOLDER && ./cluster run FOLDER node adoption.js [STEP]...
 // It plays one wave under the HPA, with and without advice, and under Swell. It fails if a request fails, or a container is restarted.
@@ -19,6 +19,8 @@ const root = join(here, "../../..");
 const example = join(root, "examples/beside-an-hpa");
 
 const FEWEST_PODS = 2;
+/** On two CPUs, more pods that start together slow all others down, which makes both autoscalers add still more. */
+const MOST_PODS = 5;
 const WORK_MILLIS = 500;
 const SLO_MILLIS = 500;
 /** Requests a second. */
@@ -133,7 +135,7 @@ async function shrink() {
 
 function helm(...words) {
   const chart = [join(root, "deploy/helm/swell"), "-f", join(example, "kubernetes/control/values.yaml")];
-  return run("helm", ["upgrade", "--install", "shop-swell", ...chart, "-n", "shop", "--set", "image=registry.example/swell:1", "--wait", ...words]);
+  return run("helm", ["upgrade", "--install", "shop-swell", ...chart, "-n", "shop", "--set", `image=registry.example/swell:1,pools.general.maxNodes=${MOST_PODS}`, "--wait", ...words]);
 }
 
 /** Each request has a connection of its own, so the Service picks a pod for each. Nothing is repeated. */
@@ -198,7 +200,7 @@ async function tuneHpa() {
   const containerResource = { name: "cpu", container: "shop", target: { type: "AverageValue", averageValue } };
   const { apiVersion, kind, spec } = await api("apis/autoscaling/v2", "horizontalpodautoscalers/shop");
   await kubectl("delete", "hpa", "shop"); // a new one remembers no earlier load
-  await create({ apiVersion, kind, metadata: { name: "shop" }, spec: { ...spec, maxReplicas: 10, metrics: [{ type: "ContainerResource", containerResource }] } });
+  await create({ apiVersion, kind, metadata: { name: "shop" }, spec: { ...spec, maxReplicas: MOST_PODS, metrics: [{ type: "ContainerResource", containerResource }] } });
 }
 
 function percent(part, whole) {
@@ -286,7 +288,7 @@ const steps = {
     await apply("feed");
     const { metrics } = (await api("apis/autoscaling/v2", "horizontalpodautoscalers/shop")).spec;
     metrics[0].containerResource.target.averageUtilization = 1000;
-    await patchHpa({ metrics, behavior: { scaleDown: { stabilizationWindowSeconds: 0 } } });
+    await patchHpa({ metrics, maxReplicas: MOST_PODS, behavior: { scaleDown: { stabilizationWindowSeconds: 0 } } });
     await atRest();
     rate = 0.95 * POD_RATE * FEWEST_PODS;
     say(`Swell's number adds a pod after ${await until("a pod", async () => (await replicas()) > FEWEST_PODS)} s`);
@@ -362,8 +364,8 @@ const steps = {
     writeFileSync(trace, ["arrival_s,service_s", ...arrivals().map((second) => `${second},${WORK_MILLIS / 1000}`)].join("\n"));
     writeFileSync(
       config,
-      `swell.deployments.shop { server = true, max-ongoing-requests = 10, autoscaling { min-replicas = 2, max-replicas = 10, slo.wait = 500ms } }
-       swell.node-pools.general { resources.cpu = 1, min-nodes = 2, max-nodes = 10 }`,
+      `swell.deployments.shop { server = true, max-ongoing-requests = 10, autoscaling { min-replicas = 2, max-replicas = ${MOST_PODS}, slo.wait = 500ms } }
+       swell.node-pools.general { resources.cpu = 1, min-nodes = 2, max-nodes = ${MOST_PODS} }`,
     );
     const flags = `--balancer random --warm-replicas 2 --cold-start 1s --node-start ${start} --pod-start ${start}`;
     say(`simulate ${flags}\n${(await run(join(root, "swell"), ["simulate", "--config", config, "--trace", trace, ...flags.split(" ")])).stdout}`);
