@@ -1,7 +1,8 @@
-// Takes examples/beside-an-hpa through the steps of docs/integrate/beside-an-hpa.md and back, under load, in about an hour on an idle machine:
+// Takes examples/beside-an-hpa through the steps of docs/integrate/beside-an-hpa.md and back, under load, in about 20 minutes:
 //   (cd ../../../examples/beside-an-hpa && mvn compile dependency:copy-dependencies) && ../../../swell --version
 //   ./cluster start FOLDER && ./cluster run FOLDER node adoption.js [STEP]...
-// It plays one wave under the HPA, with and without advice, and under Swell. It fails if a request fails, or a container is restarted.
+// With `compare` as the only step, it plays one wave under the HPA, with and without advice, and under Swell. That takes an hour on an
+// idle machine. Either way it fails if a request fails, or a container is restarted.
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
@@ -351,6 +352,14 @@ const steps = {
     say(`Swell begins with 3 pods, and has ${FEWEST_PODS} after ${await atRest()} s`);
   },
 
+  async grow() {
+    const before = await replicas();
+    rate = 0.95 * POD_RATE * before;
+    say(`Swell adds a pod after ${await until("a pod", async () => (await replicas()) > before)} s`);
+    await rolledOut();
+    rate = BASE_RATE;
+  },
+
   async swellWave() {
     await wave("Swell, without its controller");
   },
@@ -376,11 +385,18 @@ const steps = {
     say(`Swell yields to the HPA after ${await until("Swell to yield", async () => (await pool())?.managedBy)} s`);
     await apply("off");
     await run("helm", ["uninstall", "shop-swell", "-n", "shop"]);
+    await kubectl("delete", "pvc", "state-shop-swell-controller-0");
     assert.equal(await metric("swell_up"), undefined);
   },
 };
 
-const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(steps);
+const plans = {
+  walk: "images plain measure advise feed losses deadPods attach control grow back",
+  // The second `plain` makes Swell forget the wave, for whose return it would keep pods.
+  compare: "images plain plainWave advise advisedWave plain attach control swellWave simulate back",
+};
+const given = process.argv.slice(2).join(" ") || "walk";
+const chosen = (plans[given] ?? given).split(" ");
 chosen.forEach((name) => assert.ok(name in steps, `there is no step ${name}; the steps are: ${Object.keys(steps).join(" ")}`));
 const proxy = spawn("kubectl", ["proxy", "--port", "8001"], { stdio: "ignore" });
 process.on("exit", () => proxy.kill());
