@@ -323,6 +323,10 @@ public final class NodeBuilder {
         return Optional.of(new PreparedNode(this, config, settings, registries));
     }
 
+    boolean isProgramReady() {
+        return readinessChecks.stream().allMatch(whyNot -> whyNot.get().isEmpty());
+    }
+
     static ActorSystem<Void> createSystem(Config config) {
         return Rejoining.createSystem(Joining.systemName(config), LonePorts.choose(config), NodeBuilder::startSwell);
     }

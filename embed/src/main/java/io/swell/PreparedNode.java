@@ -32,7 +32,8 @@ public final class PreparedNode implements AutoCloseable {
         this.config = config;
         this.settings = settings;
         this.metrics = NodeMetrics.beforeStart(registries);
-        this.servers = new Servers(config, settings, metrics::answered);
+        this.servers =
+                new Servers(config, settings, new Servers.BeforeStart(metrics::answered, builder::isProgramReady));
     }
 
     /** The object that {@link Swell#server(String)} returns after the start. */

@@ -208,7 +208,9 @@ public final class ProcessParts implements HandleRegistry {
         UniqueAddress self = Cluster.get(system).selfMember().uniqueAddress();
         ProcessId process = ProcessId.of(self.address().toString(), self.longUid());
         this.servers = LastingNode.get(system)
-                .keep(Servers.class, () -> new Servers(system.settings().config(), settings, metrics::answered));
+                .keep(
+                        Servers.class,
+                        () -> new Servers(system.settings().config(), settings, Servers.BeforeStart.NOTHING));
         servers.attach(system, handlers);
         ProcessPools.connect(system, handlers.registered());
         this.controller = ControllerSingleton.init(system, settings);

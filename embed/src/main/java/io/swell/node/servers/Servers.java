@@ -57,6 +57,11 @@ public final class Servers {
             ActorRef<DirectoryCommand> directory,
             HandleRegistry registry) {}
 
+    /** What the servers use until Swell has started. */
+    public record BeforeStart(Consumer<AnsweredRequest> answered, BooleanSupplier isReady) {
+        public static final BeforeStart NOTHING = new BeforeStart(request -> {}, () -> false);
+    }
+
     /** Handles are numbered from 1 upwards. */
     private static final long METER_NUMBER = Long.MAX_VALUE;
 
@@ -64,7 +69,7 @@ public final class Servers {
 
     private final SwellSettings settings;
     private final Duration longestJob;
-    private final Consumer<AnsweredRequest> beforeStart;
+    private final BeforeStart beforeStart;
     private final Map<DeploymentId, AtomicReference<@Nullable RequestGauge>> replicas = new HashMap<>();
     private final Map<String, CountedServer> servers = new HashMap<>();
     private final List<Consumer<Links>> connections = new ArrayList<>();
@@ -73,8 +78,7 @@ public final class Servers {
     private @Nullable LastingNode attached;
     private volatile @Nullable Links current;
 
-    /** @param beforeStart takes the requests that end before Swell has started */
-    public Servers(Config config, SwellSettings settings, Consumer<AnsweredRequest> beforeStart) {
+    public Servers(Config config, SwellSettings settings, BeforeStart beforeStart) {
         this.settings = settings;
         this.longestJob = config.getDuration("swell.longest-job");
         this.beforeStart = beforeStart;
@@ -233,7 +237,7 @@ public final class Servers {
         /** Returns whether the node has load. */
         boolean send() {
             Links links = current;
-            if (startSeconds == 0 && links != null && isReady(links.system())) {
+            if (startSeconds == 0 && isReady(links)) {
                 startSeconds = ManagementFactory.getRuntimeMXBean().getUptime() / 1e3;
             }
             ServerGauge.Reading now =
@@ -251,9 +255,11 @@ public final class Servers {
             return hasLoad;
         }
 
-        private static boolean isReady(ActorSystem<?> system) {
+        private boolean isReady(@Nullable Links links) {
             try {
-                return NodeHealth.get(system).whyNotReady().isEmpty();
+                return links == null
+                        ? beforeStart.isReady().getAsBoolean()
+                        : NodeHealth.get(links.system()).whyNotReady().isEmpty();
             } catch (RuntimeException e) {
                 return false; // a condition of the program has failed, which the probe reports
             }
@@ -279,7 +285,7 @@ public final class Servers {
         public void answered(AnsweredRequest request) {
             Links links = current;
             if (links == null) {
-                beforeStart.accept(request);
+                beforeStart.answered().accept(request);
             } else {
                 links.registry().answered(request);
             }

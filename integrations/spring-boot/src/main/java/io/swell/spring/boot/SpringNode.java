@@ -208,9 +208,10 @@ final class SpringNode
 
     private Optional<String> whyNotReady() {
         Started present = started;
-        return isRunning && present != null
-                ? broken.whyNotReady(present.states()::isRunning)
-                : Optional.of("the application is starting");
+        if (!isRunning) {
+            return Optional.of("the application is starting");
+        }
+        return present == null ? Optional.empty() : broken.whyNotReady(present.states()::isRunning);
     }
 
     @Override
