@@ -13,11 +13,9 @@ import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.deployments.ReplicaTrial;
 import io.swell.controller.fleet.deployments.Reservation;
 import io.swell.controller.fleet.deployments.StartBackoff;
-import io.swell.controller.fleet.hosts.Absences;
 import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.HostChanges;
 import io.swell.controller.fleet.hosts.HostChanges.Reception;
-import io.swell.controller.fleet.hosts.HostKind;
 import io.swell.controller.fleet.hosts.Hosts;
 import io.swell.controller.fleet.hosts.Micros;
 import io.swell.controller.fleet.hosts.NodeSupply;
@@ -32,17 +30,14 @@ import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
-import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
@@ -52,7 +47,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks all replicas of the cluster, and plans which to start, drain and stop. The controller tells it what happens ({@code deploy},
@@ -70,19 +64,16 @@ public final class ReplicaFleet {
     private final Map<DeploymentId, DeploymentState> deployments = new HashMap<>();
     private final Map<DeploymentId, Integer> targetSizes = new HashMap<>();
     private final Spreading spreading = new Spreading();
-    private final Absences absences = new Absences();
-    /** Hosts that have become reachable since the last plan. */
-    private final List<Host> returned = new ArrayList<>();
 
     private final Quarantine quarantine = new Quarantine(deployments, attention);
     private final StartLines lines = new StartLines(this::state, attention);
     private final Hosts hosts;
     private final DeploymentReconciler reconciler;
-    private final Observations observations;
+    private final HostEvents events;
     private final Set<DeploymentId> forgoing = new HashSet<>();
 
     private BiFunction<DeploymentId, Integer, Reservation> reservations = (deployment, target) -> Reservation.FULL;
-    private long hostNews;
+
     private boolean began;
     private Set<DeploymentId> advised = Set.of();
     private long latestMicros;
@@ -103,7 +94,9 @@ public final class ReplicaFleet {
         this.hosts = new Hosts(Micros.of(settle), nowMicros);
         this.reconciler = new DeploymentReconciler(hosts, lines, timing, suffixes);
         reconciler.setStartOneFirst(settings.startOneFirst());
-        this.observations = new Observations(this::state, reconciler, timing, attention);
+        Observations observations = new Observations(this::state, reconciler, timing, attention);
+        this.events = new HostEvents(
+                hosts, deployments, this::state, attention, reconciler, observations, quarantine, spreading);
     }
 
     /** Keeps deployments apart that may crash nodes. */
@@ -275,21 +268,12 @@ public final class ReplicaFleet {
      */
     public void close(ProcessId process, Map<DeploymentId, List<ProcessId>> destinations, boolean evicts) {
         destinations.forEach(reconciler::addDestinations);
-        setClosed(process, true, evicts);
+        events.setClosed(process, true, evicts);
     }
 
     /** The host takes replicas again, and keeps those that do not drain yet. */
     public void open(ProcessId process) {
-        setClosed(process, false, false);
-    }
-
-    private void setClosed(ProcessId process, boolean isClosed, boolean evicts) {
-        Host host = hosts.find(process);
-        if (host != null) {
-            host.setClosed(isClosed, evicts);
-            touchAllOn(host);
-            attention.touchUnplaced();
-        }
+        events.setClosed(process, false, false);
     }
 
     /** The answers of the {@link NodeSupply} may have changed. */
@@ -318,7 +302,7 @@ public final class ReplicaFleet {
 
     /** Grows when a host joins, leaves, is sealed or is gone. */
     public long hostNews() {
-        return hostNews;
+        return events.news();
     }
 
     /**
@@ -355,67 +339,15 @@ public final class ReplicaFleet {
         latestMicros = Math.max(latestMicros, nowMicros);
         Reception reception = hosts.receive(changes);
         if (reception == Reception.NEWS) {
-            take(changes);
+            events.reported(changes, latestMicros);
+            settle();
         }
         return reception;
     }
 
-    private void take(HostChanges changes) {
-        boolean hasJoined = !hosts.hasReported(changes.host());
-        if (hosts.wasComplete() && hasJoined) {
-            spreading.hostsChanged(latestMicros);
-        }
-        Host host = hosts.reported(changes.host());
-        Optional<HostHeap> heap = host.heap();
-        boolean isNews = host.accept(changes);
-        quarantine.reported(host, latestMicros);
-        observations.fold(host, changes, latestMicros);
-        observations.measure(host, changes, !heap.equals(host.heap()), latestMicros);
-        if (isNews) {
-            hostNews++;
-            boolean isRemovable = hosts.kindOf(host) == HostKind.PLAIN
-                    && hosts.supply().isPool(host.node().pool());
-            host.setRemovableBy(isRemovable ? hosts.supply() : null);
-            touchAllOn(host);
-            attention.touchUnplaced();
-            touchAllIfLargestChanged();
-        }
-        if (hasJoined) {
-            hosts.keepWaiting(latestMicros);
-            host.setJoined(latestMicros);
-            absences.observe(host, latestMicros);
-            quarantine.joined(host, hosts.members() == 1, latestMicros);
-            retryOn(host);
-        }
-        settle();
-    }
-
-    /** A new node of a pool may have been ordered for replicas that fail elsewhere, so they do not wait for their next attempt. */
-    private void retryOn(Host host) {
-        if (host.isRemovable()) {
-            deployments.values().stream()
-                    .filter(each -> each.backoff().endPause(latestMicros))
-                    .forEach(each -> attention.touch(each.id()));
-        }
-    }
-
-    /** Plans again the replicas that fitted on no host, after the hosts' resources changed. */
-    private void touchAllIfLargestChanged() {
-        if (hosts.largestChanged()) {
-            deployments.keySet().forEach(attention::touch);
-        }
-    }
-
     /** A host has answered of which versions replicas can start there. */
     public void handlersChecked(ProcessId process, Map<String, String> problems) {
-        Host host = hosts.find(process);
-        if (host != null) {
-            host.checked(problems);
-            deployments.values().stream()
-                    .filter(each -> each.isDeployed()
-                            && problems.containsKey(each.template().version()))
-                    .forEach(each -> attention.touch(each.id()));
-        }
+        events.handlersChecked(process, problems);
     }
 
     /** By host, why replicas of that version cannot start there. */
@@ -425,33 +357,17 @@ public final class ReplicaFleet {
 
     /** No new replicas are placed there, and orders to it wait. Its replicas count for 10 s more, and are then replaced. */
     public void hostUnreachable(ProcessId process) {
-        reachabilityChanged(hosts.setReachable(process, false));
+        events.setReachable(process, false, latestMicros);
     }
 
     public void hostReachable(ProcessId process) {
-        reachabilityChanged(hosts.setReachable(process, true));
+        events.setReachable(process, true, latestMicros);
     }
 
     /** The host was removed from the cluster. Its lost replicas do not count as failures, but may become suspects. */
     public void hostGone(ProcessId process, long nowMicros) {
         latestMicros = Math.max(latestMicros, nowMicros);
-        Host host = hosts.remove(process);
-        hostNews++;
-        if (host != null) {
-            absences.forget(host);
-            returned.removeIf(host::equals);
-            quarantine.gone(host, latestMicros);
-            if (host.isKept()) {
-                spreading.hostsChanged(latestMicros); // its pool has reached its minimum
-            }
-            for (Replica replica : host.replicas()) {
-                state(replica.id().deployment()).forget(replica);
-                attention.touch(replica.id().deployment());
-            }
-        }
-        deployments.values().forEach(deployment -> deployment.hostGone(process));
-        attention.touchUnplaced(); // no room on the host is owed to them any more
-        touchAllIfLargestChanged();
+        events.gone(process, latestMicros);
         settle();
     }
 
@@ -459,10 +375,7 @@ public final class ReplicaFleet {
     public List<ReplicaOperation> plan(long nowMicros) {
         latestMicros = Math.max(latestMicros, nowMicros);
         settle();
-        absences.advance(latestMicros).forEach(this::replanReplicasOn);
-        returned.forEach(host -> host.replicas()
-                .forEach(replica -> reconciler.renewDeadline(state(replica.id().deployment()), replica, latestMicros)));
-        returned.clear();
+        events.advance(latestMicros);
         OrderBook orders = new OrderBook(timing.orderTimeoutMicros());
         do {
             Set<DeploymentState> changed = new LinkedHashSet<>();
@@ -525,7 +438,7 @@ public final class ReplicaFleet {
     /** When {@link #plan} is due though nothing happens; {@link Long#MAX_VALUE} for never. */
     public long dueMicros() {
         long due = Math.min(spreading.dueMicros(), hosts.settledAtMicros());
-        due = Math.min(due, absences.dueMicros());
+        due = Math.min(due, events.dueMicros());
         due = Math.min(due, Math.min(lines.dueMicros(latestMicros), began ? quarantine.dueMicros() : Micros.NEVER));
         return attention.isEmpty() ? Math.min(attention.dueMicros(), due) : latestMicros;
     }
@@ -683,29 +596,6 @@ public final class ReplicaFleet {
         if (began) {
             quarantine.review(latestMicros);
         }
-    }
-
-    private void reachabilityChanged(@Nullable Host host) {
-        if (host != null) {
-            absences.observe(host, latestMicros);
-            if (host.isReachable()) {
-                returned.add(host);
-            }
-            host.repeatStops();
-            replanReplicasOn(host);
-            attention.touchUnplaced();
-        }
-    }
-
-    private void replanReplicasOn(Host host) {
-        host.replicas().stream()
-                .filter(Replica::isRunning)
-                .forEach(replica -> attention.routingChanged(replica.id().deployment()));
-        touchAllOn(host);
-    }
-
-    private void touchAllOn(Host host) {
-        host.replicas().forEach(replica -> attention.touch(replica.id().deployment()));
     }
 
     private DeploymentState state(DeploymentId deployment) {
