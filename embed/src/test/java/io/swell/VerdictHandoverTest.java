@@ -3,6 +3,7 @@ package io.swell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import com.typesafe.config.ConfigFactory;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -43,6 +44,9 @@ class VerdictHandoverTest {
                     .start()) {
                 next.server("shop");
                 eventually(() -> assertThat(shop(next).running()).isEqualTo(2));
+                eventually(() -> assertThat(
+                                Cluster.get(next.currentSystem()).selfMember().status())
+                        .isEqualTo(MemberStatus.up()));
                 long counted = requests(next);
 
                 stop(old);

@@ -29,6 +29,7 @@ import java.util.TreeSet;
  * @param hosts where its replicas are, in order
  * @param detail problems and running updates, in words; may be empty
  * @param limit why its replicas answer fewer requests at a time than they may, in words; may be empty
+ * @param unreachableNodes of a server, which may well be serving
  */
 public record FleetView(
         int target,
@@ -39,9 +40,10 @@ public record FleetView(
         List<ProcessId> hosts,
         DeploymentHealth health,
         String detail,
-        String limit) {
+        String limit,
+        int unreachableNodes) {
 
-    static final FleetView NOTHING = new FleetView(0, 0, 0, 0, 0, List.of(), DeploymentHealth.HEALTHY, "", "");
+    static final FleetView NOTHING = new FleetView(0, 0, 0, 0, 0, List.of(), DeploymentHealth.HEALTHY, "", "", 0);
 
     public FleetView {
         hosts = List.copyOf(hosts);
@@ -63,7 +65,8 @@ public record FleetView(
                 hosts(deployment, serving),
                 health(deployment, isAdvised || arrival.isPresent(), now),
                 joined(detail(deployment, permit, now), isAdvised ? "" : missing(deployment, arrival)),
-                limit(deployment));
+                limit(deployment),
+                isServer(deployment) ? unreachable(deployment, hosts) : 0);
     }
 
     static DeploymentHealth health(DeploymentState deployment, boolean mayLackNodes, long now) {
@@ -86,6 +89,15 @@ public record FleetView(
     private static boolean isServer(DeploymentState deployment) {
         return deployment.isDeployed()
                 && deployment.template().resources().amounts().containsKey(ResourceAmounts.SERVER);
+    }
+
+    private static int unreachable(DeploymentState server, Hosts hosts) {
+        return (int) hosts.all().stream()
+                .filter(host -> !host.isReachable() && !host.isVacated())
+                .filter(host -> host.free(ResourceAmounts.SERVER) >= 1
+                        || host.replicas().stream()
+                                .anyMatch(replica -> replica.id().deployment().equals(server.id())))
+                .count();
     }
 
     /** The hosts of a server, which get requests with or without a replica. */

@@ -58,7 +58,7 @@ public final class ServerAdvice {
         fleet.setAdvised(
                 servers.stream().filter(this::advises).map(DeploymentConfig::id).collect(Collectors.toSet()));
         for (DeploymentConfig server : servers) {
-            if (advises(server) && fleet.hostsServing(server.id()) > 0) {
+            if (advises(server) && nodes(server) > 0) {
                 PoolTerms terms = terms(server);
                 // As if a node were awaited: the time until another autoscaler follows the advice is no start time.
                 autoscaler.of(server.id()).nodeStart(terms.startSeconds(), true);
@@ -83,7 +83,7 @@ public final class ServerAdvice {
         }
         PoolTerms terms = terms(config);
         return Optional.of(new ServerStatus(
-                fleet.hostsServing(config.id()),
+                nodes(config),
                 advises(config) ? wanted(config, terms) : autoscaler.target(config.id()),
                 advises(config),
                 verdicts.of(config.id(), terms, config.autoscaling().sloWait().isPresent(), withTimeline)));
@@ -94,12 +94,17 @@ public final class ServerAdvice {
         return planner.poolFor(server.resources()).filter(Pool::isOwn).isEmpty();
     }
 
+    /** An overloaded node is often unreachable for moments. It counts until the cluster removes it. */
+    private int nodes(DeploymentConfig server) {
+        return fleet.hostsServing(server.id()) + fleet.of(server.id()).unreachableNodes();
+    }
+
     private int wanted(DeploymentConfig server, PoolTerms terms) {
         DeploymentScaler scaler = autoscaler.of(server.id());
         return terms.nodesFor(server.autoscaling().overlays().recommendOnly() ? scaler.recommended() : scaler.target());
     }
 
-    /** Without a pool, those of a pool with the default settings. */
+    /** Without a pool, those of a pool with the default settings. The JVM's start time is 0 until a node has reported it. */
     private PoolTerms terms(DeploymentConfig server) {
         int fewest = server.autoscaling().minReplicas();
         double jvmSeconds = autoscaler.of(server.id()).slots().startSeconds();
@@ -117,7 +122,9 @@ public final class ServerAdvice {
                         Integer.MAX_VALUE,
                         0,
                         jvmSeconds,
-                        Pool.defaultKeepEmptyMicros(Math.round(jvmSeconds * Times.SECOND)) / 1e6));
+                        Pool.defaultKeepEmptyMicros(
+                                        jvmSeconds > 0 ? Math.round(jvmSeconds * Times.SECOND) : Times.MINUTE)
+                                / 1e6));
     }
 
     private ServerSample sample(DeploymentConfig server, PoolTerms terms, long nowMicros) {
@@ -126,7 +133,7 @@ public final class ServerAdvice {
         return new ServerSample(
                 nowMicros,
                 autoscaler.wallMillis(nowMicros),
-                fleet.hostsServing(server.id()),
+                nodes(server),
                 wanted(server, terms),
                 scaler.account().fullness(load.ongoing() - load.queued()).busyReplicas(),
                 new ServerSample.Requests(load.queued(), load.arrivals(), load.ends(), load.lateWaits()),

@@ -115,7 +115,6 @@ public final class ServerNodes implements Capacity {
 
     public void take(ServerUse use, long nowMicros) {
         nodes.computeIfAbsent(use.process(), first -> new Node(use, nowMicros)).take(use, nowMicros, usualSeconds());
-        startSeconds = use.startSeconds() > 0 ? use.startSeconds() : startSeconds;
         latestMicros = nowMicros;
         hasNews = true;
     }
@@ -213,9 +212,16 @@ public final class ServerNodes implements Capacity {
         return pileUp.isGrowing() ? Slowdown.UNEXPLAINED : Slowdown.NONE;
     }
 
+    /** All nodes together show a stall sooner than each of them does. */
     @Override
     public Part awaited() {
-        return summary().stalled().map(ServerUse::awaited).orElse(Part.UNKNOWN);
+        return summary()
+                .stalled()
+                .or(() -> nodes.values().stream()
+                        .map(node -> node.latest)
+                        .max(Comparator.comparingDouble(use -> use.running() + use.queued())))
+                .map(ServerUse::awaited)
+                .orElse(Part.UNKNOWN);
     }
 
     @Override
@@ -256,6 +262,11 @@ public final class ServerNodes implements Capacity {
 
     @Override
     public double startSeconds() {
+        startSeconds = nodes.values().stream()
+                .mapToDouble(node -> node.latest.startSeconds())
+                .filter(seconds -> seconds > 0)
+                .average()
+                .orElse(startSeconds);
         return startSeconds;
     }
 

@@ -126,6 +126,9 @@ final class DeploymentStatuses {
     }
 
     private Optional<Performance> performance(DeploymentConfig config, LoadAccount account, long nowMicros) {
+        if (config.isServer() && account.silence().isLastingStall()) {
+            return Optional.empty(); // the last answers say nothing about the present
+        }
         return account.bottleneck().recent(nowMicros).map(recent -> {
             ProcessorUse use = fleet.processors(config.id());
             String unit = autoscaler.of(config.id()).queue().worker().jobOr("request");

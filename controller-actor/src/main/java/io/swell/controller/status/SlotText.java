@@ -148,10 +148,7 @@ final class SlotText {
         boolean hidesWait = slots.present() >= FAR_OFF * fitting
                 && recent.atOnce() > fitting * running
                 && calls.cpuWaitSeconds() > promised / 2;
-        return hidesWait
-                ? ", so each also waits " + duration(calls.cpuWaitSeconds())
-                        + " for a CPU, which slo.wait does not count"
-                : "";
+        return hidesWait ? ", so each also waits " + duration(calls.cpuWaitSeconds()) + " for a CPU" : "";
     }
 
     private String times() {

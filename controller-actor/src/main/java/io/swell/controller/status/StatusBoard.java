@@ -169,7 +169,7 @@ public final class StatusBoard {
                 load.ongoing() - load.queued(),
                 autoscaler.of(id).wanted(),
                 autoscaler.target(id),
-                fleet.pending(id),
+                config.isServer() ? fleet.of(id).pending() : fleet.pending(id),
                 fleet.canStart(id) && autoscaler.of(id).policyTrouble().isEmpty(),
                 fleet.isSuspected(id),
                 config.autoscaling().sloWait().isEmpty()

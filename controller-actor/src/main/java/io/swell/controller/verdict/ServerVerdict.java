@@ -32,6 +32,7 @@ final class ServerVerdict {
 
     private final VerdictLedger ledger = new VerdictLedger();
     private final Deque<Long> joinedMicros = new ArrayDeque<>();
+    private final Deque<Long> leftMicros = new ArrayDeque<>();
 
     private ShadowPool pool = new ShadowPool(0);
     private @Nullable ServerSample previous;
@@ -57,7 +58,7 @@ final class ServerVerdict {
             // At first, the application's nodes get Swell one by one.
             boolean isFirst = ledger.isEmpty() || ledger.spanSeconds() < ShadowPool.HOLD_SECONDS;
             int paid = pool.paid();
-            pool.takeOver(isFirst ? now.nodes() - before.nodes() : 0);
+            pool.takeOver(isFirst ? Math.min(now.nodes() - before.nodes(), now.nodes() - pool.serving()) : 0);
             ledger.add(tally(before, now, seconds).add(Count.SWELL_NODE_SECONDS, paid * seconds), now.atMillis());
             if (!isFirst) {
                 countStarts(before.nodes(), now, terms.startSeconds());
@@ -137,17 +138,29 @@ final class ServerVerdict {
         return isUntried ? Optional.of(Count.UNTRIED_SECONDS) : Optional.empty();
     }
 
-    /** The real nodes are paid while they start, too. A rollout would also have replaced Swell's nodes. */
+    /**
+     * The real nodes are paid while they start, too. A rollout would also have replaced Swell's nodes. A node that goes and comes back was
+     * restarted or cut off, and was paid meanwhile.
+     */
     private void countStarts(int nodesBefore, ServerSample now, double startSeconds) {
         joinedMicros.removeIf(joined -> now.atMicros() - joined > REPLACEMENT_MICROS);
+        leftMicros.removeIf(left -> now.atMicros() - left > REPLACEMENT_MICROS + 1e6 * startSeconds);
         for (int nodes = nodesBefore; nodes < now.nodes(); nodes++) {
-            joinedMicros.add(now.atMicros());
-            ledger.addPast(Count.RAN_NODE_SECONDS, 1, startSeconds);
+            if (leftMicros.isEmpty()) {
+                joinedMicros.add(now.atMicros());
+                ledger.addPast(Count.RAN_NODE_SECONDS, 1, startSeconds);
+            } else {
+                ledger.addPast(Count.RAN_NODE_SECONDS, 1, (now.atMicros() - leftMicros.remove()) / 1e6);
+            }
         }
-        for (int nodes = nodesBefore; nodes > now.nodes() && !joinedMicros.isEmpty(); nodes--) {
-            double overlapSeconds = (now.atMicros() - joinedMicros.remove()) / 1e6;
-            ledger.addPast(
-                    Count.SWELL_NODE_SECONDS, (double) pool.serving() / now.nodes(), startSeconds + overlapSeconds);
+        for (int nodes = nodesBefore; nodes > now.nodes(); nodes--) {
+            if (joinedMicros.isEmpty()) {
+                leftMicros.add(now.atMicros());
+            } else {
+                double overlapSeconds = (now.atMicros() - joinedMicros.remove()) / 1e6;
+                ledger.addPast(
+                        Count.SWELL_NODE_SECONDS, pool.serving() / (nodesBefore - 1.0), startSeconds + overlapSeconds);
+            }
         }
     }
 

@@ -214,6 +214,16 @@ class ServerScalingTest {
     }
 
     @Test
+    void knowsWhatRequestsWaitForBeforeTheirNodeCountsAsStalled() {
+        play(60, 10);
+        databaseLimit = 0;
+        play(5, 10);
+
+        assertThat(summary().stalled()).isEmpty();
+        assertThat(account().capacity().awaited()).isEqualTo(Part.CONNECTIONS);
+    }
+
+    @Test
     void aControllerThatTakesOverInAStallRecognizesIt() {
         databaseLimit = 0;
         play(10, 10);

@@ -71,6 +71,9 @@ class ServingNodesTest {
         assertThat(shop.hosts()).hasSize(3);
         assertThat(shop.health()).isEqualTo(FleetView.DeploymentHealth.HEALTHY);
         assertThat(shop.detail()).isEmpty();
+
+        shop.hosts().forEach(cluster.fleet::hostUnreachable);
+        assertThat(cluster.fleet.of(SHOP).unreachableNodes()).isEqualTo(3);
     }
 
     @Test

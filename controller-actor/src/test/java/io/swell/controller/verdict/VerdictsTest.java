@@ -116,6 +116,18 @@ class VerdictsTest {
     }
 
     @Test
+    void nodesThatKeepLeavingAndRejoiningAreNoStarts() {
+        run(201, 4, 4, 1);
+        for (int i = 0; i < 50; i++) {
+            run(5, 1, 4, 1);
+            run(5, 4, 4, 1);
+        }
+
+        assertThat(totals().ranNodeSeconds()).isEqualTo(4 * 700);
+        assertThat(totals().swellNodeSeconds()).isEqualTo(4 * 700);
+    }
+
+    @Test
     void overloadedNodesMakeItAGuess() {
         run(200, 2, 2, 1);
         run(1_000, 2, 6, 3);
