@@ -49,7 +49,7 @@ public record OperatorRequest(String path, Optional<String> order, AnswerText te
     }
 
     public static OperatorRequest explainNodes() {
-        return query("", DeploymentsView.class, (view, zone) -> PoolText.explained(view.nodes()));
+        return query("", DeploymentsView.class, (view, zone) -> PoolText.explained(view));
     }
 
     public static OperatorRequest scale(

@@ -3,6 +3,7 @@ package io.swell.cli.operate;
 import io.swell.cli.text.CostText;
 import io.swell.cli.text.Figures;
 import io.swell.cli.text.TextTable;
+import io.swell.node.management.view.DeploymentsView;
 import io.swell.shared.input.LogText;
 import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.NodesStatus.NodeStatus;
@@ -30,8 +31,22 @@ final class PoolText {
         return lines;
     }
 
-    /** @param nodes null without pools */
-    static List<String> explained(@Nullable NodesStatus nodes) {
+    static List<String> explained(DeploymentsView view) {
+        List<String> lines = new ArrayList<>();
+        view.deployments().stream()
+                .filter(each -> !each.advice().isEmpty())
+                .forEach(each -> lines.add(each.name() + ": " + each.advice()));
+        lines.addAll(explained(
+                view.nodes(),
+                view.deployments().isEmpty() || view.deployments().stream().anyMatch(each -> each.server() == null)));
+        return lines;
+    }
+
+    /**
+     * @param nodes null without pools
+     * @param withReplicas false if all deployments are servers, whose replicas are the nodes
+     */
+    static List<String> explained(@Nullable NodesStatus nodes, boolean withReplicas) {
         if (nodes == null || nodes.pools().isEmpty()) {
             return List.of("no node pool is configured (swell.node-pools), or the controller has just begun");
         }
@@ -56,7 +71,7 @@ final class PoolText {
                                 + (settings.version().isEmpty() ? "" : "; version " + printable(settings.version())));
             }
             lines.addAll(rollAndTroubles(pool));
-            lines.addAll(table(pool.nodes()));
+            lines.addAll(table(pool.nodes(), withReplicas));
             lines.add("");
             lines.add(CostText.sentence(pool.usage()));
             lines.addAll(CostText.table(pool.usage()));
@@ -64,7 +79,7 @@ final class PoolText {
         }
         if (!nodes.outside().isEmpty()) {
             lines.add("outside the pools");
-            lines.addAll(table(nodes.outside()));
+            lines.addAll(table(nodes.outside(), withReplicas));
         }
         nodes.troubles().forEach(trouble -> lines.add(printable(trouble)));
         return lines.get(lines.size() - 1).isEmpty() ? lines.subList(0, lines.size() - 1) : lines;
@@ -93,18 +108,21 @@ final class PoolText {
                 + (roll.why().isEmpty() ? "" : "; " + printable(roll.why()));
     }
 
-    private static List<String> table(List<NodeStatus> nodes) {
+    private static List<String> table(List<NodeStatus> nodes, boolean withReplicas) {
         TextTable table = new TextTable("node", "address", "state", ">replicas", ">used", "why it stays");
         for (NodeStatus node : nodes) {
             table.row(
                     node.id().isEmpty() ? "-" : printable(node.id()),
                     node.address().isEmpty() ? "-" : node.address(),
                     node.state(),
-                    node.replicas(),
+                    withReplicas ? node.replicas() : 0,
                     Math.round(100 * node.used()) + " %",
                     printable(node.why()));
         }
-        return nodes.isEmpty() ? List.of() : table.withoutEmptyColumns("node").lines();
+        return nodes.isEmpty()
+                ? List.of()
+                : (withReplicas ? table.withoutEmptyColumns("node") : table.withoutEmptyColumns("node", "replicas"))
+                        .lines();
     }
 
     /** Providers quote other programs, whose control characters a terminal would obey. */

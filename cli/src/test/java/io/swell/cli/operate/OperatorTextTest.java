@@ -18,7 +18,9 @@ import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.Explanation;
 import io.swell.shared.protocol.ClusterStatus.Performance;
 import io.swell.testsupport.RecordBuilder;
+import java.io.IOException;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +85,25 @@ class OperatorTextTest {
                 .with("order", order)
                 .with("reason", "holds " + pending)
                 .build();
+    }
+
+    @Test
+    void aServerThatIsOnlyAdvisedShowsBothNumbersAndItsVerdict() throws IOException {
+        DeploymentView shop = new JsonMapper()
+                .findAndRegisterModules()
+                .readValue(
+                        """
+                {"name": "shop", "policy": "adaptive", "health": "healthy", "detail": "", "reason": "would run 1", "hosts": [], "observed": {"running": 3},
+                 "server": {"nodes": 3, "wanted": 1, "advises": true, "verdict": {"sentence": "Cheaper.", "notes": ["A gap."]}}}
+                """,
+                        DeploymentView.class);
+
+        assertThat(StatusText.ofOne(shop, ZoneOffset.UTC))
+                .endsWith(
+                        "shop: 3 nodes run; Swell would run 1, but only advises",
+                        "why: would run 1",
+                        "verdict: Cheaper.",
+                        "  A gap.");
     }
 
     @Test

@@ -43,7 +43,7 @@ export function nodes() {
   const body = h("div", { role: "rowgroup" });
   const about = h("p", { class: "about" });
   const cards = h("div");
-  const heads = ["Node", "Roles", "Last report", "Replicas", "Declared", "Measured", "Runs"];
+  const heads = ["Node", "Roles", "Last report", "Replicas", "Reserved", "Measured", "Runs"];
   const orders = poolOrders();
   const poolCards = keyed(cards, (name) => poolCard(name, orders.confirm));
   const rows = keyed(body, rowOf);
@@ -105,13 +105,13 @@ function inUse(room) {
 }
 
 /**
- * Formats an amount; large ones are bytes of memory.
+ * Formats a part of an amount; large ones are bytes of memory.
  *
  * @param {number} value
  * @param {number} all determines the unit
  */
 function amount(value, all) {
-  return all >= 1e8 ? number(value / 1e9) + " GB" : number(value);
+  return all >= 1e8 ? `${count(value / 2 ** 20)} of ${count(all / 2 ** 20)} MiB` : `${number(value)} of ${number(all)}`;
 }
 
 function rowOf() {
@@ -150,7 +150,7 @@ function rowOf() {
     fill(
       room,
       ...inUse(node.room).map(({ resource, used, all }) =>
-        h("label", {}, `${resource} ${amount(used, all)} of ${amount(all, all)}`, h("progress", { value: used, max: all })),
+        h("label", {}, `${resource} ${amount(used, all)}`, h("progress", { value: used, max: all })),
       ),
     );
     const { use } = node;

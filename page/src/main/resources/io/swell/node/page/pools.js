@@ -119,7 +119,7 @@ function chart({ timeline: { stepSeconds, paid, used }, usage }, at) {
   return h(
     "figure",
     {},
-    h("figcaption", {}, key("ghost", "paid"), key("load", "needed"), key("text", "fixed fleet")),
+    h("figcaption", {}, key("ghost", "paid"), key("load", "held by deployments"), key("text", "fixed fleet")),
     h("div", { class: "scale" }, h("span", {}, count(most)), h("span", {}, "0")),
     svg(
       "svg",

@@ -111,6 +111,6 @@ function row({ id, at, tookSeconds, waitedSeconds, caller, method, traceId, erro
     h("time", { datetime: at }, clock(Date.parse(at) / 1000)),
     h("strong", {}, duration(tookSeconds)),
     h("p", {}, error ?? `${duration(waitedSeconds)} of it waiting`),
-    h("small", {}, (method ? `${method}: ` : "") + `${id} from ${caller}` + (traceId ? `, trace ${traceId}` : "")),
+    h("small", {}, (method ? `${method}: ` : "") + (id ? `${id} from ${caller}` : `on ${caller}`) + (traceId ? `, trace ${traceId}` : "")),
   );
 }
