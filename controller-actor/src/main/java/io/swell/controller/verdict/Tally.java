@@ -3,6 +3,7 @@ package io.swell.controller.verdict;
 import java.nio.ByteBuffer;
 
 /** What a verdict counts in some period. */
+@SuppressWarnings("EnumOrdinal") // the saved format fixes the order
 final class Tally {
 
     /** Their order is part of the saved format. */

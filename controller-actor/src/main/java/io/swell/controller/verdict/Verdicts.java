@@ -44,7 +44,11 @@ public final class Verdicts {
         hasNews |= verdicts.keySet().retainAll(servers);
     }
 
-    /** @param hasGoal whether the server has {@code slo.wait} */
+    /**
+     * Empty until the server has been advised.
+     *
+     * @param hasGoal whether the server has {@code slo.wait}
+     */
     public Optional<Verdict> of(DeploymentId server, PoolTerms terms, boolean hasGoal, boolean withTimeline) {
         return Optional.ofNullable(verdicts.get(server))
                 .filter(verdict -> !verdict.isEmpty())
