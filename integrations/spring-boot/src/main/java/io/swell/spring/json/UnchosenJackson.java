@@ -67,7 +67,7 @@ final class UnchosenJackson implements AutoConfigurationImportFilter, Applicatio
     }
 
     /** The second class is of Actuator 3, which depends on Jackson 2. */
-    private static boolean isChosen() {
+    static boolean isChosen() {
         return has("com.fasterxml.jackson.datatype.jdk8.Jdk8Module")
                 || has("org.springframework.boot.actuate.health.Health");
     }
