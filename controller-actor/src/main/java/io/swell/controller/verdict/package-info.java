@@ -1,4 +1,4 @@
-/** Compares the nodes that a server ran on with those that Swell would have run. */
+/** Internal. Compares the nodes that a server ran on with those that Swell would have run. */
 @NullMarked
 package io.swell.controller.verdict;
 
