@@ -87,7 +87,7 @@ final class ReportingCluster {
 
     /** Runs without faults and traffic for long enough that every lost report is repeated. */
     void becomeQuiet() {
-        long end = now + 12 * SECOND;
+        long end = now + 26 * SECOND; // after late acknowledgements, the first one waits for up to 16 s
         while (now < end) {
             advance(50 * MILLI);
         }
