@@ -27,10 +27,18 @@ public final class ShutdownDeadline {
         shutdown.addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "swell-shutdown-deadline", () -> {
             // A program may run the shutdown and keep its actor system.
             if (system.classicSystem().settings().CoordinatedShutdownTerminateActorSystem()) {
-                system.scheduler().scheduleOnce(limit, () -> stopWaiting(system), system.executionContext());
+                stopWaitingAfter(limit, system);
             }
             return CompletableFuture.completedFuture(Done.getInstance());
         });
+    }
+
+    private static void stopWaitingAfter(Duration limit, ActorSystem<?> system) {
+        try {
+            system.scheduler().scheduleOnce(limit, () -> stopWaiting(system), system.executionContext());
+        } catch (IllegalStateException schedulerHasStopped) {
+            // The system has terminated already: a late task of the shutdown can outlive it.
+        }
     }
 
     private static void stopWaiting(ActorSystem<?> system) {
