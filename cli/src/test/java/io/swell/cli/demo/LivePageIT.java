@@ -160,7 +160,7 @@ class LivePageIT {
         browser.evaluate("document.querySelector('.decisions button').click()");
         await("the whole reason", text(".decisions") + ".includes('(target-ongoing-requests)')");
         await("charts", "document.querySelectorAll('.plot canvas').length === 7");
-        await("how long requests waited", "/99 % within [1-9]/.test(" + text(".stack") + ")");
+        await("how long requests waited", "/99 % within [1-9]/.test(" + text(".columns .stack") + ")");
         replaysTheRealRun();
 
         browser.click("Pause …");
