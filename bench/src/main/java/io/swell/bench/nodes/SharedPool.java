@@ -40,6 +40,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs ten services that wait and compute on a real node of one CPU. One of them bursts, and the pool adds a second node. Then it simulates
@@ -48,11 +49,15 @@ import java.util.stream.IntStream;
 public final class SharedPool implements Bench {
 
     private static final int SERVICES = 10;
+
+    /** Nodes in this JVM. Each has its own connections, and its own knowledge of the pool's nodes. */
+    private static final int CALLERS = 4;
+
     private static final String BURSTING = name(0);
 
     private static final int BURST_FROM_SECOND = 40;
     private static final int BURST_UNTIL_SECOND = 130;
-    private static final int SECONDS = 300;
+    private static final int SECONDS = 450;
 
     private static final Duration SLO_WAIT = Duration.ofMillis(500);
 
@@ -62,12 +67,11 @@ public final class SharedPool implements Bench {
     private static final String CONFIGURATION =
             """
             bench.last-cpu = %s
-            akka.cluster.failure-detector.acceptable-heartbeat-pause = 20s
             akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off
             swell.management.enabled = false
             swell.deployment-defaults { max-ongoing-requests = auto, autoscaling { max-replicas = 4, slo.wait = %dms } }
             swell.node-pools.general {
-              resources.cpu = 1, min-nodes = 1, max-nodes = 2, keep-empty = 10s, start-time = 12s, poll-interval = 1s
+              resources.cpu = 1, min-nodes = 1, max-nodes = 2, start-time = 12s, poll-interval = 1s
               processes {
                 main-class = io.swell.bench.nodes.SharedNode
                 java-options = ["%s", "-XX:ActiveProcessorCount=1", "-XX:TieredStopAtLevel=1", "-XX:-AlwaysPreTouch"]
@@ -149,12 +153,28 @@ public final class SharedPool implements Bench {
         return BenchNode.config(port, port, "controller, handle", text);
     }
 
+    private static Config callerConfig(Config controller) {
+        return BenchNode.config(
+                BenchNode.freePort(),
+                controller.getInt("akka.remote.artery.canonical.port"),
+                "handle",
+                "swell.management.enabled = false, akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off");
+    }
+
     private static BenchReport run(Config config) {
         List<Call> calls = calls();
-        MeterRegistry metrics = new SimpleMeterRegistry();
-        Swell swell = Swell.node(config).metrics(metrics).start();
+        List<MeterRegistry> registries = Stream.<MeterRegistry>generate(SimpleMeterRegistry::new)
+                .limit(CALLERS)
+                .toList();
+        Swell swell = Swell.node(config).metrics(registries.get(0)).start();
+        List<Swell> callers = new ArrayList<>(List.of(swell));
         try (PoolProcesses processes = new PoolProcesses()) {
             long began = System.nanoTime();
+            while (callers.size() < CALLERS) {
+                callers.add(Swell.node(callerConfig(config))
+                        .metrics(registries.get(callers.size()))
+                        .start());
+            }
             Rig.await(
                     "all replicas",
                     Duration.ofSeconds(1),
@@ -164,19 +184,21 @@ public final class SharedPool implements Bench {
                             == SERVICES);
             double age = (System.nanoTime() - began) / 1e9;
             double before = processes.seconds();
-            Map<String, Long> late = make(calls, swell);
+            Map<String, Long> late = make(calls, callers);
             double paid = processes.seconds() - before;
             Rig.sleep(Duration.ofSeconds(1)); // the last answers are counted after their callers have them
-            Map<String, Long> counted = metrics.find("swell.requests.late").counters().stream()
+            Map<String, Long> counted = registries.stream()
+                    .flatMap(metrics -> metrics.find("swell.requests.late").counters().stream())
                     .collect(Collectors.toMap(
                             it -> Objects.requireNonNull(it.getId().getTag("deployment")),
-                            it -> Math.round(it.count())));
+                            it -> Math.round(it.count()),
+                            Long::sum));
             long nodeStart =
                     NodeLoop.status(swell).nodes().orElseThrow().pools().get(0).startMillis();
             return report(
                     calls, new Result(paid, late), new Result(paid, counted), simulate(calls, config, nodeStart, age));
         } finally {
-            swell.system().terminate();
+            callers.forEach(caller -> caller.system().terminate());
         }
     }
 
@@ -185,17 +207,21 @@ public final class SharedPool implements Bench {
     }
 
     /** Returns the late calls by service. No call waits for an earlier one, and a failure ends the bench. */
-    private static Map<String, Long> make(List<Call> calls, Swell swell) {
-        Map<String, Work> clients = IntStream.range(0, SERVICES)
+    private static Map<String, Long> make(List<Call> calls, List<Swell> nodes) {
+        SplittableRandom random = new SplittableRandom(2);
+        Map<String, List<Work>> clients = IntStream.range(0, SERVICES)
                 .mapToObj(SharedPool::name)
-                .collect(Collectors.toMap(name -> name, name -> swell.client(name, Work.class)));
+                .collect(Collectors.toMap(name -> name, name -> nodes.stream()
+                        .map(node -> node.client(name, Work.class))
+                        .toList()));
         ExecutorService callers = Executors.newCachedThreadPool();
         try {
             List<CompletableFuture<Boolean>> isLate = new ArrayList<>();
             long began = System.nanoTime();
             for (Call call : calls) {
                 Rig.sleep(Duration.ofNanos(Math.max(0, began + nanos(call.at()) - System.nanoTime())));
-                Work client = Objects.requireNonNull(clients.get(call.service()));
+                Work client =
+                        Objects.requireNonNull(clients.get(call.service())).get(random.nextInt(CALLERS));
                 isLate.add(CompletableFuture.supplyAsync(() -> isLate(call, client), callers));
             }
             return IntStream.range(0, calls.size())
@@ -228,7 +254,9 @@ public final class SharedPool implements Bench {
                         .withFallback(config));
         ClusterOutcome outcome = ClusterSimulation.run(
                 settings,
-                settings.deployments().stream().map(it -> load(it, calls, age)).toList(),
+                settings.deployments().stream()
+                        .map(it -> load(it, settings, calls, age))
+                        .toList(),
                 0,
                 share -> {});
         return new Result(
@@ -238,7 +266,8 @@ public final class SharedPool implements Bench {
                                 Outcome::policy, it -> Math.round(it.violationRate() * it.requests()))));
     }
 
-    private static ClusterSimulation.Load load(DeploymentConfig deployment, List<Call> calls, double age) {
+    private static ClusterSimulation.Load load(
+            DeploymentConfig deployment, SwellSettings settings, List<Call> calls, double age) {
         List<Call> own = calls.stream()
                 .filter(call -> call.service().equals(deployment.id().name()))
                 .toList();
@@ -248,13 +277,9 @@ public final class SharedPool implements Bench {
         return new ClusterSimulation.Load(
                 deployment,
                 trace,
-                new Conditions(
-                        Conditions.slots(deployment, trace),
-                        COLD_START,
-                        SLO_WAIT,
-                        1,
-                        deployment.autoscaling().maxReplicas(),
-                        1));
+                Conditions.of(deployment, settings, trace, COLD_START, SLO_WAIT)
+                        .withWarmReplicas(1)
+                        .withHandles(CALLERS));
     }
 
     private static BenchReport report(List<Call> calls, Result real, Result counted, Result simulated) {
