@@ -57,6 +57,7 @@ class ArchitectureTest {
                 "io.swell.shared.id",
                 "io.swell.shared.config",
                 "io.swell.shared.schedule",
+                "io.swell.shared.balancing",
                 "io.swell.shared.input",
                 "io.swell.node.management.view",
                 "io.swell.node.page.view"

@@ -16,6 +16,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import akka.pattern.Patterns;
 import io.swell.handle.directory.DirectoryNotice.ReplicaEnded;
 import io.swell.handle.directory.ReachabilitySource.ReachabilityChanged;
+import io.swell.shared.balancing.NodeLoads;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
@@ -92,6 +93,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     private final TimerScheduler<DirectoryCommand> timers;
     private final Duration deathGrace;
     private final ReachabilitySource reachability;
+    private final NodeLoads nodeLoads = new NodeLoads();
     private final RoutingListener listener;
     private final PayloadChannel channel;
     private final RoutesReader reader;
@@ -392,6 +394,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
             Peer peer = channel.peerOf(replica.ref());
             Address node = replica.ref().path().address();
             replica.load().setNodeState(silent.getOrDefault(node, NodeState.REACHABLE));
+            replica.load().balanceBy(nodeLoads);
             if (peer != null) {
                 replica.load().sendWhile(peer::hasRoom);
                 reachability.trafficOf(node).ifPresent(replica.load()::countAt);

@@ -66,6 +66,9 @@ public final class CallHistory {
                 || !attempt.replica().isWarming()) {
             attempt.replica().ended(result != Result.ANSWERED);
         }
+        if (result != Result.ANSWERED) {
+            attempt.replica().destination().failed();
+        }
         switch (result) {
             case ANSWERED -> {
                 score.answered(Outliers.isSlow(took, times.medianNanos()));
@@ -101,6 +104,7 @@ public final class CallHistory {
     /** The stream of an answered attempt has failed. */
     void streamFailed(Attempt attempt) {
         attempt.replica().streamFailed();
+        attempt.replica().destination().failed();
         attempt.replica().score().failed(times.answers());
     }
 

@@ -1,6 +1,7 @@
 package io.swell.handle.routing;
 
 import io.swell.handle.statistics.SlowStart;
+import io.swell.shared.balancing.Destination;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -8,21 +9,48 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses a replica for a request: draws replicas at random until two with a free slot are found; if there are few, it
- * checks all. The one with fewer reserved slots gets the request (docs/adr/0040-routing-by-two-choices.md).
+ * checks all. The one with fewer reserved slots gets the request, unless its node is busy and {@link Destination} knows an idler one
+ * (docs/adr/0040-routing-by-two-choices.md).
  */
 final class PowerOfTwoChoices {
 
     private static final int DRAWS = 4;
 
+    private record Fitting(List<ReplicaLoad> replicas, Predicate<ReplicaLoad> test) implements Destination.Candidates {
+        @Override
+        public int size() {
+            return replicas.size();
+        }
+
+        @Override
+        public Destination get(int index) {
+            return replicas.get(index).destination();
+        }
+
+        @Override
+        public boolean fits(int index) {
+            return !replicas.get(index).isWarming() && test.test(replicas.get(index));
+        }
+
+        @Override
+        public int calls(int index) {
+            return replicas.get(index).reserved();
+        }
+    }
+
     private PowerOfTwoChoices() {}
 
     /** Reserves a slot at a replica that fits and has fewer than {@code max} reserved; null if there is none. */
     static @Nullable ReplicaLoad reserve(
-            List<ReplicaLoad> replicas, int max, Predicate<ReplicaLoad> fits, RandomGenerator random) {
+            List<ReplicaLoad> replicas, int max, Predicate<ReplicaLoad> fits, long nowNanos, RandomGenerator random) {
         while (!replicas.isEmpty()) {
             ReplicaLoad chosen = replicas.size() > DRAWS ? draw(replicas, fits, random) : null;
             if (chosen == null) {
                 chosen = search(replicas, fits, random);
+            }
+            if (chosen != null && chosen.destination().mayBeBusy(nowNanos)) {
+                int idler = chosen.destination().idlerAmong(new Fitting(replicas, fits), nowNanos, random);
+                chosen = idler == Destination.STAY ? chosen : replicas.get(idler);
             }
             if (chosen == null || chosen.tryReserve(max)) {
                 return chosen;

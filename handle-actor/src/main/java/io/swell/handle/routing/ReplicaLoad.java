@@ -2,6 +2,8 @@ package io.swell.handle.routing;
 
 import io.swell.handle.statistics.CallCounts;
 import io.swell.handle.statistics.ReplicaScore;
+import io.swell.shared.balancing.Destination;
+import io.swell.shared.balancing.NodeLoads;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.probes.NodeState;
 import io.swell.shared.probes.NodeTraffic;
@@ -41,6 +43,8 @@ public final class ReplicaLoad {
 
     /** Null for a replica in this process. */
     private volatile @Nullable NodeTraffic traffic;
+
+    private volatile Destination destination = new NodeLoads().newReplicaOn("");
 
     /** Counts how calls end while a configuration is tried; null otherwise. */
     private volatile @Nullable CallCounts counts;
@@ -107,6 +111,15 @@ public final class ReplicaLoad {
         traffic = ofNode;
     }
 
+    /** Sets where the load of its node is kept. To be called before its first call. */
+    public void balanceBy(NodeLoads ofProcess) {
+        destination = ofProcess.newReplicaOn(node);
+    }
+
+    Destination destination() {
+        return destination;
+    }
+
     /** The replica has sent a message, so its node needs no probe. */
     void answered() {
         NodeTraffic ofNode = traffic;
@@ -122,6 +135,7 @@ public final class ReplicaLoad {
             int seen = reserved.compareAndExchange(taken, taken + 1);
             if (seen == taken) {
                 pause.sending();
+                destination.sent();
                 NodeTraffic ofNode = traffic;
                 if (ofNode != null) {
                     ofNode.callBegins();
@@ -159,6 +173,7 @@ public final class ReplicaLoad {
             reserved.getAndIncrement();
             throw new IllegalStateException("replica " + replica + " has no slot to release");
         }
+        destination.ended();
         NodeTraffic ofNode = traffic;
         if (ofNode != null) {
             ofNode.callEnds();

@@ -190,12 +190,12 @@ final class ReplicaPicker {
     private @Nullable ReplicaLoad reserve(List<ReplicaLoad> replicas, Predicate<ReplicaLoad> fits) {
         BatchConfig batch = running.limits().routing().batch();
         if (batch.maxSize().isEmpty()) {
-            return PowerOfTwoChoices.reserve(replicas, max, fits, random);
+            return PowerOfTwoChoices.reserve(replicas, max, fits, nowNanos, random);
         }
         FillingBatch filling = running.history().batch();
         ReplicaLoad chosen = filling.join(max, replica -> replicas.contains(replica) && fits.test(replica), nowNanos);
         if (chosen == null) {
-            chosen = PowerOfTwoChoices.reserve(replicas, max, fits, random);
+            chosen = PowerOfTwoChoices.reserve(replicas, max, fits, nowNanos, random);
             if (chosen != null) {
                 filling.begin(
                         chosen,

@@ -33,6 +33,7 @@ public final class ReplicaReplies {
         }
         notePlace(attempt, reply.inLine(), now);
         ongoing.waitedAtReplica(attempt, reply.waitedMicros(), now);
+        attempt.replica().destination().answered(reply.nodeLoad(), now - attempt.sentNanos(), now);
         if (reply.streaming()) {
             ongoing.answeredWithStreams(attempt, decoded, now + Nanos.of(dispatcher.settings.abandonInterval()), now);
         } else {

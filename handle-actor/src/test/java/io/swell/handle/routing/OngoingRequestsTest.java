@@ -235,7 +235,7 @@ class OngoingRequestsTest {
 
     private void completeAfterWaiting(long id, long waitedNanos, long now) {
         handle.replies.completed(
-                new RequestCompleted(id, Payload.of("yes"), false, false, waitedNanos / 1_000),
+                new RequestCompleted(id, Payload.of("yes"), false, false, waitedNanos / 1_000, 0),
                 () -> new Completed("yes"),
                 now);
     }

@@ -59,6 +59,7 @@ final class HostProcessors {
     private final ProcessGauge process;
     private final JvmThreads jvm = new JvmThreads();
     private final ChildProcesses children = new ChildProcesses();
+    private final HostLoad load = new HostLoad();
     private final ProcessorGuard guard;
     private final ServiceThreads services;
     private final ReplicaInventory inventory;
@@ -107,8 +108,30 @@ final class HostProcessors {
                 - tenants.stream().mapToDouble(each -> each.threads().cpu()).sum()
                 - (compiledMillis - compiledBefore) / 1e3 / seconds;
         application.accept(new ApplicationCpu(whole.processors(), Math.max(0, rest), ProcessorGuard.isBusy(whole)));
+        load.observe(readings(tenants), Math.max(0, rest), whole.processors());
         return withPoolWaits(use, replicas)
                 .plusCpu(children.read(seconds, !use.deployments().isEmpty()));
+    }
+
+    /** Of all deployments, since an idle one may get a call before the next check. */
+    private Map<DeploymentId, HostLoad.Reading> readings(List<Tenant> active) {
+        Map<DeploymentId, HostLoad.Reading> readings = new HashMap<>();
+        for (Tenant each : active) {
+            readings.put(
+                    each.deployment(),
+                    new HostLoad.Reading(
+                            new ArrayList<>(),
+                            each.threads().cpu(),
+                            each.ongoing(),
+                            each.threads().waiting()));
+        }
+        for (HostedEntry entry : inventory.all()) {
+            readings.computeIfAbsent(
+                            entry.replica().deployment(), idle -> new HostLoad.Reading(new ArrayList<>(), 0, 0, 0))
+                    .replicas()
+                    .add(entry.gauge());
+        }
+        return readings;
     }
 
     private void tellWaits(HostUse use) {

@@ -43,8 +43,9 @@ public final class Answers {
      * @param inLine whether the handle's process must not send requests until it is offered a slot
      * @param streaming whether the request keeps its slot for the streams in its response
      * @param waitedMicros for the replica's thread, a CPU and connections
+     * @param nodeLoad as in {@link RequestCompleted}
      */
-    record Notes(boolean inLine, boolean streaming, long waitedMicros) {}
+    record Notes(boolean inLine, boolean streaming, long waitedMicros, int nodeLoad) {}
 
     private final ReplicaId replica;
     private final Serialization serialization;
@@ -109,7 +110,12 @@ public final class Answers {
         }
         return channel.answer(
                 new RequestCompleted(
-                        execute.requestId(), payload, notes.inLine(), notes.streaming(), notes.waitedMicros()),
+                        execute.requestId(),
+                        payload,
+                        notes.inLine(),
+                        notes.streaming(),
+                        notes.waitedMicros(),
+                        notes.nodeLoad()),
                 execute.replyTo(),
                 whenSent);
     }
@@ -187,7 +193,7 @@ public final class Answers {
         if (message instanceof Execute execute) {
             String why = replica.deployment()
                     + " cannot be called: it takes jobs from its queue, or requests at its own port";
-            fail(execute, new UnsupportedOperationException(why), new Notes(false, false, 0));
+            fail(execute, new UnsupportedOperationException(why), new Notes(false, false, 0, 0));
         } else if (message instanceof Abandon order) {
             doesNotHave(order);
         }

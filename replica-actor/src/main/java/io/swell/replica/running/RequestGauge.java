@@ -3,8 +3,10 @@ package io.swell.replica.running;
 import io.swell.replica.processors.BorrowedThreads;
 import io.swell.replica.processors.ThreadGauge;
 import io.swell.replica.processors.WaitGauge;
+import io.swell.shared.balancing.NodeLoads;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -19,6 +21,9 @@ public final class RequestGauge {
 
     /** Requests this many times shorter than the drain always finish within it. */
     private static final int SAFELY_SHORTER = 10;
+
+    /** Of the mean time of a request. */
+    private static final int REQUESTS_IN_MEAN = 16;
 
     private final Duration gracefulShutdownTimeout;
     private final long safeNanos;
@@ -36,6 +41,9 @@ public final class RequestGauge {
     private volatile Runnable whenAllowedMore = () -> {};
     private volatile long oldestNanos;
     private volatile long longestNanos;
+    private volatile long meanNanos;
+    private volatile double cpusOfCall;
+    private volatile IntSupplier nodeLoad = () -> NodeLoads.NO_REPORT;
     private long changedNanos;
     private long busyNanos;
 
@@ -142,11 +150,25 @@ public final class RequestGauge {
         whenAllowedMore = action;
     }
 
+    /** For the host: sets the source of {@link #nodeLoad}, and how many CPUs one open request uses. */
+    public void reportNodeLoad(IntSupplier source, double cpusOfRequest) {
+        nodeLoad = source;
+        cpusOfCall = cpusOfRequest;
+    }
+
+    /** What an answer reports about the {@linkplain NodeLoads load of the node}. */
+    public int nodeLoad() {
+        return NodeLoads.isWorthAReport(cpusOfCall * (double) meanNanos / 1e9)
+                ? nodeLoad.getAsInt()
+                : NodeLoads.NO_REPORT;
+    }
+
     /** A request has ended. */
     public void ended(long begunNanos) {
         long tookNanos = nanoTime.getAsLong() - begunNanos;
         longestNanos = Math.max(longestNanos, tookNanos);
-        ended.incrementAndGet();
+        long earlier = meanNanos;
+        meanNanos = earlier + (tookNanos - earlier) / Math.min(REQUESTS_IN_MEAN, ended.incrementAndGet());
         served.accept(tookNanos);
     }
 

@@ -272,7 +272,9 @@ final class ServedCalls implements Work {
         request.answered();
         boolean inLine = !isDraining && line.stands(request.execute());
         long waitedMicros = request.waits().end(System.nanoTime()) / 1_000;
-        if (!answers.answer(request.execute(), outcome, new Answers.Notes(inLine, streaming, waitedMicros))) {
+        Answers.Notes notes =
+                new Answers.Notes(inLine, streaming, waitedMicros, site.gauge().nodeLoad());
+        if (!answers.answer(request.execute(), outcome, notes)) {
             requests.answerWaits();
         }
     }

@@ -95,21 +95,23 @@ public sealed interface HandleCommand {
      *     receives a {@link SlotOffered}
      * @param streaming whether the response contains streams: the request keeps its slot until {@link RequestUnknown}
      * @param waitedMicros how long the request waited for the replica's thread, a CPU and connections
+     * @param nodeLoad the share of the node's CPUs that its work needs now, in percent; 0 if it is not reported
      */
     record RequestCompleted(
             long requestId,
             Payload response,
             boolean inLine,
             @JsonInclude(Include.NON_DEFAULT) boolean streaming,
-            @JsonInclude(Include.NON_DEFAULT) long waitedMicros)
+            @JsonInclude(Include.NON_DEFAULT) long waitedMicros,
+            @JsonInclude(Include.NON_DEFAULT) int nodeLoad)
             implements HandleCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public RequestCompleted {}
 
-        /** Of a request that has not waited. */
+        /** Of a request that has not waited, without a report of the load. */
         public RequestCompleted(long requestId, Payload response, boolean inLine, boolean streaming) {
-            this(requestId, response, inLine, streaming, 0);
+            this(requestId, response, inLine, streaming, 0, 0);
         }
     }
 

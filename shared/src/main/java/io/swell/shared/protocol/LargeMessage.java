@@ -20,7 +20,8 @@ public sealed interface LargeMessage extends WireMessage {
                             completed.response().withArrays(arrays),
                             completed.inLine(),
                             completed.streaming(),
-                            completed.waitedMicros()),
+                            completed.waitedMicros(),
+                            completed.nodeLoad()),
                     handle);
         }
     }

@@ -74,7 +74,7 @@ class WireRoundTripTest {
             Map.entry(PusherCommand.ReportAcknowledged.class, List.of("takesReadings", "backlogs")),
             Map.entry(HistoryAnswer.class, List.of("replays")),
             Map.entry(HistoryCommand.KeepCopy.class, List.of("replays", "served")),
-            Map.entry(HandleCommand.RequestCompleted.class, List.of("inLine", "streaming")),
+            Map.entry(HandleCommand.RequestCompleted.class, List.of("inLine", "streaming", "nodeLoad")),
             Map.entry(HandleCommand.RequestFailed.class, List.of("inLine", "crashed", "thrown")),
             Map.entry(HandleCommand.RequestRefused.class, List.of("inLine")),
             Map.entry(
@@ -201,7 +201,8 @@ class WireRoundTripTest {
                         prefix + "DirectoryCommand$TryReplicas[term, deployment, version, share, replicas, controller]",
                         prefix + "HostCommand$CheckHandlers[term, handlers]",
                         prefix + "DirectoryCommand$RoutingUpdate[term, version, complete, parents, pieces]",
-                        prefix + "HandleCommand$RequestCompleted[requestId, response, inLine, streaming, waitedMicros]",
+                        prefix
+                                + "HandleCommand$RequestCompleted[requestId, response, inLine, streaming, waitedMicros, nodeLoad]",
                         prefix
                                 + "HandleCommand$RequestFailed[requestId, errorType, message, inLine, crashed, thrown, waitedMicros]",
                         prefix + "HandleCommand$RequestRefused[requestId, replica, draining, inLine]",

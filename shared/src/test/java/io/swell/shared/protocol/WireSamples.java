@@ -229,7 +229,7 @@ final class WireSamples {
                         TERM, ECHO, 4, 0.05, List.of(new ReplicaAddress(REPLICA, replica, false)), controller),
                 new HostCommand.CheckHandlers(TERM, List.of(new NeededHandler(ECHO, "v1", "com.acme.Echo"))),
                 new DirectoryCommand.RoutingUpdate(TERM, 17, false, List.of(PARENT), List.of(routes())),
-                new HandleCommand.RequestCompleted(1, payload, true, true, 1_500),
+                new HandleCommand.RequestCompleted(1, payload, true, true, 1_500, 65),
                 new HandleCommand.RequestFailed(
                         2,
                         "java.lang.IllegalStateException",
