@@ -1,6 +1,9 @@
 package io.swell.simulator;
 
+import io.swell.shared.balancing.NodeLoads;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 
 /** The clock and the coming events of requests. Deployments that compete for the same CPUs share one, so that all happens in order. */
 public final class Agenda {
@@ -29,6 +32,7 @@ public final class Agenda {
     private Event[] events = new Event[64];
 
     private double[] times = new double[64];
+    private final Map<Integer, NodeLoads> callers = new HashMap<>();
     private int size;
     private double now;
 
@@ -43,6 +47,11 @@ public final class Agenda {
             step();
         }
         now = seconds;
+    }
+
+    /** What a calling process knows of the nodes. The same processes call all deployments. */
+    NodeLoads knownTo(int caller) {
+        return callers.computeIfAbsent(caller, first -> new NodeLoads());
     }
 
     double nextAt() {

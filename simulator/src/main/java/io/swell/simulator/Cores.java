@@ -1,5 +1,7 @@
 package io.swell.simulator;
 
+import io.swell.shared.balancing.CallWeight;
+import io.swell.shared.balancing.NodeLoads;
 import io.swell.shared.config.NodePoolConfig;
 import java.util.PriorityQueue;
 import java.util.function.DoubleConsumer;
@@ -27,6 +29,8 @@ public final class Cores extends Agenda.Event {
     /** The requests of one deployment on the node, and what they use. */
     public final class Tenant {
 
+        private final CallWeight weight = new CallWeight();
+        private double cpusOfCall;
         private int calls;
         private int runnable;
         private double countedAt = agenda.now();
@@ -46,6 +50,7 @@ public final class Cores extends Agenda.Event {
         void count(int more, double at) {
             update(at);
             calls += more;
+            neededCpus += more * cpusOfCall;
         }
 
         /** @param then is told the time at which the request has had its CPU time */
@@ -56,12 +61,22 @@ public final class Cores extends Agenda.Event {
             plan();
         }
 
+        /** What an answer says about the node's load, if requests usually take so long. */
+        int report(double seconds) {
+            return NodeLoads.isWorthAReport(cpusOfCall * seconds)
+                    ? NodeLoads.report(neededCpus, count)
+                    : NodeLoads.NO_REPORT;
+        }
+
         /** The use since the last call. */
         public Use take(double at) {
             update(at);
             double seconds = Math.max(1e-9, at - takenAt);
             Use use = new Use(
                     cpuSeconds / seconds, Math.max(0, runnableSeconds - cpuSeconds) / seconds, callSeconds / seconds);
+            weight.observe(use.cpu(), use.calls(), use.waiting());
+            neededCpus += calls * (weight.cpus() - cpusOfCall);
+            cpusOfCall = weight.cpus();
             takenAt = at;
             cpuSeconds = 0;
             runnableSeconds = 0;
@@ -83,6 +98,7 @@ public final class Cores extends Agenda.Event {
     private final PriorityQueue<Computing> computing = new PriorityQueue<>();
     private double count;
     private double speed = 1;
+    private double neededCpus;
     private double now;
 
     /** The CPU time of a request that had always computed. */

@@ -1,5 +1,6 @@
 package io.swell.simulator;
 
+import io.swell.shared.balancing.Destination;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +48,7 @@ final class Execution {
         /** Still to be computed, in seconds. */
         private double cpu;
 
+        private double begunAt;
         private double computesFrom;
         private double waitsAfter;
 
@@ -59,6 +61,7 @@ final class Execution {
         }
 
         private void begin(double now) {
+            begunAt = now;
             double cold = cold(site, now);
             double service = trace.service(request);
             site.cores().count(1, now);
@@ -123,6 +126,11 @@ final class Execution {
             return seconds;
         }
 
+        /** Tells its caller what its answer would. */
+        void answer(Destination seen, double now) {
+            seen.answered(site.cores().report(meanSeconds), (long) (1e9 * (now - begunAt)), (long) (1e9 * now));
+        }
+
         private void end(double now) {
             site.cores().count(-1, now);
             ended.accept(this);
@@ -133,6 +141,7 @@ final class Execution {
     private final Backend backend;
     private final boolean isServer;
     private final double warmUpSeconds;
+    private final double meanSeconds;
     private final Agenda agenda;
     private final Consumer<Call> ended;
     private final Map<Object, Backend.Places> places = new HashMap<>();
@@ -151,6 +160,7 @@ final class Execution {
         this.backend = conditions.backend();
         this.isServer = conditions.isServer();
         this.warmUpSeconds = conditions.warmUpSeconds();
+        this.meanSeconds = trace.work() / Math.max(1, trace.size());
         this.agenda = agenda;
         this.ended = ended;
     }
@@ -174,12 +184,21 @@ final class Execution {
         return backend.isLocal() ? site(replica).backend() : null;
     }
 
+    /** How a caller sees a replica that is new to it. */
+    Destination destination(int replica, int caller) {
+        return agenda.knownTo(caller).newReplicaOn(site(replica).cores().node());
+    }
+
     private Site site(int replica) {
         return Objects.requireNonNull(sites.get(replica));
     }
 
     void begin(int request, int replica, int caller, double now) {
         new Call(request, replica, caller).begin(now);
+    }
+
+    boolean isWarm(int replica, double now) {
+        return now >= site(replica).warmAt();
     }
 
     boolean hasColdCode(double now) {

@@ -1,8 +1,10 @@
 package io.swell.simulator;
 
+import io.swell.shared.balancing.Destination;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses the replicas for the requests of one deployment, by a {@link Routing}. The time for which a refused request travels is left out. */
 final class Router {
@@ -24,11 +26,14 @@ final class Router {
     /** The running requests of each caller, replica after replica. */
     private int[] ofCaller = new int[0];
 
+    /** In the same order; null until the caller has considered the replica. */
+    private @Nullable Destination[] destinations = new Destination[0];
+
     private int lastInTurn = NONE;
 
     Router(Routing routing, int callers, ReplicaSlots running, Execution execution) {
         this.routing = routing;
-        this.callers = routing == Routing.TWO_CHOICES ? callers : 1;
+        this.callers = routing == Routing.TWO_CHOICES || routing == Routing.BY_NODE ? callers : 1;
         this.running = running;
         this.execution = execution;
     }
@@ -41,6 +46,9 @@ final class Router {
             ofCaller = Arrays.copyOf(ofCaller, 2 * (replica + 1) * callers);
         }
         ofCaller[replica * callers + caller]++;
+        if (routing == Routing.BY_NODE) {
+            destination(caller, replica).sent();
+        }
         running.occupy(replica);
         execution.begin(request, replica, caller, now);
     }
@@ -57,7 +65,7 @@ final class Router {
             case LEAST_BUSY -> running.leastBusy();
             case IN_TURN -> nextInTurn();
             case RANDOM -> draw(request, slots, 0, NONE, now);
-            case TWO_CHOICES -> betterOfTwo(request, slots, caller, now);
+            case TWO_CHOICES, BY_NODE -> betterOfTwo(request, slots, caller, now);
         };
     }
 
@@ -74,7 +82,12 @@ final class Router {
     }
 
     /** For a request that it has {@linkplain #send sent}. */
-    void ended(Execution.Call call) {
+    void ended(Execution.Call call, double now) {
+        if (routing == Routing.BY_NODE) {
+            Destination seen = destination(call.caller, call.replica);
+            call.answer(seen, now);
+            seen.ended();
+        }
         ofCaller[call.replica * callers + call.caller]--;
         running.release(call.replica);
     }
@@ -87,7 +100,52 @@ final class Router {
             first = draw(request, slots, lot, NONE, now);
         }
         int second = draw(request, slots, lot, first, now);
-        return second != NONE && seenBy(caller, second) < seenBy(caller, first) ? second : first;
+        int better = second != NONE && seenBy(caller, second) < seenBy(caller, first) ? second : first;
+        return routing == Routing.BY_NODE
+                        && second != NONE
+                        && destination(caller, better).mayBeBusy((long) (1e9 * now))
+                ? onIdlerNode(better, caller, slots, now)
+                : better;
+    }
+
+    private int onIdlerNode(int first, int caller, int slots, double now) {
+        Destination.Candidates replicas = new Destination.Candidates() {
+            @Override
+            public int size() {
+                return running.size();
+            }
+
+            @Override
+            public Destination get(int index) {
+                return destination(caller, running.replica(index));
+            }
+
+            @Override
+            public boolean fits(int index) {
+                int replica = running.replica(index);
+                return running.busy(replica) < slots && execution.isWarm(replica, now);
+            }
+
+            @Override
+            public int calls(int index) {
+                return seenBy(caller, running.replica(index));
+            }
+        };
+        int idler = destination(caller, first).idlerAmong(replicas, (long) (1e9 * now), random);
+        return idler == Destination.STAY ? first : running.replica(idler);
+    }
+
+    private Destination destination(int caller, int replica) {
+        int index = replica * callers + caller;
+        if (index >= destinations.length) {
+            destinations = Arrays.copyOf(destinations, 2 * (replica + 1) * callers);
+        }
+        Destination known = destinations[index];
+        if (known == null) {
+            known = execution.destination(replica, caller);
+            destinations[index] = known;
+        }
+        return known;
     }
 
     private int seenBy(int caller, int replica) {

@@ -13,8 +13,11 @@ public enum Routing {
     RANDOM,
 
     /**
-     * Of two random ones, that with fewer requests of the same caller, as in Swell's handles. Callers do not see each other's requests.
+     * Of two random ones, that with fewer requests of the same caller, as in a service mesh. Callers do not see each other's requests.
      * A replica that warms up is offered fewer requests.
      */
-    TWO_CHOICES
+    TWO_CHOICES,
+
+    /** As in Swell's handles: two choices, and then a replica on an idler node, as far as the caller knows from its answers. */
+    BY_NODE
 }

@@ -223,7 +223,7 @@ public final class SimulatedPool {
         int replica = call.replica;
         ServingNode node = isServer ? nodes.get(replica) : null;
         if (node == null) {
-            router.ended(call);
+            router.ended(call, now);
         } else {
             running.release(replica);
             node.running--;

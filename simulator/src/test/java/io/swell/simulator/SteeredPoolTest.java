@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Replicas have 200 slots, and requests are late after 1 s. */
@@ -53,6 +55,30 @@ class SteeredPoolTest {
         assertThat(service)
                 .as("a queue of one server at 75 %, with a mean response of 2 s")
                 .isBetween(0.3, 0.5);
+    }
+
+    @Test
+    void reportsOfTheLoadEvenOutNodesWithUnequalNumbersOfReplicas() {
+        assertThat(lateOnUnequalNodes(Routing.BY_NODE)).isLessThan(0.01);
+        assertThat(lateOnUnequalNodes(Routing.TWO_CHOICES)).isGreaterThan(0.05);
+    }
+
+    /** Nodes of four CPUs with four, four and one replica, which are 65 % busy together. */
+    private static double lateOnUnequalNodes(Routing routing) {
+        Agenda own = new Agenda();
+        Trace trace = Traces.poisson(39, 20_000, 1, new SplittableRandom(1)).computing(0.2);
+        Conditions conditions = new Conditions(100, Duration.ZERO, Duration.ofMillis(500), 0, 9, 0).withHandles(16);
+        SteeredPool pool = new SteeredPool(trace, conditions, routing, own, new FixedSize());
+        List<Cores.Tenant> nodes =
+                Stream.generate(() -> new Cores(4, own).newTenant()).limit(3).toList();
+        for (int replica = 0; replica < 9; replica++) {
+            pool.add(nodes.get(replica / 4), 0);
+        }
+        while (!pool.isDone()) {
+            own.playUntil(own.now() + 1);
+            nodes.forEach(node -> node.take(own.now()));
+        }
+        return pool.outcome("mixed").violationRate();
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.simulator.Conditions;
+import io.swell.simulator.Routing;
 import io.swell.simulator.Trace;
 import io.swell.simulator.cost.CostComparison;
 import io.swell.simulator.cost.FleetCost;
@@ -49,12 +50,21 @@ public final class Costs implements Bench {
      * The mean seconds for which a call computes and waits.
      *
      * @param calls so many times the load's rate
+     * @param cores of a node
+     * @param loads on which it is played, since more calls take longer to simulate; empty for all
      */
-    private record Code(String name, double computes, double waits, int calls) {
+    private record Code(String name, double computes, double waits, int calls, int cores, List<String> loads) {
 
-        /** More calls take longer to simulate, so they get only two loads. */
         boolean isPlayedOn(Load load) {
-            return calls == 1 || List.of("daily", "many").contains(load.name());
+            return loads.isEmpty() || loads.contains(load.name());
+        }
+
+        boolean isServer() {
+            return name.startsWith("web");
+        }
+
+        boolean isHeavy() {
+            return computes >= 0.1;
         }
     }
 
@@ -63,6 +73,7 @@ public final class Costs implements Bench {
         SWELL("swell", "Swell"),
         FIXED("fixed", "smallest fixed fleet"),
         HPA("hpa", "HPA at 70 %"),
+        LEAST_REQUEST("least-request", "HPA, least request"),
         TUNED("tuned", "Kubernetes, tuned"),
         QUICK_PODS("quick-pods", "HPA, pods in 2 s");
 
@@ -94,10 +105,14 @@ public final class Costs implements Bench {
             new Load("many-two", "the same, two replicas each", "many", 30, 2));
 
     private static final List<Code> CODES = List.of(
-            new Code("waiting", 0.2, 10, 1),
-            new Code("mixed", 0.4, 1.6, 1),
-            new Code("short", 0.1, 0.4, 4),
-            new Code("computing", 0.4, 0, 1));
+            new Code("waiting", 0.2, 10, 1, 4, List.of()),
+            new Code("mixed", 0.4, 1.6, 1, 4, List.of()),
+            new Code("short", 0.1, 0.4, 4, 4, List.of("daily", "many")),
+            new Code("computing", 0.4, 0, 1, 4, List.of()),
+            new Code("service-40", 0.04, 0.16, 3, 2, List.of("daily", "many")),
+            new Code("service-10", 0.01, 0.04, 4, 1, List.of("daily")),
+            new Code("web-40", 0.04, 0.16, 3, 2, List.of("flash", "daily")),
+            new Code("web-10", 0.01, 0.04, 4, 1, List.of("daily")));
 
     static final Duration REPLICA_START = Duration.ofSeconds(2);
     static final Duration WARM_UP = Duration.ofSeconds(30);
@@ -132,13 +147,13 @@ public final class Costs implements Bench {
             for (Load load : loads.stream().filter(code::isPlayedOn).toList()) {
                 Map<String, RateTable> services = RateTable.read(data.resolve("open/" + load.file() + ".csv.gz"));
                 services.replaceAll((name, rates) -> rates.firstDays(days));
-                SwellSettings settings = settings(services.keySet(), load.replicas());
+                SwellSettings settings = settings(services.keySet(), load.replicas(), code);
                 Row row = new Row(load, code, play(settings, draw(settings, load, code, services, callers), fleets));
                 System.err.println(line(row));
                 rows.add(row);
             }
         }
-        BenchFailure.unless(!rows.isEmpty(), "short calls are played only on daily and many");
+        BenchFailure.unless(!rows.isEmpty(), "that code is not played on those loads; all code is played on daily");
         return report(rows, fleets);
     }
 
@@ -212,6 +227,15 @@ public final class Costs implements Bench {
                                     .swell();
                         case FIXED -> others.fixed();
                         case HPA -> others.usualKubernetes();
+                        case LEAST_REQUEST ->
+                            new OtherFleets(
+                                            loads.stream()
+                                                    .map(Costs::balancedByRequests)
+                                                    .toList(),
+                                            pools,
+                                            seconds,
+                                            Optional.empty())
+                                    .kubernetesWithMesh();
                         case TUNED -> others.tunedKubernetes(share -> {});
                         case QUICK_PODS ->
                             new OtherFleets(loads, pools, seconds, Optional.of(REPLICA_START)).usualKubernetes();
@@ -220,17 +244,26 @@ public final class Costs implements Bench {
         return costs;
     }
 
+    private static ClusterSimulation.Load balancedByRequests(ClusterSimulation.Load load) {
+        Conditions usual = load.conditions();
+        return new ClusterSimulation.Load(
+                load.deployment(),
+                load.trace(),
+                usual.withCallers(usual.callers().withBalancer(Routing.LEAST_BUSY)));
+    }
+
     /** The README's, with bounds that do not limit. */
-    private static SwellSettings settings(Collection<String> services, int replicas) {
+    private static SwellSettings settings(Collection<String> services, int replicas, Code code) {
         String text =
                 """
-                swell.node-pools.general { resources.cpu = 4, max-nodes = 500, start-time = 60s }
+                swell.node-pools.general { resources.cpu = %d, max-nodes = 500, start-time = 60s }
                 swell.deployment-defaults { max-ongoing-requests = auto, autoscaling { max-replicas = 1000, slo.wait = 500ms } }
                 swell.deployment-defaults.autoscaling.min-replicas = %d
                 """
-                                .formatted(replicas)
+                                .formatted(code.cores(), replicas)
                         + services.stream()
-                                .map(name -> "swell.deployments." + name + ".autoscaling {}\n")
+                                .map(name -> "swell.deployments." + name + " { server = " + code.isServer()
+                                        + ", autoscaling {} }\n")
                                 .collect(Collectors.joining());
         return SwellSettings.fromConfig(ConfigFactory.parseString(text).withFallback(ConfigFactory.defaultReference()));
     }
@@ -257,14 +290,31 @@ public final class Costs implements Bench {
                                     "deploymentsThatMiss",
                                     cost.brokenPromises())));
         }
+        summarize(
+                "with heavy calls",
+                rows.stream().filter(row -> row.code().isHeavy()).toList(),
+                fleets,
+                report);
+        summarize(
+                "with light calls",
+                rows.stream().filter(row -> !row.code().isHeavy()).toList(),
+                fleets,
+                report);
+        return report;
+    }
+
+    private static void summarize(String title, List<Row> rows, List<Fleet> fleets, BenchReport report) {
+        if (rows.isEmpty()) {
+            return;
+        }
         report.line("")
-                .line(line("over all " + rows.size(), fleets, fleet -> fleet.title))
+                .line(line("over the " + rows.size() + " " + title, fleets, fleet -> fleet.title))
                 .line(line("---", fleets, fleet -> "---"));
         if (fleets.contains(Fleet.SWELL)) {
             report.line(
                     line("Swell's node time", fleets, fleet -> fleet == Fleet.SWELL ? "" : relativeCost(rows, fleet)));
         }
-        return report.line(line("late requests", fleets, fleet -> late(rows, fleet)))
+        report.line(line("late requests", fleets, fleet -> late(rows, fleet)))
                 .line(line("services that miss their own goal", fleets, fleet -> missing(rows, fleet)));
     }
 

@@ -157,23 +157,23 @@ class SimulateNodesTest {
                         .output())
                 .contains("pool general was in trouble: needs ", "but max-nodes is 1")
                 .containsPattern(
-                        "A month of this load \\(730 h\\) costs (49|50)[0-9]\\.") // a node and 0.375 for controllers
+                        "A month of this load \\(730 h\\) costs (40|41)[0-9]\\.") // a node and 0.125 for the controller
                 .contains("extrapolated from only 100 s");
     }
 
     @Test
-    void saysThatSwellIsNotTheCheapestForASteadyLoadSinceItsControllersCount() throws IOException {
+    void saysThatSwellIsNotTheCheapestForASteadyLoadSinceItsControllerCounts() throws IOException {
         String output = simulate("--node-start 60s --warm-replicas 3", "web=" + load("web", 600, 5))
                 .output();
         JsonNode result = Json.MAPPER.readTree(folder.resolve("result.json").toFile());
 
-        // Two replicas of web keep the promise, and one of api is its minimum. Three controllers take 0.75 of 2
+        // Two replicas of web keep the promise, and one of api is its minimum. The controller takes 0.25 of 2
         // processors.
         assertThat(result.at("/comparison/fixed/nodeSeconds").asDouble()).isCloseTo(2 * 600, within(1.0));
-        assertThat(result.at("/comparison/swell/nodeSeconds").asDouble()).isCloseTo(2.375 * 600, within(3.0));
+        assertThat(result.at("/comparison/swell/nodeSeconds").asDouble()).isCloseTo(2.125 * 600, within(3.0));
         assertThat(result.at("/deployments/web/workNodeSeconds").asDouble()).isEqualTo(3_000 / 4 * 0.5);
         assertThat(result.at("/deployments/web/reserveNodeSeconds").asDouble()).isCloseTo(3 * 300 - 375, within(3.0));
-        assertThat(output).contains("Swell is not the cheapest: a fixed fleet of 2 nodes costs 16 % less.");
+        assertThat(output).contains("Swell is not the cheapest: a fixed fleet of 2 nodes costs 6 % less.");
         assertThat(output.lines()).contains("   2 |" + ".".repeat(84), "   1 |" + "#".repeat(84));
     }
 

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /**
  * Swell's cost of a load beside what a user would choose instead, on the same nodes, with the same requests and the same promise.
  *
- * @param swell with its controllers, which the others do not need
+ * @param swell with its controller, which the others do not need
  * @param others in the order of {@link FleetCost.Kind}
  * @param work by deployment, the node-seconds of its requests alone, on replicas that are never idle
  * @param workOverTime the same for all deployments, in nodes
@@ -45,10 +45,7 @@ public record CostComparison(
      */
     public record Choice(boolean fixed, boolean kubernetes, Optional<Duration> podStart) {}
 
-    /** Three, so that one may fail. */
-    public static final int CONTROLLERS = 3;
-
-    /** What each requests in deploy/kubernetes. */
+    /** What the chart's one controller requests. */
     private static final ResourceAmounts CONTROLLER =
             new ResourceAmounts(Map.of("cpu", 0.25, "memory", 512.0 * 1024 * 1024));
 
@@ -75,10 +72,8 @@ public record CostComparison(
             others.add(fleets.tunedKubernetes(progress));
         }
         Bill controllers = NodeShare.of(CONTROLLER, pools)
-                .map(each -> Bill.of(
-                        CONTROLLERS * each.share() * seconds, each.pool().pricePerHour()))
-                .orElseGet(
-                        () -> Bill.of(CONTROLLERS * seconds, pools.get(0).pricePerHour())); // a whole node is too small
+                .map(each -> Bill.of(each.share() * seconds, each.pool().pricePerHour()))
+                .orElseGet(() -> Bill.of(seconds, pools.get(0).pricePerHour())); // a whole node is too small
         NodeSeries workOverTime = new NodeSeries(seconds);
         Map<String, Double> work = new TreeMap<>();
         loads.forEach(each -> work.put(each.name(), addWork(each, workOverTime)));
@@ -102,12 +97,7 @@ public record CostComparison(
         }
         Bill bill = outcome.pools().values().stream().map(Usage::paid).reduce(controllers, FleetCost::sum);
         return new FleetCost(
-                FleetCost.Kind.SWELL,
-                "with " + CONTROLLERS + " controllers",
-                bill,
-                lateness,
-                outcome.nodes(),
-                outcome.launched());
+                FleetCost.Kind.SWELL, "with 1 controller", bill, lateness, outcome.nodes(), outcome.launched());
     }
 
     private static double addWork(HomedLoad each, NodeSeries series) {

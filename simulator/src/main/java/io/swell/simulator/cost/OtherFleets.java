@@ -1,6 +1,7 @@
 package io.swell.simulator.cost;
 
 import io.swell.shared.config.NodePoolConfig;
+import io.swell.simulator.Routing;
 import io.swell.simulator.swell.ClusterSimulation.Load;
 import java.time.Duration;
 import java.util.Comparator;
@@ -32,6 +33,12 @@ public final class OtherFleets {
     /** An HPA at its usual target. */
     public FleetCost usualKubernetes() {
         return kubernetes.play(EmulatedKubernetes.USUAL);
+    }
+
+    /** The same in a service mesh: each caller picks that of two pods which has fewer of its requests. A server keeps its balancer. */
+    public FleetCost kubernetesWithMesh() {
+        PodScaling.Setting usual = EmulatedKubernetes.USUAL;
+        return kubernetes.play(new PodScaling.Setting(usual.metric(), usual.percent(), Routing.TWO_CHOICES));
     }
 
     /**

@@ -5,6 +5,7 @@ import io.swell.controller.autoscaling.tracking.ScalingRules;
 import io.swell.controller.autoscaling.tracking.Tolerance;
 import io.swell.controller.autoscaling.tracking.TrackedScale;
 import io.swell.simulator.Conditions;
+import io.swell.simulator.Routing;
 import io.swell.simulator.Trace;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -37,7 +38,12 @@ final class PodScaling {
     }
 
     /** @param percent the target, of a pod's capacity */
-    record Setting(Metric metric, int percent) {
+    record Setting(Metric metric, int percent, Routing routing) {
+
+        /** Behind a Service. */
+        Setting(Metric metric, int percent) {
+            this(metric, percent, Routing.RANDOM);
+        }
 
         String words() {
             return metric.words + " at " + percent + " %";

@@ -1,6 +1,5 @@
 package io.swell.simulator.cost;
 
-import io.swell.simulator.Routing;
 import io.swell.simulator.cost.KarpenterPool.Pod;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,7 @@ final class PodSet {
         this.pool = pool;
         this.startSeconds = startSeconds;
         this.footprint = load.footprint().withCpu(requested);
-        this.queue = load.served(requested, Routing.RANDOM, pool.agenda);
+        this.queue = load.served(requested, setting.routing(), pool.agenda);
         this.scaling = new PodScaling(setting, load.load().conditions(), queue);
         resize(scaling.initialPods(), 0);
     }

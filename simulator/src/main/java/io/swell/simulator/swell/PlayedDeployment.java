@@ -27,7 +27,7 @@ final class PlayedDeployment extends MeteredCalls {
         this.conditions = load.conditions();
         this.hasCpu = load.trace().hasCpu();
 
-        this.requests = new SteeredPool(load.trace(), conditions, Routing.TWO_CHOICES, agenda, this);
+        this.requests = new SteeredPool(load.trace(), conditions, Routing.BY_NODE, agenda, this);
         this.servers = new ServerReports(config, requests.state(), pusher);
     }
 
