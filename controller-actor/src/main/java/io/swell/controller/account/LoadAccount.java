@@ -48,6 +48,7 @@ public final class LoadAccount {
     private boolean isStepComplete = true;
     private boolean hasBacklog;
     private boolean hasQueue;
+    private boolean hasCheapReplicas;
     private int replicas;
 
     public LoadAccount(SlotConfig config) {
@@ -80,6 +81,15 @@ public final class LoadAccount {
     /** The jobs of a worker or scale target may take any time. Its processes report when they are stalled. */
     public void setHasBacklog(boolean has) {
         hasBacklog = has;
+    }
+
+    /** Whether a further replica needs no further node: the deployment is a small one among others, and reserves only what it uses. */
+    public boolean hasCheapReplicas() {
+        return hasCheapReplicas;
+    }
+
+    public void setHasCheapReplicas(boolean has) {
+        hasCheapReplicas = has;
     }
 
     /**

@@ -37,6 +37,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
 
     private boolean isInController;
     private @Nullable AdaptiveSizing sizing;
+    private int minReplicas;
+    private boolean sharesCpu;
     private int maxReplicas;
     private int wanted;
     private boolean waitsForNode;
@@ -66,6 +68,10 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         AdaptiveSizing its = sizing;
         boolean hasNewBound = maxReplicas != context.config().maxReplicas();
         maxReplicas = context.config().maxReplicas();
+        minReplicas = context.config().minReplicas();
+        sharesCpu = context.config().overlays().shareWhenQuiet()
+                && account.config().cpu() > 0
+                && account.config().kind() != SlotConfig.Kind.SERVER;
         if (its == null) {
             begin(context);
         } else if (!hasNewBound && !hasNews(context)) {
@@ -99,7 +105,21 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     }
 
     String breach() {
-        return sizing == null ? "" : sizing.breach();
+        AdaptiveSizing its = sizing;
+        return its == null || its.breach().isEmpty() ? "" : its.breach() + cure(its);
+    }
+
+    /** The settings that would have met the goal. Replicas that wait for a burst must keep their CPUs too. */
+    private String cure(AdaptiveSizing its) {
+        int replicas = its.replicasForGoal().orElse(0);
+        if (replicas == 0 || account.bottleneck().isTested()) {
+            return "";
+        } else if (replicas > maxReplicas) {
+            return "; its peaks need max-replicas = " + replicas;
+        } else if (replicas > minReplicas) {
+            return "; its peaks need min-replicas = " + replicas + (sharesCpu ? " and share-when-quiet = false" : "");
+        }
+        return sharesCpu ? "; it has enough replicas, and share-when-quiet = false reserves their CPUs" : "";
     }
 
     private static AdaptiveSizing sizing(AutoscalingConfig config, int slots, int target) {
@@ -136,6 +156,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
     private void observe(AdaptiveSizing its, AutoscalingContext context) {
         double allowed = context.config().slo().violations();
         its.configure(waitSeconds(context.config()), allowed, account.config().first(), maxReplicas);
+        its.setHasCheapReplicas(account.hasCheapReplicas() && minReplicas > 0);
         double seconds = (context.nowMicros() - seenMicros) / 1e6;
         if (isIdle() && seconds > NEWS_SECONDS) {
             observe(

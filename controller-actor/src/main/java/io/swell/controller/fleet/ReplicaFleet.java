@@ -209,6 +209,12 @@ public final class ReplicaFleet {
         }
     }
 
+    /** Whether an idle replica takes next to nothing from other deployments. */
+    public boolean isLight(DeploymentId deployment) {
+        DeploymentState state = deployments.get(deployment);
+        return state != null && state.isDeployed() && state.isLight();
+    }
+
     /** What the reachable hosts have measured. */
     public Map<ProcessId, HostUse> uses() {
         Map<ProcessId, HostUse> uses = new LinkedHashMap<>();

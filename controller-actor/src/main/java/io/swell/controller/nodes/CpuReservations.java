@@ -1,5 +1,6 @@
 package io.swell.controller.nodes;
 
+import io.swell.controller.account.LoadAccount;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.fleet.DeployedSpecs;
@@ -22,17 +23,22 @@ import java.util.Map;
  * <pre>
  * use        what the hosts have measured in about the last minute
  * demand     CPU of a call × the calls that run or wait now, as far as the target has slots for them
- * bursts     CPU of a call × the rate of the bursts that the policy expects again, less the unused halves of all other deployments
- * reserved   2 × use × its {@code CpuHeadroom}, and at least the demand and the bursts; at most what the replicas declare
+ * bursts     CPU of a call × the rate of the bursts that the policy expects again, less the unused parts of all other deployments
+ * reserved   1.5 × use × its {@code CpuHeadroom}, and at least the demand and the bursts; at most what the replicas declare
  * </pre>
  *
- * The unused halves add up to one reserve for all deployments on a host. For 16 independent calls at a time that is four standard
+ * The unused parts add up to one reserve for all deployments on a host. For 16 independent calls at a time that is two standard
  * deviations, and it needs no rule of its own in placement, since shares add up like any other resource.
  *
  * <p>Measured CPU alone would not do: it cannot rise while calls queue or the nodes are saturated, which is when a node is needed.
  */
 final class CpuReservations {
-    private static final double RESERVED_PER_USED = 2;
+    private static final double RESERVED_PER_USED = 1.5;
+
+    /** A deployment is small if it uses less than this share of all deployments' CPU, on average over about a day. */
+    private static final double SMALL = 0.05;
+
+    private static final double DAY_SECONDS = 86_400;
 
     /** Of an idle replica. It bounds how many can wake up on one processor. */
     private static final double LEAST_SHARE = 1.0 / 256;
@@ -74,6 +80,7 @@ final class CpuReservations {
         double measuredRate;
 
         double meanCpu;
+        double dailyCpuSeconds;
         double latestCpu;
         double latestDemand;
 
@@ -152,6 +159,24 @@ final class CpuReservations {
             use.demandAtTarget = 0;
             fleet.reserve(id, reservation(config, use, use.latestDemand, fleet.target(id)));
         }
+        protectSmallDeployments();
+    }
+
+    /** They have few replicas to choose from, and cannot buy idle CPUs by themselves. */
+    private void protectSmallDeployments() {
+        double small = SMALL
+                * uses.values().stream().mapToDouble(use -> use.dailyCpuSeconds).sum();
+        boolean anySuffers = false;
+        for (Map.Entry<DeploymentId, Use> each : uses.entrySet()) {
+            LoadAccount account = autoscaler.of(each.getKey()).account();
+            boolean isSmall = each.getValue().dailyCpuSeconds < small && fleet.isLight(each.getKey());
+            account.setHasCheapReplicas(isSmall);
+            anySuffers |= isSmall && account.headroom().suffers();
+        }
+        for (Map.Entry<DeploymentId, Use> each : uses.entrySet()) {
+            LoadAccount account = autoscaler.of(each.getKey()).account();
+            account.headroom().setConsiderate(anySuffers && !account.hasCheapReplicas());
+        }
     }
 
     private void observe(DeploymentConfig config, Use use, Interval latest, double weight) {
@@ -164,6 +189,8 @@ final class CpuReservations {
                 : running * cpuOfCall(config, use);
         use.latestCpu = Math.max(calls.cpu(), assumed);
         use.meanCpu += weight * (use.latestCpu - use.meanCpu);
+        use.dailyCpuSeconds =
+                Math.exp(-latest.seconds() / DAY_SECONDS) * use.dailyCpuSeconds + use.latestCpu * latest.seconds();
         double unhindered = calls.calls() > 0 ? Math.max(0, 1 - calls.waitingForCpu() / calls.calls()) : 1;
         if (unhindered > UNHINDERED && fleet.warming(config.id()) == 0 && !isStalled(config)) {
             boolean isCrowded = running > 0 && fleet.isCrowded(config.id());
@@ -250,7 +277,8 @@ final class CpuReservations {
     /** Replicas that are kept for the next burst are of no use without their nodes. */
     private double forBursts(DeploymentConfig config, Use use) {
         double ofCall = use.measuredRate > 0 ? use.measuredCpu / use.measuredRate : 0;
-        return autoscaler.of(config.id()).burstRate() * ofCall - Math.max(0, meanCpuOfAll - use.meanCpu);
+        return autoscaler.of(config.id()).burstRate() * ofCall
+                - (RESERVED_PER_USED - 1) * Math.max(0, meanCpuOfAll - use.meanCpu);
     }
 
     private static double stepOf(double share) {

@@ -141,7 +141,7 @@ class CpuReservationsTest {
     }
 
     @Test
-    void manySlightlyBusyDeploymentsGetNodesForTwiceTheirLoad() {
+    void manySlightlyBusyDeploymentsGetNodesForTheirLoadAndAReserve() {
         start(20, POOL);
         play(60, deployment -> 0);
 
@@ -325,7 +325,7 @@ class CpuReservationsTest {
         play(1_200, deployment -> 40, 0.05, 0);
 
         assertThat(cluster.pool().reason())
-                .matches("2.0 CPUs are in use and (1.[4-9]|2.0) in reserve, which takes 2 nodes of 2 CPUs");
+                .matches("2.0 CPUs are in use and (0.[7-9]|1.[0-4]) in reserve, which takes 2 nodes of 2 CPUs");
     }
 
     @ParameterizedTest
@@ -400,6 +400,23 @@ class CpuReservationsTest {
 
         assertTwoNodesEach();
         assertThat(cluster.platform().machines).hasSize(1);
+    }
+
+    @Test
+    void onlySmallDeploymentsThatReserveNothingElseHaveCheapReplicas() {
+        start(
+                5,
+                POOL
+                        + """
+                node-pools.general.resources { gpu = 2, memory = 4G }
+                deployments { d2.resources.gpu = 1, d3.resources.memory = 1G, d4.autoscaling.share-when-quiet = false }
+                """);
+        play(120, deployment -> deployment == 0 ? 4 : 0);
+
+        assertThat(names)
+                .filteredOn(name ->
+                        cluster.autoscaler.of(new DeploymentId(name)).account().hasCheapReplicas())
+                .containsExactly("d1");
     }
 
     @Test

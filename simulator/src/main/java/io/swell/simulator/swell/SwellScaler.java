@@ -115,6 +115,11 @@ final class SwellScaler extends MeteredCalls {
         return autoscaler.target(id);
     }
 
+    /** What {@code explain} says about a missed goal. */
+    String breach() {
+        return autoscaler.of(id).breach();
+    }
+
     @Override
     int runningReplicas() {
         return pool.running();

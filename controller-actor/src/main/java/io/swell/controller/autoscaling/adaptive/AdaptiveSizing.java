@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.OptionalInt;
 
 /**
  * The rule of the policy {@code adaptive}: how many replicas let only a stated share of the requests wait longer than a stated time.
@@ -19,6 +20,7 @@ import java.util.Objects;
  *            drift = 10 % × load × √(start / 1 min), less the trend
  *            σ = √(load × cost / (2 window))        the scatter of random arrivals; window = a call's time + 2 slo.wait
  *            caution                                1 at first; falls to 0 while few requests are late ({@link Allowance}); 1 behind a lock
+ *            plus up to 4 replicas that cost next to nothing, while the goal is at risk
  * need       load + trend + queue + reserve, rounded up
  * target     the highest need of 3 min ({@link Hold}), and at least a sudden load that came twice ({@link Waves}), plus 3 σ
  * </pre>
@@ -52,6 +54,7 @@ public final class AdaptiveSizing {
     private final CallCost cost = new CallCost();
     private final ColdStart start = new ColdStart();
     private final Allowance allowance = new Allowance();
+    private final LateByNeed lateByNeed = new LateByNeed();
     private final Waves waves = new Waves(load -> WholeReplicas.up(load + scatter(load)));
     private final Hold held = new Hold(HOLD_SECONDS);
     private final Hold heldCalls = new Hold(HOLD_SECONDS);
@@ -60,6 +63,7 @@ public final class AdaptiveSizing {
     private double allowedShare;
     private int slots;
     private int maxReplicas;
+    private boolean hasCheapReplicas;
     private double now;
     private double adoptedUntil;
     private double lateSeconds;
@@ -98,6 +102,11 @@ public final class AdaptiveSizing {
         start.nodeStart(seconds, isWaiting);
     }
 
+    /** Sets whether further replicas need no further nodes. */
+    public void setHasCheapReplicas(boolean has) {
+        hasCheapReplicas = has;
+    }
+
     /** Returns the number of replicas there should be. */
     public int observe(Interval interval) {
         now += interval.seconds();
@@ -116,6 +125,11 @@ public final class AdaptiveSizing {
         }
         double calls = cost.isCold() && isTrickle ? 0 : Math.max(rate.mean(), rate.present()) * cost.callSeconds();
         heldCalls.add(WholeReplicas.up(calls + Math.sqrt(calls)), now);
+        double peak = Math.max(need.load(), rate.present() * cost.replicaSeconds());
+        lateByNeed.observe(
+                interval.isStalled() ? LateByNeed.INCURABLE : WholeReplicas.up(peak + scatter(peak)),
+                interval.late(),
+                now);
         return target();
     }
 
@@ -125,7 +139,8 @@ public final class AdaptiveSizing {
         double load = Math.max(ofRate, cost.lastingBusy());
         double trend = trend(load, rate.rise() * each);
         double drift = Math.max(0, DRIFT * load * Math.sqrt(start.seconds() / 60) - trend);
-        double reserve = caution * (scatter(load) + drift);
+        double reserve =
+                caution * (scatter(load) + drift) + (hasCheapReplicas ? allowance.spareReplicas(allowedShare, now) : 0);
         double waiting = interval.isStalled() ? 0 : interval.queued();
         double toDrain =
                 Math.min(waiting / interval.slots(), waiting * each / Math.max(MOMENT_SECONDS, start.knownSeconds()));
@@ -180,6 +195,11 @@ public final class AdaptiveSizing {
     /** How the goal is missed, in words; empty while it is met. */
     public String breach() {
         return allowance.isBroken(allowedShare, now) ? "misses its goal: " + allowance.words(allowedShare, now) : "";
+    }
+
+    /** The replicas that would have spent half of the allowed late requests, had they always run; empty if there is no such number. */
+    public OptionalInt replicasForGoal() {
+        return lateByNeed.replicasFor(allowance.allowedRequests(allowedShare) / 2);
     }
 
     /** For example "42 requests a second fill 1.6 nodes, plus a reserve of 0.4: 2 nodes", and why the target differs from that. */

@@ -17,6 +17,8 @@ final class Allowance {
     /** So few late requests may be chance. A deployment with few requests can therefore neither prove nor break much. */
     private static final double BY_CHANCE = 10;
 
+    private static final double MOST_SPARE_REPLICAS = 4;
+
     private double arrivals;
     private double late;
 
@@ -31,6 +33,16 @@ final class Allowance {
         double trust = ageSeconds / (ageSeconds + TRUST_SECONDS);
         double spent = 1 - trust + trust * (late + BY_CHANCE) / Math.max(1, arrivals) / allowed;
         return Math.max(0, Math.min(1, (spent - FREELY_SPENT) / (1 - FREELY_SPENT)));
+    }
+
+    /** None with half of the allowed late requests, two with all of them, and at most four. None in the first hour. */
+    double spareReplicas(double allowed, double ageSeconds) {
+        double spent = (late - Math.sqrt(late)) / Math.max(1, allowedRequests(allowed));
+        return ageSeconds < TRUST_SECONDS ? 0 : MOST_SPARE_REPLICAS * Math.max(0, Math.min(1, spent - 0.5));
+    }
+
+    double allowedRequests(double allowed) {
+        return allowed * arrivals;
     }
 
     /** Never in the first hour, which a single cold start can dominate. */

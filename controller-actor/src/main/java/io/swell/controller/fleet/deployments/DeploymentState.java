@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeploymentState {
 
+    private static final double LIGHT_BYTES = 32 << 20;
+
     /** Drain timeout of replicas whose template is not known any more; their host has its own. */
     private static final Duration UNKNOWN_GRACE = Duration.ofMinutes(10);
 
@@ -276,6 +278,16 @@ public final class DeploymentState {
 
     public ResourceAmounts reservedAsDeclared(ReplicaTemplate template) {
         return misfit.isEmpty() ? reservation.of(template.resources()) : template.resources();
+    }
+
+    /** Whether its replicas share their nodes and CPUs, and need nothing else but a little memory. */
+    public boolean isLight() {
+        ResourceAmounts each = reserved(template());
+        return reservation.mayShare()
+                && neighbours(template()).equals(Neighbours.ORDINARY)
+                && Packing.memory(each) <= LIGHT_BYTES
+                && each.amounts().keySet().stream()
+                        .allMatch(kind -> kind.equals(Packing.CPU) || kind.equals(Packing.MEMORY));
     }
 
     /** Replicas that drain keep what they hold. */

@@ -15,7 +15,8 @@ public final class Replica {
 
     /**
      * By how much of a replica's declared processors its host may be overbooked before the replica moves. The load of
-     * deployments goes up and down, and their common reserve is there to absorb that.
+     * deployments goes up and down, and their common reserve is there to absorb that. For a replica that reserves only a share,
+     * it is of the host's processors: callers turn other calls away from a busy host, while a move makes the replica's code cold.
      */
     private static final double TOLERATED_OVERBOOKING = 0.25;
 
@@ -150,7 +151,9 @@ public final class Replica {
     /** Whether its host lacks the processors for it, beside the other replicas that stay there. */
     private boolean overbooksHost(ResourceAmounts declared) {
         double reserved = host.stayingCpu() + (mustMove() ? Packing.cpu(held) : 0);
-        return reserved > Packing.cpu(host.resources()) + TOLERATED_OVERBOOKING * Packing.cpu(declared);
+        boolean isQuiet = Packing.cpu(held) < Packing.cpu(declared);
+        double offered = Packing.cpu(host.resources());
+        return reserved > offered + TOLERATED_OVERBOOKING * (isQuiet ? offered : Packing.cpu(declared));
     }
 
     public boolean hasOutgrownHost() {

@@ -197,4 +197,28 @@ class RuleTest {
         load(6 * 3_600, 19.5);
         assertThat(sizing.breach()).isEmpty();
     }
+
+    @Test
+    void cheapReplicasAreAddedWhileTheGoalIsAtRisk() {
+        lateShare = 0.01;
+        assertThat(load(4_000, 0.3)).isOne();
+
+        sizing.setHasCheapReplicas(true);
+        assertThat(load(10, 0.3)).isEqualTo(3);
+
+        lateShare = 0;
+        load(4_000, 0.3);
+        assertThat(target).isOne();
+    }
+
+    @Test
+    void noNumberOfReplicasIsAdvisedForAStall() {
+        load(4_000, 0.3);
+        pace = Pace.STALLED;
+        lateShare = 1;
+        load(120, 0.3);
+
+        assertThat(sizing.breach()).isNotEmpty();
+        assertThat(sizing.replicasForGoal()).isEmpty();
+    }
 }
