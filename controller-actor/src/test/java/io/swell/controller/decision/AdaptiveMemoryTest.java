@@ -194,7 +194,7 @@ class AdaptiveMemoryTest {
         simulated.advanceWithoutLoad();
 
         assertThat(late).doesNotStartWith("0.00");
-        assertThat(observer.observe().followed()).endsWith(late + ", 2.00 % may");
+        assertThat(observer.observe().followed()).endsWith(late + ", and 2.00 % are allowed");
     }
 
     @Test

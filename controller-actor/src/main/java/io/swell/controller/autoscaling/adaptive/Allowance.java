@@ -53,7 +53,7 @@ final class Allowance {
     String words(double allowed, double ageSeconds) {
         return String.format(
                 Locale.ROOT,
-                "%.2f %% waited longer than slo.wait %s, %.2f %% may",
+                "%.2f %% waited longer than slo.wait %s, and %.2f %% are allowed",
                 100
                         * late
                         / Math.max(
