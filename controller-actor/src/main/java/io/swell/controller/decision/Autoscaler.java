@@ -47,6 +47,7 @@ public final class Autoscaler {
     private final CustomMetrics metrics = new CustomMetrics(this::touchIfCustom);
     private final ScaledDeployments deployments;
     private final Budgets budgets = new Budgets();
+    private final UndeclaredServers undeclaredServers = new UndeclaredServers();
 
     private final PolicyStates policyStates = new PolicyStates();
     private final Set<DeploymentId> resized = new LinkedHashSet<>();
@@ -222,7 +223,13 @@ public final class Autoscaler {
         if (scaled != null) {
             scaled.state.account().take(use, nowMicros);
             deployments.touch(scaled);
+        } else {
+            undeclaredServers.take(use, nowMicros);
         }
+    }
+
+    public UndeclaredServers undeclaredServers() {
+        return undeclaredServers;
     }
 
     private void setUse(DeploymentId deployment, CallUse use) {

@@ -135,7 +135,15 @@ public final class NodePlanner implements NodeSupply {
                 .anyMatch(host -> !host.reachable() && host.phase() != Phase.SEALED && host.serves())) {
             return Optional.of(Hold.NODE_UNREACHABLE);
         }
+        if (pools.values().stream().anyMatch(pool -> pool.undeclaredServer().isPresent())) {
+            return Optional.of(Hold.SERVER_UNDECLARED);
+        }
         return hasWatched ? Optional.empty() : Optional.of(Hold.LOAD_UNWATCHED);
+    }
+
+    /** Takes in the nodes that serve a server which is no deployment. */
+    void observeUndeclared(Map<ProcessId, DeploymentId> servers) {
+        pools.values().forEach(pool -> pool.observeUndeclared(servers));
     }
 
     /** Leaves the pools alone whose nodes can run one of these servers. */

@@ -149,6 +149,7 @@ public final class NodeScaler {
         reservations.update(nowMicros);
         servers.update(nowMicros);
         planner.onlyRecommendFor(servers.recommending());
+        planner.observeUndeclared(autoscaler.undeclaredServers().byNode(nowMicros));
         advice.update(servers.all(), nowMicros);
         fleet.forgoUnneeded(id -> need(id, List.of(this::usefulBeforeBottleneck)));
         if (!planner.hasPools() || (nowMicros < dueMicros && hostNews == fleet.hostNews())) {

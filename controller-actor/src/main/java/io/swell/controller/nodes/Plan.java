@@ -138,6 +138,10 @@ record Plan(
                 .limit(MOST_NAMED)
                 .forEach(host -> troubles.add(
                         "on node " + host.node().id() + ", " + host.node().leak()));
+        pool.undeclaredServer()
+                .ifPresent(server -> troubles.add("its nodes serve " + server
+                        + ", so none is removed until the controller's configuration has swell.deployments." + server
+                        + ".server = true"));
         troubles.add(unmatched(pool));
         troubles.add(blockade(pool));
         pool.line

@@ -72,6 +72,7 @@ final class ReasonText {
             case CLUSTER_ENDS -> "the cluster ends";
             case MEMBER_UNREPORTED -> "a member has not reported its replicas";
             case NODE_UNREACHABLE -> "the replicas of an unreachable node may need capacity";
+            case SERVER_UNDECLARED -> "a node serves a server that the controller's configuration lacks";
             case LOAD_UNWATCHED -> "the controller has not watched the load for a look-back period";
         };
     }

@@ -7,7 +7,9 @@ import io.swell.controller.fleet.FleetView;
 import io.swell.controller.nodes.planning.NodeDemand;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -106,6 +108,37 @@ class ServingNodesTest {
 
         assertThat(cluster.run(600).hosts()).hasSize(3);
         assertThat(cluster.scale("shop", 1).run(300).hosts()).hasSize(1);
+    }
+
+    @Test
+    void nodesStayWhileTheyServeAServerThatTheControllerKnowsByAnotherName() {
+        PooledCluster cluster = besideAnHpa();
+        cluster.platform().managedBy = "";
+        for (int second = 0; second < 300; second += 5) {
+            for (SimulatedHost host : cluster.hosts()) {
+                cluster.autoscaler.observeServer(
+                        new ServerUse(
+                                new DeploymentId("store"),
+                                host.process,
+                                false,
+                                0.7,
+                                "cpu",
+                                5,
+                                0,
+                                1,
+                                false,
+                                Optional.empty(),
+                                0),
+                        cluster.now);
+            }
+            cluster.run(5);
+        }
+
+        assertThat(cluster.hosts()).hasSize(3).noneMatch(host -> host.sealed);
+        assertThat(cluster.pool().troubles()).singleElement().asString().contains("swell.deployments.store.server");
+        assertThat(cluster.run(300).hosts())
+                .as("after the application was renamed")
+                .hasSize(1);
     }
 
     @Test

@@ -11,12 +11,15 @@ import io.swell.controller.nodes.machines.StayReason.Cause;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -53,6 +56,7 @@ public final class Pool {
     private long forgetSizeMicros = Long.MIN_VALUE;
     private String managedBy = "";
     private boolean onlyRecommends;
+    private Map<ProcessId, DeploymentId> undeclaredServers = Map.of();
     private String rollout = "";
     private long rolloutBeganMicros;
     private boolean servesCallers;
@@ -140,6 +144,18 @@ public final class Pool {
     /** While a server on its nodes has {@code recommend-only}, Swell leaves the pool as it is. */
     public void onlyRecommend(boolean only) {
         onlyRecommends = only;
+    }
+
+    public void observeUndeclared(Map<ProcessId, DeploymentId> servers) {
+        undeclaredServers = servers;
+    }
+
+    /** A server that one of its nodes serves, but that is no deployment. */
+    public Optional<DeploymentId> undeclaredServer() {
+        return hosts.stream()
+                .map(host -> undeclaredServers.get(host.process()))
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     /** What sizes the pool instead of Swell, such as another autoscaler; empty for nothing. */
