@@ -45,7 +45,6 @@ record PoolTrial(TestBroker broker, Path folder) {
                 "queue=" + QUEUE,
                 "application=" + broker.application().getName(),
                 "notes=" + Files.createFile(folder.resolve("notes")),
-                "akka.cluster.failure-detector.acceptable-heartbeat-pause=20s", // JVMs that start take the CPU
                 "swell.longest-job=2m",
                 "swell.replica-host.resources.cpu=0.5", // too little for a replica
                 "swell.deployments.invoices.resources.cpu=1",

@@ -202,10 +202,10 @@ final class FullDatabase implements Bench {
     }
 
     private static ActorSystem<Void> system(int port, int seed, String roles, String settings) {
-        String patient =
-                "\nakka.cluster.failure-detector.acceptable-heartbeat-pause = 20s\nakka.cluster.jmx.enabled = off";
         return ActorSystem.create(
-                Behaviors.empty(), NodeMain.SYSTEM_NAME, BenchNode.config(port, seed, roles, settings + patient));
+                Behaviors.empty(),
+                NodeMain.SYSTEM_NAME,
+                BenchNode.config(port, seed, roles, settings + "\nakka.cluster.jmx.enabled = off"));
     }
 
     /** One call at a time at first; returns when the full load has begun. */

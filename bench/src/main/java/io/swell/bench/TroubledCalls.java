@@ -60,11 +60,10 @@ enum TroubledCalls implements Bench {
         }
     }
 
-    /** Each node has room for one replica of each deployment. Dead nodes are removed sooner than by default, to save time. */
+    /** Each node has room for one replica of each deployment. */
     private static BenchReport kills(int kills, Path journal) throws IOException {
         String config =
                 """
-                akka.cluster.split-brain-resolver.stable-after = 3s
                 swell.replica-host.resources { a = 1, b = 1 }
                 swell.deployment-defaults { replicas = 2, max-ongoing-requests = 20, handler-config.millis = 50 }
                 swell.deployments.idempotent { resources.a = 1, idempotent = true }

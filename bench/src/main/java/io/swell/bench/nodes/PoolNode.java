@@ -51,9 +51,6 @@ public final class PoolNode {
         return """
                 bench.queue = %s
                 akka.actor.serialization-bindings { "io.swell.node.demo.DemoMessage" = jackson-cbor }
-                # JVMs that start take the processors from those that run.
-                akka.cluster.failure-detector.acceptable-heartbeat-pause = 20s
-                akka.remote.artery.advanced.tcp.connection-timeout = 30s
                 swell.cluster.size = 10
                 swell.deployment-defaults.handler = io.swell.node.demo.DemoHandler
                 swell.deployment-defaults.autoscaling.share-when-quiet = false

@@ -32,7 +32,6 @@ public final class ThumbnailCaller {
     private static final String CONFIGURATION =
             """
             bench.last-cpu = %s
-            akka.cluster.failure-detector.acceptable-heartbeat-pause = 20s
             swell.deployments.thumbnails { resources.cpu = 1, autoscaling { min-replicas = 0, max-replicas = 1 } }
             swell.node-pools.general {
               resources.cpu = 1, min-nodes = 1, max-nodes = 2, spare = 0, poll-interval = 1s

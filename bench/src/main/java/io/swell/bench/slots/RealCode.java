@@ -51,7 +51,6 @@ enum RealCode {
                 """
                 swell.management.enabled = false
                 swell.replica-host.resources.cpu = 30
-                akka.cluster.failure-detector.acceptable-heartbeat-pause = 20s
                 akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off
                 """);
         for (RealCode code : values()) {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
@@ -60,10 +61,10 @@ final class Shoppers implements AutoCloseable {
             LockSupport.parkNanos(due - System.nanoTime());
             try {
                 connections.acquire();
-            } catch (InterruptedException closed) {
+                threads.execute(this::sendOne);
+            } catch (InterruptedException | RejectedExecutionException closed) {
                 return;
             }
-            threads.execute(this::sendOne);
         }
     }
 
