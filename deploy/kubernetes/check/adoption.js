@@ -1,7 +1,7 @@
 // Takes examples/beside-an-hpa through the steps of docs/integrate/beside-an-hpa.md and back, under load, in about 20 minutes:
 //   (cd ../../../examples/beside-an-hpa && mvn compile dependency:copy-dependencies) && ../../../swell --version
 //   ./cluster start FOLDER && ./cluster run FOLDER node adoption.js [STEP]...
-// With `compare` as the only step, it plays one wave under the HPA, with and without advice, and under Swell. That takes an hour on an
+// With `compare` as the only step, it plays one wave under the HPA while Swell advises, and one under Swell. That takes 35 minutes on an
 // idle machine. Either way it fails if a request fails, or a container is restarted.
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
@@ -250,12 +250,6 @@ const steps = {
     await rolledOut();
   },
 
-  /** Without Swell, whose own CPU use the HPA would count. */
-  async plainWave() {
-    await tuneHpa();
-    await wave("HPA");
-  },
-
   async measure() {
     await apply("measure");
     await until("waits in the application's metrics", () => metric("swell_request_wait_seconds_count"));
@@ -393,7 +387,7 @@ const steps = {
 const plans = {
   walk: "images plain measure advise feed losses deadPods attach control grow back",
   // The second `plain` makes Swell forget the wave, for whose return it would keep pods.
-  compare: "images plain plainWave advise advisedWave plain attach control swellWave simulate back",
+  compare: "images plain advise advisedWave plain attach control swellWave simulate back",
 };
 const given = process.argv.slice(2).join(" ") || "walk";
 const chosen = (plans[given] ?? given).split(" ");

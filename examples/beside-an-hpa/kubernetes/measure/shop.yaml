@@ -28,7 +28,7 @@ spec:
           ports:
             - { name: http, containerPort: 8080 }
           resources:
-            requests: { cpu: 150m, memory: 768Mi }
+            requests: { cpu: 300m, memory: 768Mi }
             limits: { cpu: "1", memory: 768Mi }
           startupProbe:
             httpGet: { path: /actuator/health/liveness, port: http }

@@ -1,8 +1,7 @@
 package com.example.shop;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -14,7 +13,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 public class ShopApplication {
 
-    private static final byte[] CATALOG = new byte[256 * 1024];
+    private static final long RENDER_NANOS = 10_000_000;
 
     private final JdbcTemplate database;
 
@@ -23,11 +22,21 @@ public class ShopApplication {
         database.execute("CREATE ALIAS SLOW_QUERY FOR 'java.lang.Thread.sleep(long)'");
     }
 
-    /** Holds a connection for half a second, and computes a little. */
+    /** Holds a connection for half a second, and computes for 10 ms. */
     @GetMapping("/offers")
-    String offers() throws NoSuchAlgorithmException {
+    String offers() {
         database.execute("CALL SLOW_QUERY(500)");
-        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(CATALOG));
+        render();
+        return "tea, coffee\n";
+    }
+
+    /** Stands for a template. It takes the same CPU time on any machine, so the HPA's target fits everywhere. */
+    private static void render() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long end = threads.getCurrentThreadCpuTime() + RENDER_NANOS;
+        while (threads.getCurrentThreadCpuTime() < end) {
+            Thread.onSpinWait();
+        }
     }
 
     public static void main(String[] arguments) {
