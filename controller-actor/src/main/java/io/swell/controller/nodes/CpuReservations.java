@@ -1,6 +1,5 @@
 package io.swell.controller.nodes;
 
-import io.swell.controller.account.LoadAccount;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.fleet.DeployedSpecs;
@@ -159,24 +158,15 @@ final class CpuReservations {
             use.demandAtTarget = 0;
             fleet.reserve(id, reservation(config, use, use.latestDemand, fleet.target(id)));
         }
-        protectSmallDeployments();
+        markSmallDeployments();
     }
 
-    /** They have few replicas to choose from, and cannot buy idle CPUs by themselves. */
-    private void protectSmallDeployments() {
+    /** Their policy may keep spare replicas, which only divide a small reservation. */
+    private void markSmallDeployments() {
         double small = SMALL
                 * uses.values().stream().mapToDouble(use -> use.dailyCpuSeconds).sum();
-        boolean anySuffers = false;
-        for (Map.Entry<DeploymentId, Use> each : uses.entrySet()) {
-            LoadAccount account = autoscaler.of(each.getKey()).account();
-            boolean isSmall = each.getValue().dailyCpuSeconds < small && fleet.isLight(each.getKey());
-            account.setHasCheapReplicas(isSmall);
-            anySuffers |= isSmall && account.headroom().suffers();
-        }
-        for (Map.Entry<DeploymentId, Use> each : uses.entrySet()) {
-            LoadAccount account = autoscaler.of(each.getKey()).account();
-            account.headroom().setConsiderate(anySuffers && !account.hasCheapReplicas());
-        }
+        uses.forEach((id, use) ->
+                autoscaler.of(id).account().setHasCheapReplicas(use.dailyCpuSeconds < small && fleet.isLight(id)));
     }
 
     private void observe(DeploymentConfig config, Use use, Interval latest, double weight) {

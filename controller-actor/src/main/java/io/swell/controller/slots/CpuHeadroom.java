@@ -12,9 +12,6 @@ public final class CpuHeadroom {
     /** What is left for waits for a CPU even if bursts and queues spend the whole allowance. */
     private static final double LEAST_AIM = 0.1;
 
-    /** Beside a small deployment that {@link #suffers}. Its calls wait for the same CPUs, and its own factor adds too few. */
-    private static final double CONSIDERATE_AIM = 0.25;
-
     /** For those other late calls. The goal is judged over a day. */
     private static final double LONG_MEMORY_SECONDS = 86_400;
 
@@ -27,18 +24,12 @@ public final class CpuHeadroom {
     /** At a third of its CPU, a node hardly delays a call; other processes then cause the waits. */
     private static final double LARGEST = 3;
 
-    /** So few late calls prove nothing. */
-    private static final double BY_CHANCE = 10;
-
     private static final double MEMORY_SECONDS = 30;
 
     private double late;
     private double ended;
     private double otherLate;
     private double allEnded;
-    private double cpuLate;
-    private boolean suffers;
-    private boolean isConsiderate;
     private double factor = 1;
 
     /**
@@ -56,20 +47,7 @@ public final class CpuHeadroom {
         otherLate = keptLong * otherLate + lateCalls - spent * allowedShare * endedCalls;
         allEnded = keptLong * allEnded + endedCalls;
         double aim = Math.max(LEAST_AIM, AIM - Math.max(0, otherLate) / Math.max(1, allEnded) / allowedShare);
-        cpuLate = keptLong * cpuLate + ofCpu * lateCalls;
-        suffers = aim < AIM / 2 && cpuLate > BY_CHANCE + aim * allowedShare * allEnded;
-        aim = isConsiderate ? Math.min(aim, CONSIDERATE_AIM) : aim;
         factor = Math.max(1, Math.min(LARGEST, factor * Math.exp((spent - aim) * seconds / STEERING_SECONDS)));
-    }
-
-    /** Whether its bursts have left little for CPU waits in about the last day, and those waits have taken more. */
-    public boolean suffers() {
-        return suffers;
-    }
-
-    /** Sets whether a small deployment on the same CPUs {@link #suffers}. */
-    public void setConsiderate(boolean is) {
-        isConsiderate = is;
     }
 
     /** Continues from the factor of an earlier controller. */

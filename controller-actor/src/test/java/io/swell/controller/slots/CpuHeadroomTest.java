@@ -58,24 +58,4 @@ class CpuHeadroomTest {
 
         assertThat(headroom.factor()).isEqualTo(3);
     }
-
-    @Test
-    void itSuffersOnlyIfCpuWaitsTakeMoreThanItsBurstsLeave() {
-        play(3_600, factor -> 0.005);
-        assertThat(headroom.suffers()).isFalse();
-
-        headroom.observe(1, 2_000, 2_000, 0, 0.01);
-        assertThat(headroom.suffers()).isTrue();
-
-        play(7_200, factor -> 0);
-        assertThat(headroom.suffers()).isFalse();
-    }
-
-    @Test
-    void besideADeploymentThatSuffersItSettlesAtAQuarterOfTheAllowedCalls() {
-        headroom.setConsiderate(true);
-        play(6 * 3_600, factor -> 0.0025 * Math.pow(1.2 / factor, 5));
-
-        assertThat(headroom.factor()).isBetween(1.18, 1.22);
-    }
 }
