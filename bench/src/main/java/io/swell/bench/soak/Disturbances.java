@@ -36,18 +36,22 @@ final class Disturbances {
     /** Shorter than {@code remove-after.silent-controller}. */
     private static final Duration CONTROLLER_PAUSE = Duration.ofSeconds(15);
 
+    private static final Duration CUT_AFTER_FAIL_OVER = Duration.ofSeconds(30);
     private static final Duration SPIKE = Duration.ofMinutes(1);
     private static final double SPIKE_PER_CPU = 1.5;
 
     final Incidents incidents = new Incidents();
+    final PoolSize poolSize = new PoolSize();
 
     private final SoakCluster cluster;
     private final SoakLoad load;
     private final Journal journal;
     private final Database database;
+    private final WebBalancer web;
     private int canaries;
 
-    Disturbances(SoakCluster cluster, SoakLoad load, Journal journal, Database database) {
+    Disturbances(SoakCluster cluster, SoakLoad load, Journal journal, Database database, WebBalancer web) {
+        this.web = web;
         this.database = database;
         this.cluster = cluster;
         this.load = load;
@@ -59,6 +63,33 @@ final class Disturbances {
         incidents.killed(cluster.killController(), Instant.now());
         awaitStatus("a fail-over", status -> status.term().number() > term);
         cluster.addControllers();
+    }
+
+    /** The controller's node runs on, but reaches no other until another controller has worked for a while. */
+    void cutOffController() throws IOException, InterruptedException {
+        if (!Firewall.isAvailable()) {
+            Soak.log("skipped: cutting off the controller needs root, and the programs ip and nft");
+            return;
+        }
+        long term = cluster.status().orElseThrow().term().number();
+        String name = cluster.cutOffController();
+        try {
+            awaitStatus(
+                    "a fail-over from the node that is cut off",
+                    status -> status.term().number() > term);
+            Rig.sleep(CUT_AFTER_FAIL_OVER);
+        } finally {
+            Firewall.heal();
+        }
+        await("the return of that node", () -> cluster.isUp(name));
+    }
+
+    /** One node loses all its connections, until an operator would have restarted it. */
+    void leakConnections() throws IOException, InterruptedException {
+        Instant from = Instant.now();
+        Soak.log("leaking the connections of " + web.leakConnections());
+        Rig.sleep(SoakWeb.CONNECTION_LEAK);
+        incidents.delayed(from, Instant.now(), SoakLoad.OF_DATABASE::contains);
     }
 
     void loseAllControllers(Duration absence) throws IOException {
@@ -79,6 +110,7 @@ final class Disturbances {
     void spike() {
         Soak.log("sending more work than the machine has CPUs for");
         Instant from = Instant.now();
+        poolSize.spikeUntil(from.plus(SPIKE));
         load.spike(SPIKE_PER_CPU * Runtime.getRuntime().availableProcessors(), SPIKE);
         incidents.delayed(from, Instant.now(), kind -> true);
         awaitStatus("all replicas after the spike", Disturbances::hasAllReplicas);

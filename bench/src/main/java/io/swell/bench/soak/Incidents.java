@@ -28,7 +28,7 @@ final class Incidents {
         kills.put(pid, at);
     }
 
-    /** Notes a stall or a spike. */
+    /** Notes a stall, a spike or a leak of connections. */
     void delayed(Instant from, Instant until, Predicate<String> affectsKind) {
         delays.add(new Delay(from, until, affectsKind));
     }
@@ -44,7 +44,7 @@ final class Incidents {
         return at != null && failure.began().isBefore(at.plus(UNTIL_NOTICED));
     }
 
-    /** Whether the call was ongoing during a stall or a spike, and failed only when it had used up a timeout. */
+    /** Whether the call was ongoing during such a delay, and failed only when it had used up a timeout. */
     boolean outlasted(Failure failure) {
         return !failure.ended().isBefore(failure.began().plus(SHORTEST_TIMEOUT))
                 && delays.stream()

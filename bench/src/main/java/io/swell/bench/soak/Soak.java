@@ -35,7 +35,7 @@ import org.springframework.amqp.rabbit.core.RabbitAdmin;
 
 /**
  * Runs the {@link SoakLoad} while the {@link Disturbances} take turns, and then checks every call and job against the {@link Journal}.
- * Controller nodes are killed only first and last, so that one controller lives long enough to show a leak.
+ * Controller nodes are killed or cut off only first and last, so that one controller lives long enough to show a leak.
  */
 public final class Soak implements Bench {
 
@@ -53,6 +53,7 @@ public final class Soak implements Bench {
             Map.entry("canary", Disturbances::canary),
             Map.entry("kill", Disturbances::killNode),
             Map.entry("stall", Disturbances::stall),
+            Map.entry("connections", Disturbances::leakConnections),
             Map.entry("leak", Disturbances::leak),
             Map.entry("pause", Disturbances::pause),
             Map.entry("spike", Disturbances::spike),
@@ -90,11 +91,14 @@ public final class Soak implements Bench {
                         .filter(Disturbances::hasAllReplicas)
                         .isPresent());
                 Journal journal = new Journal(folder);
-                SoakLoad load = new SoakLoad(cluster, queues.getRabbitTemplate(), new WebBalancer(journal));
-                Disturbances trouble = new Disturbances(cluster, load, journal, database);
+                WebBalancer web = new WebBalancer(journal);
+                SoakLoad load = new SoakLoad(cluster, queues.getRabbitTemplate(), web);
+                Disturbances trouble = new Disturbances(cluster, load, journal, database, web);
                 Growth growth = play(cluster, trouble, turns, Duration.ofMinutes(minutes));
                 load.finish();
-                return report(cluster, load, journal, trouble.incidents, growth);
+                BenchReport report = report(cluster, load, journal, trouble.incidents, growth);
+                trouble.poolSize.report(report);
+                return report;
             }
         } catch (Exception e) {
             throw new BenchFailure(e.toString(), e);
@@ -110,8 +114,13 @@ public final class Soak implements Bench {
         ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
         Future<?> sampling = sampler.scheduleAtFixedRate(() -> sample(cluster, growth), 1, 1, TimeUnit.MINUTES);
 
+        ScheduledExecutorService counter = Executors.newSingleThreadScheduledExecutor();
+        var unused = counter.scheduleAtFixedRate(
+                () -> trouble.poolSize.observe(cluster.pool.pids().size()), 1, 1, TimeUnit.SECONDS);
         Rig.sleep(CALM);
         trouble.killController();
+        Rig.sleep(CALM);
+        trouble.cutOffController();
         for (int turn = 0; turn < turns.size() || System.nanoTime() - endNanos < 0; turn++) {
             turns.get(turn % turns.size()).take(trouble);
             Rig.sleep(CALM);
@@ -123,6 +132,7 @@ public final class Soak implements Bench {
         sampler.awaitTermination(1, TimeUnit.MINUTES);
         trouble.loseAllControllers(absence);
         Rig.sleep(CALM);
+        counter.shutdown();
         return growth;
     }
 
@@ -181,7 +191,7 @@ public final class Soak implements Bench {
                                 .find()));
         int outlasted = excuse(others, incidents::outlasted);
         report.line(
-                "%d calls failed while they ran on a killed node, %d on their way to it, and %d timed out in a stall or spike"
+                "%d calls failed while they ran on a killed node, %d on their way to it, and %d timed out in a stall, a spike or a leak of connections"
                         .formatted(ran, onTheirWay, outlasted));
         others.stream().limit(10).forEach(failure -> report.line(failure.toString()));
         TextTable table = new TextTable("calls", ">answered", ">failed", ">p50 ms", ">p99 ms", ">longest ms");

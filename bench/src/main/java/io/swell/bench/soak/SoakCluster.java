@@ -34,15 +34,16 @@ final class SoakCluster implements AutoCloseable {
 
     /** The README's settings. Replicas and nodes are small, so that a pool fits on two CPUs. */
     static final String SERVICE =
-            "resources.cpu = 0.1, max-ongoing-requests = auto, autoscaling { max-replicas = 3, slo.wait = 500ms }";
+            "resources.cpu = 0.1, max-ongoing-requests = auto, autoscaling { max-replicas = 30, slo.wait = 500ms }";
 
     private static final String SETTINGS =
             """
             swell.spring.web.deployment = web
             swell.deployments {
-              web.autoscaling { max-replicas = 3, slo.wait = 500ms }
+              web.autoscaling { max-replicas = 10, slo.wait = 500ms }
               waiting { %1$s }
-              computing { %1$s }
+              # Further nodes would bring no further CPUs for a spike.
+              computing { %1$s, autoscaling.max-replicas = 3 }
               querying { %1$s }
               stream { %1$s }
               uploads { %1$s, http = true }
@@ -51,7 +52,7 @@ final class SoakCluster implements AutoCloseable {
               jobs { resources.cpu = 0.1, autoscaling { min-replicas = 0, max-replicas = 3, backlog.drain-within = 1m } }
             }
             swell.node-pools.general {
-              resources { cpu = 0.5, pooled = 10 }, max-nodes = 4, spare = 0, keep-empty = 30s
+              resources { cpu = 0.5, pooled = 10 }, max-nodes = 6, spare = 0, keep-empty = 30s
               processes.java-options = ["%2$s"]
             }
             """
@@ -60,8 +61,8 @@ final class SoakCluster implements AutoCloseable {
     private static final String CONTROLLER_ROLES = "controller, handle";
     private static final int HEAP_MEBIBYTES = 256;
 
-    /** The second controller node has the controller for most of the run. */
-    private static final List<String> STAYING = List.of("controller2", "controller3", "front");
+    /** The third controller node has the controller for most of the run. */
+    private static final List<String> STAYING = List.of("controller3", "controller4", "front");
 
     final int httpPort = BenchNode.freePort();
     final PoolProcesses pool = new PoolProcesses();
@@ -111,11 +112,15 @@ final class SoakCluster implements AutoCloseable {
 
     private void add(String name, String roles, String more) throws IOException {
         launch(name, roles, more);
+        Rig.await(name + " to join", () -> isUp(name));
+    }
+
+    boolean isUp(String name) {
         String address = BenchNode.address(Objects.requireNonNull(ports.get(name)));
-        Rig.await(name + " to join", () -> StreamSupport.stream(
+        return StreamSupport.stream(
                         Cluster.get(swell.system()).state().getMembers().spliterator(), false)
                 .anyMatch(member -> member.address().toString().equals(address)
-                        && member.status().equals(MemberStatus.up())));
+                        && member.status().equals(MemberStatus.up()));
     }
 
     /** A node that ran before gets its address and its state again. */
@@ -133,6 +138,7 @@ final class SoakCluster implements AutoCloseable {
                                 folder.resolve(name));
         List<String> options = new ArrayList<>(sharedOptions);
         options.add("-Dconfig.file=" + Files.writeString(folder.resolve(name + ".conf"), SETTINGS + own + more));
+        options.add("-D" + SoakNode.SOURCE_ADDRESS + "=" + sourceAddress(name));
         options.add("-Dserver.port=" + BenchNode.freePort());
         ChildJvm jvm = ChildJvm.start(name, SoakNode.class, HEAP_MEBIBYTES, options);
         Files.createLink(folder.resolve(name + "-" + jvm.pid() + ".log"), jvm.log());
@@ -147,6 +153,20 @@ final class SoakCluster implements AutoCloseable {
     /** Returns the id of its process. */
     long killController() {
         return kill(controllersByAge.remove());
+    }
+
+    /** Returns the name of its node, which will join again as the youngest. */
+    String cutOffController() throws IOException, InterruptedException {
+        String name = controllersByAge.remove();
+        controllersByAge.add(name);
+        Firewall.cut(Objects.requireNonNull(ports.get(name)), sourceAddress(name));
+        return name;
+    }
+
+    /** Each node connects from a loopback address of its own, by which the firewall knows it. */
+    private String sourceAddress(String name) {
+        int port = Objects.requireNonNull(ports.get(name));
+        return "127.1." + port / 256 + "." + port % 256;
     }
 
     /** Returns the ids of their processes. */

@@ -48,6 +48,7 @@ public class SoakNode {
 
     static final String FOLDER = "soak.folder";
     static final String DATABASE = "soak.database";
+    static final String SOURCE_ADDRESS = "soak.source-address";
     static final Duration BURNED = Duration.ofMillis(200);
     static final String QUEUE = "jobs";
     static final String ROUNDS = "soak.rounds";
@@ -142,6 +143,10 @@ public class SoakNode {
     public static void main(String[] arguments) {
         ChildCommands commands = new ChildCommands();
         System.setOut(System.err);
+        if (!Swell.isPoolProcess()) { // those inherit the options of the controller's node
+            System.setProperty(
+                    "akka.remote.artery.advanced.tcp.outbound-client-hostname", System.getProperty(SOURCE_ADDRESS));
+        }
         ConfigurableApplicationContext context = new SpringApplicationBuilder(SoakNode.class)
                 .web(WebApplicationType.SERVLET)
                 .bannerMode(Banner.Mode.OFF)

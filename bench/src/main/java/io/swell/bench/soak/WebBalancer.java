@@ -1,6 +1,7 @@
 package io.swell.bench.soak;
 
 import io.swell.bench.Rig;
+import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.soak.Journal.Note;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -77,6 +78,16 @@ final class WebBalancer {
     private static HttpRequest.Builder request(Note server, String path, Duration timeout) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.subject() + path))
                 .timeout(timeout);
+    }
+
+    /** Makes the newest server leak its connections, and returns its name. */
+    String leakConnections() throws IOException, InterruptedException {
+        List<Note> servers = ready;
+        Note server = servers.get(servers.size() - 1);
+        HttpRequest leak =
+                request(server, "/leak", TIMEOUT).POST(BodyPublishers.noBody()).build();
+        BenchFailure.unless(http.send(leak, BodyHandlers.discarding()).statusCode() == 200, "cannot leak connections");
+        return SoakWeb.name(server.pid());
     }
 
     /** Returns the body of the response. A failure names the server as {@link SoakWeb#name} does. */
