@@ -13,7 +13,7 @@ import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
 import org.junit.jupiter.api.Test;
 
-/** The default policy with all times as shipped. Requests take a second, nodes have two replicas and take a minute. */
+/** The default policy with all times as shipped. Requests take a second, nodes have two CPUs and take a minute. */
 class FollowingLoadTest {
 
     private static final DeploymentId WEB = new DeploymentId("web");
@@ -79,7 +79,7 @@ class FollowingLoadTest {
 
     @Test
     void aStepOrdersNodesWhileTheUpscaleDelayRunsAndNoneForItsBacklog() {
-        play(5, 24);
+        play(10, 24); // reservations follow the load every 5 s
         assertThat(cluster.autoscaler.target(WEB)).isEqualTo(4);
         assertThat(cluster.platform().orders).isGreaterThan(2);
 
@@ -88,7 +88,9 @@ class FollowingLoadTest {
                 .as("the policy alone would fill all ten")
                 .isBetween(6, 7);
         play(900, 24);
-        assertThat(cluster.platform().machines).hasSize(6);
+        assertThat(cluster.platform().machines)
+                .as("4.8 CPUs in use reserve 7.2, and a node tolerates a quarter more than it has")
+                .hasSizeBetween(3, 4);
         assertThat(cluster.running("web")).isEqualTo(12);
     }
 
