@@ -1,4 +1,4 @@
-/** Balances calls by the CPU load of nodes. Hosts, handles and the simulator share these rules. Pure. */
+/** Internal. Balances calls by the CPU load of nodes. Hosts, handles and the simulator share these rules. Pure. */
 @NullMarked
 package io.swell.shared.balancing;
 
