@@ -50,6 +50,7 @@ public final class LoadAccount {
     private boolean hasQueue;
     private boolean hasCheapReplicas;
     private int replicas;
+    private long reportedUntilMicros = Long.MAX_VALUE;
 
     public LoadAccount(SlotConfig config) {
         this.config = config;
@@ -90,6 +91,11 @@ public final class LoadAccount {
 
     public void setHasCheapReplicas(boolean has) {
         hasCheapReplicas = has;
+    }
+
+    /** Sets the time up to which all processes have reported, except for missing ones. */
+    public void setReportedUntil(long micros) {
+        reportedUntilMicros = micros;
     }
 
     /**
@@ -156,11 +162,16 @@ public final class LoadAccount {
         long micros = from == null ? 0 : now.atMicros() - from.atMicros();
         if (from == null || (from.working() == 0 && micros > 2 * LONGEST_STEP_MICROS && now.queued() > 0)) {
             stepStart = now;
-        } else if (micros >= (now.hasNewsSince(from) ? SHORTEST_STEP_MICROS : LONGEST_STEP_MICROS)) {
+        } else if (now.hasNewsSince(from) ? micros >= SHORTEST_STEP_MICROS : isSilence(from, micros)) {
             stepStart = now;
             return Step.between(from, now, capacity.present());
         }
         return null;
+    }
+
+    /** Totals also stand still while no report arrives, as in a pause of the controller. That does not show that calls hang. */
+    private boolean isSilence(Totals from, long micros) {
+        return micros >= LONGEST_STEP_MICROS && reportedUntilMicros >= from.atMicros() + SHORTEST_STEP_MICROS;
     }
 
     /** When to watch again though no report comes. */

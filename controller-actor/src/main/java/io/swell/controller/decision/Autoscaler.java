@@ -290,6 +290,7 @@ public final class Autoscaler {
         long oldestReportMicros = load.oldestReportMicros(nowMicros);
         List<Change> changes = new ArrayList<>();
         for (Scaled next = deployments.next(); next != null; next = deployments.next()) {
+            next.state.account().setReportedUntil(oldestReportMicros);
             next.state.watchCalls(next.load, next.running, nowMicros);
             noteSlots(next);
             Decision decision = next.state.decide(observe(next, nowMicros, oldestReportMicros));
