@@ -15,7 +15,7 @@ import java.util.OptionalInt;
  * trend      the load's rise during one start       {@link ColdStart}; at most a quarter of the load
  *                                                   in a second wave: twice the rise, up to the height of the first
  * queue      waiting requests × cost / start        at most half the load, or half a replica, or the replicas that already run
- *                                                   late for 5 s: at least those that run, and one more while it grows
+ *                                                   late for 5 s: at least those that run, and one more while it grows ({@link LateQueue})
  * reserve    caution × (3 σ + drift)
  *            drift = 10 % × load × √(start / 1 min), less the trend
  *            σ = √(load × cost / (2 window))        the scatter of random arrivals; window = a call's time + 2 slo.wait
@@ -54,6 +54,7 @@ public final class AdaptiveSizing {
     private final CallCost cost = new CallCost();
     private final ColdStart start = new ColdStart();
     private final Allowance allowance = new Allowance();
+    private final LateQueue queue = new LateQueue();
     private final LateByNeed lateByNeed = new LateByNeed();
     private final Waves waves = new Waves(load -> WholeReplicas.up(load + scatter(load)));
     private final Hold held = new Hold(HOLD_SECONDS);
@@ -66,8 +67,6 @@ public final class AdaptiveSizing {
     private boolean hasCheapReplicas;
     private double now;
     private double adoptedUntil;
-    private double lateSeconds;
-    private double meanWaiting;
     private Need need = Need.NONE;
 
     private double restoredHeadroom = 1;
@@ -137,21 +136,18 @@ public final class AdaptiveSizing {
         double each = cost.replicaSeconds();
         double ofRate = rate.mean() * each;
         double load = Math.max(ofRate, cost.lastingBusy());
-        double trend = trend(load, rate.rise() * each);
+        double waiting = interval.isStalled() ? 0 : interval.queued();
+        queue.observe(interval, waiting, cost.areOverdue(interval));
+        double trend = queue.isOfPause() ? 0 : trend(load, rate.rise() * each);
         double drift = Math.max(0, DRIFT * load * Math.sqrt(start.seconds() / 60) - trend);
         double reserve =
                 caution * (scatter(load) + drift) + (hasCheapReplicas ? allowance.spareReplicas(allowedShare, now) : 0);
-        double waiting = interval.isStalled() ? 0 : interval.queued();
         double toDrain =
                 Math.min(waiting / interval.slots(), waiting * each / Math.max(MOMENT_SECONDS, start.knownSeconds()));
         // Replicas beyond its own target only bridge a time, and must not be held.
         double spare = Math.min(interval.replicas(), target()) - load - trend - reserve;
-        boolean isLate = waiting > 0 && (lateSeconds > 0 || interval.late() > 0);
-        lateSeconds = isLate ? lateSeconds + interval.seconds() : 0;
-        meanWaiting += (waiting - meanWaiting) * Math.min(1, 2 * interval.seconds() / MOMENT_SECONDS);
-        if (lateSeconds > MOMENT_SECONDS / 2 && waiting > 0.9 * meanWaiting) {
-            // A queue that hardly shrinks proves that the replicas are full, whatever the cost says.
-            toDrain = Math.max(toDrain, spare + (waiting > meanWaiting ? 0.1 : 0));
+        if (queue.provesFull()) {
+            toDrain = Math.max(toDrain, spare + (queue.grows() ? 0.1 : 0));
         }
         double most = Math.max(MOST_CATCH_UP * Math.max(1, load), spare);
         return new Need(2 * ofRate < load ? 0 : rate.mean(), load, trend, Math.min(toDrain, most), reserve);

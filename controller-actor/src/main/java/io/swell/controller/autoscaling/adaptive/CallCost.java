@@ -62,15 +62,19 @@ final class CallCost {
         boolean hasCalls = interval.ended() > 0 || (interval.calls() > 0 && interval.replicas() > 0);
         measuredSeconds += hasCalls || busy > 0.5 ? seconds : 0;
         latest = latest.plus(Sums.NONE, seconds / window);
-        // A stall is recognised only after some seconds.
-        boolean isOverdue =
-                interval.ended() == 0 && !hasFewCalls() && interval.calls() * seconds > FEW_CALLS * callSeconds();
-        if (hasCalls && !isOverdue) {
+        if (hasCalls && !areOverdue(interval)) {
             learn(interval, window);
         }
         boolean isContended = interval.pace() == Pace.CONTENDED;
         whenFull = isContended ? whenFull : Sums.NONE;
         contended = isContended ? contended * Math.exp(-seconds / CONTENTION_MEMORY_SECONDS) : 0;
+    }
+
+    /** Whether no call has ended, though many should have. A stall is recognised only after some seconds, and a pause may be over by then. */
+    boolean areOverdue(Interval interval) {
+        return interval.ended() == 0
+                && !hasFewCalls()
+                && interval.calls() * interval.seconds() > FEW_CALLS * callSeconds();
     }
 
     private void learn(Interval interval, double window) {

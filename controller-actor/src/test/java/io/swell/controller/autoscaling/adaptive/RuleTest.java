@@ -142,6 +142,16 @@ class RuleTest {
     }
 
     @Test
+    void aCallerWithLimitedConnectionsGetsTimeToCatchUpAfterAPause() {
+        see(600, 2_000, 2_000, 5, 0);
+        see(3, 0, 0, 10, 1_000);
+        lateShare = 0.5;
+
+        assertThat(see(9, 2_800, 2_800, 7, 1_000)).isOne();
+        assertThat(see(9, 2_800, 2_800, 7, 1_100)).as("if the queue stays").isEqualTo(2);
+    }
+
+    @Test
     void theFirstSlowRequestsAddNothingAndDoNotSetTheCostOfLaterOnes() {
         assertThat(see(3, 1, 1, 10, 0)).isOne();
         assertThat(see(60, 0, 0, 0, 0)).isOne();

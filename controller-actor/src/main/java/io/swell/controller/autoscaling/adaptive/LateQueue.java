@@ -1,0 +1,33 @@
+package io.swell.controller.autoscaling.adaptive;
+
+/** Tells when a queue proves that the replicas are full, whatever a call seems to cost: it makes requests late, and hardly shrinks. */
+final class LateQueue {
+
+    private static final double PROOF_SECONDS = AdaptiveSizing.MOMENT_SECONDS / 2;
+
+    private double lateSeconds;
+    private double waiting;
+    private double meanWaiting;
+    private boolean beganInPause;
+
+    void observe(Interval interval, double nowWaiting, boolean areCallsOverdue) {
+        waiting = nowWaiting;
+        beganInPause = waiting > 0 && (beganInPause || (areCallsOverdue && lateSeconds == 0));
+        boolean isLate = waiting > 0 && (lateSeconds > 0 || interval.late() > 0);
+        lateSeconds = isLate ? lateSeconds + interval.seconds() : 0;
+        meanWaiting += (waiting - meanWaiting) * Math.min(1, interval.seconds() / PROOF_SECONDS);
+    }
+
+    /** Callers with limited connections hold requests back in a pause. Until those are sent, the queue stays and the rate seems to rise. */
+    boolean isOfPause() {
+        return beganInPause && lateSeconds <= AdaptiveSizing.MOMENT_SECONDS + PROOF_SECONDS;
+    }
+
+    boolean provesFull() {
+        return !isOfPause() && lateSeconds > PROOF_SECONDS && waiting > 0.9 * meanWaiting;
+    }
+
+    boolean grows() {
+        return waiting > meanWaiting;
+    }
+}
