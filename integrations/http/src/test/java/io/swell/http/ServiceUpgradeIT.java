@@ -300,13 +300,18 @@ class ServiceUpgradeIT {
     private HttpResponse<String> post(ForkedJvm node, String method, String json, String type) throws Exception {
         URI url = URI.create(
                 node.awaitLine("the URL", LONG, line -> line.startsWith("url=")).substring(4));
-        return http.send(
+        HttpResponse<String> response = http.send(
                 HttpRequest.newBuilder(url.resolve("/shop/" + method))
                         .headers("Content-Type", type, "Accept", type.equals("text/plain") ? "*/*" : type)
                         .POST(BodyPublishers.ofString(json))
                         .timeout(LONG)
                         .build(),
                 BodyHandlers.ofString());
+        assertThat(response.statusCode())
+                .as(() -> url + ": " + response.body()
+                        + nodes.stream().map(ForkedJvm::tail).toList())
+                .isLessThan(500);
+        return response;
     }
 
     private static List<Integer> numbers() {
