@@ -4,6 +4,7 @@ import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.typed.Cluster;
+import com.typesafe.config.ConfigFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import io.swell.Swell;
 import io.swell.bench.Rig;
@@ -151,10 +152,17 @@ public class SoakNode {
                 .web(WebApplicationType.SERVLET)
                 .bannerMode(Banner.Mode.OFF)
                 .run(arguments);
-        announce(
-                context.getBean(Swell.class).system(),
-                context.getBean(Journal.class),
-                context.getEnvironment().getRequiredProperty("local.server.port"));
+        Journal journal = context.getBean(Journal.class);
+        if (!Swell.isPoolProcess()
+                && ConfigFactory.load().getStringList("akka.cluster.roles").contains("controller")) {
+            // After a call of Swell.system(), a node that was cut off would exit instead of joining again.
+            journal.note(Journal.Event.NODE_BEGAN, "a controller node");
+        } else {
+            announce(
+                    context.getBean(Swell.class).system(),
+                    journal,
+                    context.getEnvironment().getRequiredProperty("local.server.port"));
+        }
         if (!Swell.isPoolProcess()) {
             commands.on("usage", none -> Growth.ofThisJvm()).serve();
         }
