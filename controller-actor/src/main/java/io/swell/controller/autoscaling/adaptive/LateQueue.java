@@ -1,6 +1,6 @@
 package io.swell.controller.autoscaling.adaptive;
 
-/** Tells when a queue proves that the replicas are full, whatever a call seems to cost: it makes requests late, and hardly shrinks. */
+/** Detects full replicas by their queue, since the measured cost of a call may be too low. They are full if requests stay late and the queue hardly shrinks. */
 final class LateQueue {
 
     private static final double PROOF_SECONDS = AdaptiveSizing.MOMENT_SECONDS / 2;
