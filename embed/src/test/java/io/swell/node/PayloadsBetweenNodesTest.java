@@ -2,22 +2,30 @@ package io.swell.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import akka.actor.InternalActorRef;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Adapter;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
 import io.swell.handle.DeploymentHandle;
 import io.swell.handle.RequestFailure;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
+import io.swell.shared.transport.PayloadChannel;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -53,9 +61,12 @@ class PayloadsBetweenNodesTest {
             swell.replica-host.resources.cpu = 4
             swell.deployments {
               echo.handler = "io.swell.node.PayloadsBetweenNodesTest$Echo"
+              removed.handler = "io.swell.node.PayloadsBetweenNodesTest$Echo"
               printer.handler = "io.swell.node.PayloadsBetweenNodesTest$Printer"
             }
             """;
+
+    private static final Duration LONG = Duration.ofSeconds(30);
 
     private static ActorSystem<Void> workers;
     private static ActorSystem<Void> callers;
@@ -96,6 +107,30 @@ class PayloadsBetweenNodesTest {
 
         assertThat(printed).isEqualTo(lines);
         reader.expectMessage("printed 2");
+    }
+
+    @Test
+    void aRequestThatABusyNodeReadsAfterItsReplicaHasEndedGoesToAnother() throws Exception {
+        Swell swell = Swell.get(callers);
+        String large = "x".repeat(100_000);
+        InternalActorRef receiver = (InternalActorRef) Adapter.toClassic(
+                ActorRefResolver.get(workers).resolveActorRef(workers.address() + PayloadChannel.PATH));
+        try (DeploymentHandle<String, String> handle = swell.handle("removed", String.class, String.class)) {
+            assertThat(handle.call("first")).succeedsWithin(LONG);
+            receiver.suspend();
+            CompletableFuture<String> late = handle.call(large).toCompletableFuture();
+            try {
+                assertThat(handle.call("sent after it")).succeedsWithin(LONG);
+                assertThat(swell.orders().scale("removed", 0, Optional.empty())).succeedsWithin(LONG);
+                await().atMost(LONG).until(() -> swell.status(LONG).toCompletableFuture().join().deployments().stream()
+                        .anyMatch(it -> it.deployment().name().equals("removed") && it.running() + it.draining() == 0));
+                assertThat(swell.orders().scale("removed", 1, Optional.empty())).succeedsWithin(LONG);
+                assertThatThrownBy(() -> late.get(1, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+            } finally {
+                receiver.resume(null);
+            }
+            assertThat(late).succeedsWithin(LONG).isEqualTo(large);
+        }
     }
 
     @Test

@@ -33,6 +33,7 @@ import io.swell.shared.protocol.routes.RoutesReader;
 import io.swell.shared.transport.PayloadChannel;
 import io.swell.shared.transport.Peer;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     private record WatchAgain(ReplicaId replica) implements DirectoryCommand.Local {}
 
     /** The replica has ended, and its last answers may still be on their way. */
-    private record Gone(ReplicaId replica) implements DirectoryCommand.Local {}
+    private record Gone(ReplicaId replica, boolean nodeAnswers) implements DirectoryCommand.Local {}
 
     private record GraceOver(ReplicaId replica) implements DirectoryCommand.Local {}
 
@@ -75,6 +76,9 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     private static final Duration UNTIL_WATCHED_AGAIN = Duration.ofSeconds(1);
 
     private static final Duration IDENTIFICATION = Duration.ofSeconds(5);
+
+    /** The grace for a node that is lost, so that a fail-over does not wait. Answers that have arrived still reach their handles. */
+    private static final Duration GRACE_IF_UNREACHABLE = Duration.ofMillis(250);
 
     /** Time from a command or an acknowledgement to the next counts of a trial. */
     private static final Duration COUNTING = Duration.ofMillis(500);
@@ -152,7 +156,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
                 .onMessage(ReplicaTerminated.class, this::onReplicaTerminated)
                 .onMessage(StillRuns.class, this::onStillRuns)
                 .onMessage(WatchAgain.class, this::onWatchAgain)
-                .onMessage(Gone.class, gone -> beginGrace(gone.replica()))
+                .onMessage(Gone.class, gone -> beginGrace(gone.replica(), gone.nodeAnswers()))
                 .onMessage(GraceOver.class, this::onGraceOver)
                 .onMessage(HandleTerminated.class, this::onHandleTerminated)
                 .onMessage(Unused.class, this::onUnused)
@@ -274,19 +278,25 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     private Behavior<DirectoryCommand> onReplicaTerminated(ReplicaTerminated terminated) {
         ReplicaId replica = terminated.replica();
         DirectoryLog.replicaEnded(replica);
+        boolean nodeAnswers = find(replica.deployment())
+                .flatMap(table -> table.find(replica))
+                .filter(known -> known.load().isReachable())
+                .isPresent();
         find(replica.deployment()).ifPresent(table -> {
             table.end(replica);
             table.publish();
         });
         Optional<KnownReplica> mayRun = find(replica.deployment())
                 .flatMap(table -> table.ended(replica))
-                .filter(known -> known.load().isReachable());
+                .filter(known -> nodeAnswers);
         mayRun.ifPresent(this::askWhetherItRuns);
-        return mayRun.isPresent() ? this : beginGrace(replica);
+        return mayRun.isPresent() ? this : beginGrace(replica, nodeAnswers);
     }
 
-    private Behavior<DirectoryCommand> beginGrace(ReplicaId replica) {
-        getContext().scheduleOnce(deathGrace, getContext().getSelf(), new GraceOver(replica));
+    /** A node that runs answers every request, and refuses those that arrive after the replica's end. On a busy node that takes seconds. */
+    private Behavior<DirectoryCommand> beginGrace(ReplicaId replica, boolean nodeAnswers) {
+        Duration grace = nodeAnswers ? deathGrace : Collections.min(List.of(deathGrace, GRACE_IF_UNREACHABLE));
+        getContext().scheduleOnce(grace, getContext().getSelf(), new GraceOver(replica));
         return this;
     }
 
@@ -302,7 +312,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
                         (answer, lost) -> answer instanceof ActorIdentity identity
                                         && identity.getActorRef().isPresent()
                                 ? new StillRuns(id)
-                                : new Gone(id));
+                                : new Gone(id, lost == null));
     }
 
     private Behavior<DirectoryCommand> onStillRuns(StillRuns message) {

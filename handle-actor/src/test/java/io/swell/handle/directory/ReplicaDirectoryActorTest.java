@@ -276,7 +276,7 @@ class ReplicaDirectoryActorTest {
 
     // A fail-over must not wait for the answer of a node that is lost.
     @Test
-    void aReplicaOnAnUnreachableNodeIsDeclaredDeadWithoutAQuestion() {
+    void aReplicaOnAnUnreachableNodeIsDeclaredDeadSoonAndWithoutAQuestion() {
         subscribe();
         tell(1, 1, true, whole(ECHO, List.of(r1)));
         table();
@@ -288,7 +288,7 @@ class ReplicaDirectoryActorTest {
         reportTheEndOf(silent);
         assertThat(routable(table())).isEmpty();
         reach(NodeState.REMOVED);
-        time.timePasses(GRACE);
+        time.timePasses(Duration.ofMillis(250));
         handle.expectMessage(new ReplicaEnded(id(ECHO, r1)));
     }
 
