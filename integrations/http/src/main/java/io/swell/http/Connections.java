@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The open connections. At the limit a new one replaces the one that has waited longest for a request. Thread-safe. */
 final class Connections {
 
-    /** The head of a request may take a quarter of this. */
+    /** The head of a request may take half of this: 16 KiB in the decoder's buffer, and again as text. */
     private static final long HEAP_PER_CONNECTION = 64 * 1_024;
 
     private static final int MOST_BY_DEFAULT = 10_000;

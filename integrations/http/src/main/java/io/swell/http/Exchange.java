@@ -210,6 +210,7 @@ final class Exchange {
         awaited = stage.toCompletableFuture();
         stage.whenCompleteAsync(
                 (value, failure) -> {
+                    awaited = null; // it would keep a second copy of the response until the client has read all
                     try {
                         if (responder.isOver()) {
                             if (value instanceof JsonStream unread) {

@@ -39,7 +39,8 @@ class SmallHeapIT {
 
         public static void main(String[] arguments) {
             System.out.println("url="
-                    + TestNode.start("swell.http.client-timeout = 5s, swell.handle.request-timeout = 2m")
+                    + TestNode.start("swell.http.client-timeout = 5s, swell.handle.request-timeout = 2m\n"
+                                    + String.join("\n", arguments))
                             .url());
         }
     }
@@ -64,7 +65,7 @@ class SmallHeapIT {
                 bad.add(() -> endlessPart(url));
             }
             bad.add(() -> tooSlow(url));
-            bad.add(() -> unread(url));
+            bad.add(() -> unread(url, 200, 1_000_000));
             return bad;
         });
     }
@@ -97,9 +98,18 @@ class SmallHeapIT {
                 .toList());
     }
 
-    private static void servesOthersDuring(Function<URI, List<Callable<Integer>>> clients) throws Exception {
+    /** They may take three eighths of this heap, so a second copy of each would not fit. */
+    @Test
+    void unreadResponsesAreKeptOnlyOnce() throws Exception {
+        servesOthersDuring(
+                url -> List.of(() -> unread(url, 20, LARGE)),
+                "swell.http { max-buffered-size = 12MiB, client-timeout = 2m }");
+    }
+
+    private static void servesOthersDuring(Function<URI, List<Callable<Integer>>> clients, String... settings)
+            throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
-        try (ForkedJvm node = ForkedJvm.of(Main.class)
+        try (ForkedJvm node = ForkedJvm.of(Main.class, settings)
                 .jvmFlags("-Xmx96m", "-XX:+ExitOnOutOfMemoryError")
                 .start("node")) {
             URI url = URI.create(node.awaitLine("the URL", LONG, line -> line.startsWith("url="))
@@ -186,13 +196,13 @@ class SmallHeapIT {
         return clients.size();
     }
 
-    /** Asks for 200 MB, and reads only the heads. */
-    private static int unread(URI url) throws IOException {
+    /** Asks for many responses, and reads only the heads. */
+    private static int unread(URI url, int responses, int bytes) throws IOException {
         List<Client> clients = new ArrayList<>();
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < responses; i++) {
             clients.add(new Client(url));
             assertThat(clients.get(i)
-                            .send(request("/shop/text", "1000000"))
+                            .send(request("/shop/text", Integer.toString(bytes)))
                             .readHead()
                             .status())
                     .isIn(200, 503);
