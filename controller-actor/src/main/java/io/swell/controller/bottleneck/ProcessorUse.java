@@ -11,6 +11,7 @@ public final class ProcessorUse {
     private final DeploymentId deployment;
     private final List<HostUse> usedUp = new ArrayList<>(0);
 
+    private int hosts;
     private int replicas;
     private int starved;
     private int onBusyHosts;
@@ -25,7 +26,13 @@ public final class ProcessorUse {
 
     /** Adds replicas on a host that reports no use. */
     public void add(int count) {
+        hosts++;
         replicas += count;
+    }
+
+    /** The number of hosts that have its replicas. */
+    public int hosts() {
+        return hosts;
     }
 
     /** One of the hosts offers so many processors to replicas. */

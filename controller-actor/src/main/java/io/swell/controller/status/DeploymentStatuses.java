@@ -165,7 +165,8 @@ final class DeploymentStatuses {
                 text.reason(),
                 isBehindHandler
                         ? ""
-                        : text.advice(recent, fleet.running(config.id()), scaler.target(), use.offeredCpu()));
+                        : text.advice(
+                                recent, fleet.running(config.id()), scaler.target(), use.offeredCpu(), use.hosts()));
     }
 
     /** What its fixed {@code max-ongoing-requests} costs; empty if that fits. */

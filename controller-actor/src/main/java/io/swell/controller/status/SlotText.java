@@ -66,8 +66,9 @@ final class SlotText {
      * Empty unless a fixed number makes calls wait or takes many replicas.
      *
      * @param nodeCpu processors that a node offers; 0 if that is not known
+     * @param hosts nodes that run its replicas; quiet replicas share a CPU, so these may be fewer than their size suggests
      */
-    String advice(Window recent, int running, int target, double nodeCpu) {
+    String advice(Window recent, int running, int target, double nodeCpu, int hosts) {
         if (config.measuresSlots()
                 || config.routing().batch().maxSize().isPresent()
                 || !calls.hasTimes()
@@ -78,8 +79,9 @@ final class SlotText {
         boolean isTooFew = fitting >= (long) FAR_OFF * slots.present();
         int partitions = partitions();
         int useful = Math.min(fitting, partitions);
-        String cost =
-                isTooFew ? ofTooFew(recent, useful, running, target, nodeCpu) : ofTooMany(recent, fitting, running);
+        String cost = isTooFew
+                ? ofTooFew(recent, useful, running, target, nodeCpu, hosts)
+                : ofTooMany(recent, fitting, running);
         if (cost.isEmpty()) {
             return "";
         }
@@ -121,7 +123,7 @@ final class SlotText {
         return worker.partitions() == 0 ? Integer.MAX_VALUE : worker.partitions();
     }
 
-    private String ofTooFew(Window recent, int fitting, int running, int target, double nodeCpu) {
+    private String ofTooFew(Window recent, int fitting, int running, int target, double nodeCpu, int hosts) {
         double full = recent.atOnce() / slots.present() / Math.max(1, running);
         double byCpu = busyByCpu(recent);
         double unserved = Math.max(1, (double) recent.arrivals() / Math.max(1, recent.answers()));
@@ -130,7 +132,7 @@ final class SlotText {
                 Math.ceil(unserved * Math.max(recent.atOnce() / fitting, byCpu) / USUAL_USE));
         // A proportional policy would keep its replicas with any number of slots.
         boolean wastes = full > 0.25 && target > 2 * enough && !ReplicaNeed.isProportional(config.autoscaling());
-        int saved = nodes(target, nodeCpu) - nodes(enough, nodeCpu);
+        int saved = Math.min(hosts, nodes(target, nodeCpu)) - nodes(enough, nodeCpu);
         return (queues(recent, running) ? ", so " + unit + "s queue while the CPU is idle" : "")
                 + (wastes && saved > 0
                         ? "; about " + enough + " of its " + target + " replicas would do, which saves " + saved

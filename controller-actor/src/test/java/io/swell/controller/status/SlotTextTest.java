@@ -58,10 +58,16 @@ class SlotTextTest {
                 .matches(".* so a replica takes up to 200 \\(max-auto-requests\\); it has \\d\\d? slots now");
     }
 
+    @Test
+    void promisesNoSavingIfAllReplicasShareOneNode() {
+        assertThat(text("autoscaling.slo.wait = 1s", 3, 0, 600, 0).advice(recent, 18, 18, 4, 1))
+                .isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"slo.wait = 1s", "backlog.drain-within = 1m"})
     void namesTheNodesThatAWaitingServiceOrWorkerWouldSave(String goal) {
-        assertThat(text("autoscaling." + goal, 3, 0, 600, 0).advice(recent, 18, 18, 4))
+        assertThat(text("autoscaling." + goal, 3, 0, 600, 0).advice(recent, 18, 18, 4, 18))
                 .isEqualTo(
                         "a call computes for 3 ms and waits for 600 ms, but a replica takes 5; about 1 of its 18 replicas would do, which saves 4 nodes: set swell.deployments.it.max-ongoing-requests = auto");
     }
@@ -81,16 +87,16 @@ class SlotTextTest {
     void fitsItsAdviceToTheQueue(WorkerTraits.Kind kind, int partitions, int slots, String cure) {
         worker = new WorkerTraits(kind, "", false, partitions);
         assertThat(text("replicas = 2, max-ongoing-requests = " + slots, 1, 0, 99, 400)
-                        .advice(recent, 2, 2, 2))
+                        .advice(recent, 2, 2, 2, 2))
                 .isEqualTo("a job computes for 1 ms and waits for 99 ms, but a replica takes " + slots
                         + ", so jobs queue while the CPU is idle: " + cure);
     }
 
     @Test
     void namesAQueueBesideAnIdleCpuAndAWaitThatIsNotCounted() {
-        assertThat(text("replicas = 2", 1, 0, 99, 400).advice(recent, 2, 2, 2))
+        assertThat(text("replicas = 2", 1, 0, 99, 400).advice(recent, 2, 2, 2, 2))
                 .contains("calls queue while the CPU is idle");
-        assertThat(text("autoscaling.slo.wait = 200ms", 100, 300, 0, 0).advice(recent, 10, 10, 2))
+        assertThat(text("autoscaling.slo.wait = 200ms", 100, 300, 0, 0).advice(recent, 10, 10, 2, 10))
                 .contains("waits 300 ms for a CPU");
     }
 
@@ -108,7 +114,8 @@ class SlotTextTest {
                 "max-ongoing-requests = auto | 3 | 600 | 18"
             })
     void hasNoAdviceWhereTheNumberCostsLittle(String keys, int cpu, int wait, int replicas) {
-        assertThat(text("autoscaling.slo.wait = 1s, " + keys, cpu, 0, wait, 0).advice(recent, replicas, replicas, 2))
+        assertThat(text("autoscaling.slo.wait = 1s, " + keys, cpu, 0, wait, 0)
+                        .advice(recent, replicas, replicas, 2, replicas))
                 .isEmpty();
     }
 }
