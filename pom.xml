@@ -83,7 +83,7 @@
     <!-- The list in .mvn/tests that selects the tests, and the one for the build for Pekko. See the profiles full and release. -->
     <tests>quick</tests>
     <pekko.tests>pekko</pekko.tests>
-    <!-- Whether the slowest simulations play all their seeds. -->
+    <!-- Whether properties play all their seeds, and the slowest tests all their cases. -->
     <tests.release>false</tests.release>
     <test.list>${maven.multiModuleProjectDirectory}/.mvn/tests/${tests}.txt</test.list>
     <!-- Many tests wait for timers of a cluster. With more forks, clusters on a small machine starve each other. -->
@@ -304,7 +304,10 @@
           <includesFile>${test.list}</includesFile>
           <excludes><exclude>**/*Test, **/*$*</exclude></excludes>
           <trimStackTrace>false</trimStackTrace>
-          <systemPropertyVariables><tests>${tests}</tests></systemPropertyVariables>
+          <systemPropertyVariables>
+            <tests>${tests}</tests>
+            <tests.release>${tests.release}</tests.release>
+          </systemPropertyVariables>
         </configuration>
         <executions>
           <execution>

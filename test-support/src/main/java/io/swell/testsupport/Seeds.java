@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Runs a property with many random inputs. The seeds are fixed, so that every run has the same result. Only a tenth of them
- * runs, unless Maven has the profile {@code full} or {@code release}. {@code -Dseeds=N} runs exactly N.
+ * Runs a property with many random inputs. The seeds are fixed, so that every run has the same result. A tenth of them
+ * runs by default, a third with Maven's profile {@code full}, and all with {@code release}. {@code -Dseeds=N} runs exactly N.
  */
 public final class Seeds {
 
@@ -19,8 +19,7 @@ public final class Seeds {
 
     /** The same for a property that takes the seed itself. */
     public static void check(long first, int tries, LongConsumer property) {
-        boolean isQuick = System.getProperty("tests", "quick").equals("quick");
-        int count = Integer.getInteger("seeds", isQuick ? (tries + 9) / 10 : tries);
+        int count = Integer.getInteger("seeds", (tries + divisor() - 1) / divisor());
         for (long seed = first; seed < first + count; seed++) {
             try {
                 property.accept(seed);
@@ -28,6 +27,13 @@ public final class Seeds {
                 throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
             }
         }
+    }
+
+    private static int divisor() {
+        if (Boolean.getBoolean("tests.release")) {
+            return 1;
+        }
+        return System.getProperty("tests", "quick").equals("quick") ? 10 : 3;
     }
 
     /** A number from {@code min} to {@code max}; one of these two in a fifth of the cases, since mistakes gather there. */

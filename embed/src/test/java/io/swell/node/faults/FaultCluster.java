@@ -141,13 +141,13 @@ final class FaultCluster implements AutoCloseable {
                                 settings);
         ForkedJvmCommand command = ForkedJvm.of(FaultNode.class, config)
                 .jvmFlags("-Xmx192m", FaultNode.nameFlag(name))
+                // On a busy machine each hand-over would take the full minute.
+                .jvmFlags("-Dswell.replica-host.max-warm-up=5s")
                 .jvmFlags(nameFlags.toArray(String[]::new))
                 .classPath(classPath)
                 .through(hosts == null ? new String[0] : hosts.through(number));
         if (isPresent) {
             archive.addTo(command);
-            // On a busy machine each hand-over would take the full minute. The released version lacks this key.
-            command.jvmFlags("-Dswell.replica-host.max-warm-up=5s");
         }
         NodeProcess node = new NodeProcess(name, address(number), command.start(name));
         nodes.add(node);

@@ -128,6 +128,7 @@ class TwoNodesIT {
                         "--swell.http.port=" + http,
                         "--swell.replica-host.resources.cpu=2",
                         "--swell.deployment-defaults.autoscaling.share-when-quiet=false",
+                        "--swell.replica-host.max-warm-up=5s",
                         "--swell.replica-host.replacement-timeout=1s",
                         "--swell.deployments.orders.http=true",
                         "--swell.deployments.orders.replicas=4")

@@ -11,11 +11,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Runs the tests for RabbitMQ with Spring Boot 4. {@code -Dbrokers=Rabbit,Sqs,Kafka} runs those of the others too. */
+/**
+ * Runs the main tests for RabbitMQ with Spring Boot 4, or all of them with Maven's profile {@code release}.
+ * {@code -Dbrokers=Rabbit,Sqs,Kafka} runs those of the others too.
+ */
 final class BootFourIT {
 
     private static final String REPLACED =
             ".*/org/(springframework|junit|apache/kafka|hibernate)/.*|.*/(io/awspring|software/amazon|jakarta/validation)/.*";
+
+    private static final String METHODS = Boolean.getBoolean("tests.release")
+            ? ".*"
+            : ".*#(scalesFromZero|aDownscaleWaits|aNodeThatStops|aFailingMessage|aDirectContainer).*";
 
     @Test
     void listenersScaleWithSpringBootFour() throws IOException {
@@ -31,6 +38,7 @@ final class BootFourIT {
                             "org.junit.platform.console.ConsoleLauncher",
                             "execute",
                             "--fail-if-no-tests",
+                            "--include-methodname=" + METHODS,
                             "--select-class=" + tests)
                     .classPath(classPath)
                     .jvmFlags("-Xmx512m")
