@@ -3,6 +3,7 @@ package io.swell.cli.operate;
 import io.swell.cli.text.CostText;
 import io.swell.cli.text.Figures;
 import io.swell.cli.text.TextTable;
+import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentsView;
 import io.swell.shared.input.LogText;
 import io.swell.shared.protocol.NodesStatus;
@@ -33,13 +34,29 @@ final class PoolText {
 
     static List<String> explained(DeploymentsView view) {
         List<String> lines = new ArrayList<>();
-        view.deployments().stream()
-                .filter(each -> !each.advice().isEmpty())
-                .forEach(each -> lines.add(each.name() + ": " + each.advice()));
+        view.deployments().forEach(each -> lines.addAll(ofServer(each, view.nodes())));
         lines.addAll(explained(
                 view.nodes(),
                 view.deployments().isEmpty() || view.deployments().stream().anyMatch(each -> each.server() == null)));
         return lines;
+    }
+
+    /** A server's policy sets its number of nodes, so the pool alone cannot say why they stay. */
+    private static List<String> ofServer(DeploymentView deployment, @Nullable NodesStatus nodes) {
+        var server = deployment.server();
+        if (server == null) {
+            return List.of();
+        }
+        long outside = nodes == null
+                ? 0
+                : nodes.outside().stream()
+                        .filter(node -> deployment.hosts().contains(node.address()))
+                        .count();
+        String count = server.advises()
+                ? ": " + deployment.advice()
+                : " runs on " + CostText.nodes(server.nodes())
+                        + (outside == 0 ? "" : ", " + outside + " outside the pools");
+        return List.of(deployment.name() + count, "why: " + printable(deployment.reason()), "");
     }
 
     /**

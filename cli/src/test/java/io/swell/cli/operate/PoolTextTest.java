@@ -58,6 +58,20 @@ class PoolTextTest {
                 .noneMatch(line -> line.contains("price") || line.contains("NaN"));
     }
 
+    @Test
+    void explainBeginsWithAllNodesOfAServerAndThePolicysReason() throws Exception {
+        String answer =
+                """
+                {"deployments": [{"name": "shop", "hosts": ["a:1", "b:1", "c:1"], "reason": "holds 3: they stay for another 112 s",
+                                  "ongoing": 0, "queued": 0, "target": 3, "server": {"nodes": 3, "wanted": 3, "advises": false}}],
+                 "nodes": {"pools": [], "outside": [{"address": "a:1", "replicas": 1, "used": 0},
+                                                    {"address": "d:1", "replicas": 0, "used": 0}], "troubles": []}}
+                """;
+
+        assertThat(OperatorRequest.explainNodes().text().of(answer, ZoneOffset.UTC))
+                .startsWith("shop runs on 3 nodes, 1 outside the pools", "why: holds 3: they stay for another 112 s");
+    }
+
     private static List<String> text(OperatorRequest request, Usage usage) throws JsonProcessingException {
         List<NodeStatus> nodes = List.of(
                 new NodeStatus("a", "10.0.0.1:25520", "open", 3, 0.75, "web fits nowhere else"),

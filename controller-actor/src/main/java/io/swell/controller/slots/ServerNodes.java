@@ -4,6 +4,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.Part;
 import io.swell.shared.load.ServerGauge;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -38,6 +39,10 @@ public final class ServerNodes implements Capacity {
         double filled;
 
         double running;
+
+        /** The fullest part while it had load. In an idle JVM the CPU is always the fullest. */
+        Part limit = Part.UNKNOWN;
+
         double queued;
         long queuesSinceMicros = NEVER;
         long idleSinceMicros = NEVER;
@@ -60,6 +65,9 @@ public final class ServerNodes implements Capacity {
             latest = use;
             reportedMicros = now;
             utilization += WEIGHT * (use.utilization() - utilization);
+            if (use.queued() >= 1 || (hasAnswered && use.utilization() >= filled / 2)) {
+                limit = use.part();
+            }
             if (hasAnswered) {
                 filled += WEIGHT * (use.utilization() - filled);
                 running += WEIGHT * (use.running() - running);
@@ -78,6 +86,7 @@ public final class ServerNodes implements Capacity {
      * @param busy nodes that the load fills
      * @param capacity running requests that fill a node; 0 until a request has run
      * @param fullest the part that is fullest on the fullest node
+     * @param limit the part that sets {@code capacity}; unlike {@code fullest}, it stays when the load ends
      * @param curable share of the queue that more nodes would shorten
      * @param overloaded a node that has had a queue for a while, beside {@code idle} nodes
      * @param lacksConnections whether most of the queue waits for a database that accepts no further connection
@@ -89,6 +98,7 @@ public final class ServerNodes implements Capacity {
             double capacity,
             double cpu,
             Part fullest,
+            Part limit,
             double curable,
             Optional<ProcessId> overloaded,
             int idle,
@@ -101,7 +111,8 @@ public final class ServerNodes implements Capacity {
     private final PileUp pileUp = new PileUp();
 
     /** Nodes count as idle until they report. A new controller may get their load first, and must not take it for full slots. */
-    private Summary summary = new Summary(0, 0, 0, Part.UNKNOWN, 1, Optional.empty(), 0, false, 0, Optional.empty());
+    private Summary summary =
+            new Summary(0, 0, 0, Part.UNKNOWN, Part.UNKNOWN, 1, Optional.empty(), 0, false, 0, Optional.empty());
 
     private boolean hasNews;
     private long latestMicros;
@@ -176,6 +187,7 @@ public final class ServerNodes implements Capacity {
                 capacity,
                 cpu,
                 fullest.latest.part(),
+                Collections.max(nodes.values(), Comparator.comparingDouble(node -> node.filled)).limit,
                 isUneven ? 0 : queued == 0 ? 1 : curable / queued,
                 isUneven ? Optional.of(fullest.latest.process()) : Optional.empty(),
                 idle,

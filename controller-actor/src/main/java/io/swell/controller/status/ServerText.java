@@ -15,7 +15,7 @@ final class ServerText {
     static ReplicaSizing of(ServerNodes.Summary nodes, int slots) {
         String reason = "a node is full at about "
                 + BottleneckText.number(nodes.capacity()) + " running requests, limited by "
-                + nodes.fullest().words();
+                + nodes.limit().words();
         return new ReplicaSizing(
                 slots, nodes.cpu(), nodes.capacity() == 0 || nodes.stalledCalls() > 0 ? "" : reason, advice(nodes));
     }
@@ -25,7 +25,7 @@ final class ServerText {
         double seconds = recent.perRequest(recent.waitedSeconds());
         return seconds > goal.toNanos() / 1e9
                 ? "requests wait " + BottleneckText.number(seconds) + " s on average for "
-                        + nodes.fullest().awaited() + ", and slo.wait is " + DurationText.of(goal)
+                        + nodes.limit().awaited() + ", and slo.wait is " + DurationText.of(goal)
                 : "";
     }
 

@@ -26,15 +26,15 @@ record VerdictText(Tally total, boolean hasGoal) {
                     + " are measured.";
         }
         double unit = seconds < 2 * HOUR ? MINUTE : HOUR;
+        String unitName = unit == MINUTE ? " node-minutes" : " node-hours";
         double ran = total.get(Count.RAN_NODE_SECONDS);
         double swell = total.get(Count.SWELL_NODE_SECONDS) + seconds;
-        return "In %s your nodes ran for %s %s%s. Swell would have run %s, with its controller%s. Swell would cost %s%s."
+        return "In %s you ran %s%s. Swell would have run %s, with its controller%s. Swell would cost %s%s."
                 .formatted(
                         time(seconds),
-                        number(ran / unit),
-                        unit == MINUTE ? "minutes" : "hours",
+                        number(ran / unit) + unitName,
                         late(", and %s of the requests were late", Count.LATE),
-                        number(swell / unit),
+                        number(swell / unit) + unitName,
                         late(", and an estimated %s would have been late", Count.SWELL_LATE),
                         compared(swell),
                         total.guessedSeconds() > seconds / 2 ? ", but that is mostly a guess" : "");

@@ -71,7 +71,7 @@ class ServerScalingTest {
     }
 
     private void report(int node, boolean hasReplica, double utilization, int running, int queued, int answers) {
-        String pool = Part.CONNECTIONS.words();
+        String pool = (running + queued == 0 ? Part.CPU : Part.CONNECTIONS).words();
         Optional<ServerUse.Progress> progress =
                 Optional.of(new ServerUse.Progress(answers, isRefused ? queued : 0, pool));
         if (nodesReport) {
@@ -323,6 +323,15 @@ class ServerScalingTest {
 
         assertThat(summary().overloaded()).isEmpty();
         assertThat(target()).isGreaterThan(1);
+    }
+
+    @Test
+    void afterALoadTheStatusStillNamesItsLimit() {
+        play(60, 10);
+        play(20, 0);
+
+        assertThat(summary().fullest()).isEqualTo(Part.CPU);
+        assertThat(summary().limit()).isEqualTo(Part.CONNECTIONS);
     }
 
     @Test

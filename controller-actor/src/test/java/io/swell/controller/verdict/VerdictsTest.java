@@ -62,7 +62,7 @@ class VerdictsTest {
 
         assertThat(verdict().sentence())
                 .isEqualTo(
-                        "In 6 days your nodes ran for 720 hours, and 0 % of the requests were late. Swell would have run 576,"
+                        "In 6 days you ran 720 node-hours, and 0 % of the requests were late. Swell would have run 576 node-hours,"
                                 + " with its controller, and an estimated 0 % would have been late. Swell would cost 20 % less.");
     }
 
@@ -73,7 +73,7 @@ class VerdictsTest {
 
         run(540, 2, 2, 1);
         assertThat(verdict().sentence())
-                .startsWith("In 10 minutes your nodes ran for 20 minutes")
+                .startsWith("In 10 minutes you ran 20 node-minutes")
                 .endsWith("cost 50 % more.");
         assertThat(verdict().notes().get(0)).endsWith("Without it, Swell would cost the same.");
     }
