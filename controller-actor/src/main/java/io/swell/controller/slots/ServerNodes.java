@@ -4,8 +4,8 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.Part;
 import io.swell.shared.load.ServerGauge;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -39,10 +39,6 @@ public final class ServerNodes implements Capacity {
         double filled;
 
         double running;
-
-        /** The fullest part while it had load. In an idle JVM the CPU is always the fullest. */
-        Part limit = Part.UNKNOWN;
-
         double queued;
         long queuesSinceMicros = NEVER;
         long idleSinceMicros = NEVER;
@@ -65,9 +61,6 @@ public final class ServerNodes implements Capacity {
             latest = use;
             reportedMicros = now;
             utilization += WEIGHT * (use.utilization() - utilization);
-            if (use.queued() >= 1 || (hasAnswered && use.utilization() >= filled / 2)) {
-                limit = use.part();
-            }
             if (hasAnswered) {
                 filled += WEIGHT * (use.utilization() - filled);
                 running += WEIGHT * (use.running() - running);
@@ -107,6 +100,10 @@ public final class ServerNodes implements Capacity {
             Optional<ServerUse> stalled) {}
 
     private final Map<ProcessId, Node> nodes = new HashMap<>();
+
+    /** How much each part has lately filled nodes that had requests. In an idle JVM the CPU is always the fullest part. */
+    private final Map<Part, Double> filledBy = new EnumMap<>(Part.class);
+
     private final MeasuredCalls calls;
     private final PileUp pileUp = new PileUp();
 
@@ -126,6 +123,10 @@ public final class ServerNodes implements Capacity {
 
     public void take(ServerUse use, long nowMicros) {
         nodes.computeIfAbsent(use.process(), first -> new Node(use, nowMicros)).take(use, nowMicros, usualSeconds());
+        if (use.running() + use.queued() > 0) {
+            filledBy.replaceAll((part, sum) -> (1 - WEIGHT / nodes.size()) * sum);
+            filledBy.merge(use.part(), use.utilization(), Double::sum);
+        }
         latestMicros = nowMicros;
         hasNews = true;
     }
@@ -187,7 +188,10 @@ public final class ServerNodes implements Capacity {
                 capacity,
                 cpu,
                 fullest.latest.part(),
-                Collections.max(nodes.values(), Comparator.comparingDouble(node -> node.filled)).limit,
+                filledBy.entrySet().stream()
+                        .max(Map.Entry.comparingByValue())
+                        .map(Map.Entry::getKey)
+                        .orElse(Part.UNKNOWN),
                 isUneven ? 0 : queued == 0 ? 1 : curable / queued,
                 isUneven ? Optional.of(fullest.latest.process()) : Optional.empty(),
                 idle,
