@@ -61,6 +61,9 @@ public final class SharedPool implements Bench {
 
     private static final Duration SLO_WAIT = Duration.ofMillis(500);
 
+    /** The burst overloads the first node by only 7 %, so an error of that size in the CPU time doubles the growth of its queue. */
+    private static final double LATE_ERROR_POINTS = 3;
+
     /** The code has nothing to load. */
     private static final Duration COLD_START = Duration.ofMillis(500);
 
@@ -316,7 +319,7 @@ public final class SharedPool implements Bench {
                 .must(Must.atMost(
                         "simulate's error of late calls",
                         "points",
-                        1,
+                        LATE_ERROR_POINTS,
                         100.0 * Math.abs(simulated.allLate() - real.allLate()) / calls.size()))
                 .must(Must.atMost(
                         "the metrics' error of late calls",

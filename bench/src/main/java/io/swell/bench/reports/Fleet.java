@@ -28,6 +28,9 @@ public final class Fleet implements Bench {
     private static final int SLEEPERS = 100;
     private static final long INTERVAL_MICROS = 1_000_000;
 
+    /** A planned hand-over must beat {@code remove-after.silent-controller}, after which a lost controller is replaced. */
+    private static final long HAND_OVER_MILLIS = 20_000;
+
     private static final double MEBIBYTE = 1024 * 1024;
 
     private final BenchReport report = new BenchReport("fleet");
@@ -219,7 +222,7 @@ public final class Fleet implements Bench {
             report.must(Must.atMost(
                     "from the old controller's leaving to correct totals",
                     "ms",
-                    5_000,
+                    HAND_OVER_MILLIS,
                     move.handoverMillis() + move.rightMillis()));
         }
     }
