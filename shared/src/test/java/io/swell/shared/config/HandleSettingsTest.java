@@ -17,7 +17,7 @@ final class HandleSettingsTest {
                         Duration.ofMillis(10),
                         Duration.ofMillis(500),
                         Duration.ofSeconds(1),
-                        Duration.ofMillis(250),
+                        Duration.ofSeconds(10),
                         true));
     }
 
