@@ -10,6 +10,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -18,18 +19,30 @@ import java.util.TreeMap;
  */
 final class Growth {
 
-    private static final List<String> RESOURCES = List.of("heap KiB", "threads", "open files");
+    /**
+     * Shown, but not judged. A stall fills Tomcat's bounded pool, which then uses its threads in turn. So their number follows the
+     * requests of the quietest minute since, and says nothing about leaks.
+     */
+    private static final String OF_TOMCAT = "Tomcat's threads";
+
+    private static final List<String> RESOURCES = List.of("heap KiB", "threads", OF_TOMCAT, "open files");
     private static final double MOST_PERCENT = 10;
 
     private final Map<String, List<JsonNode>> samples = new TreeMap<>();
 
     static Map<String, Long> ofThisJvm() {
         var system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+        Set<Thread> threads = Thread.getAllStackTraces().keySet();
+        long ofTomcat = threads.stream()
+                .filter(thread -> thread.getName().matches("http-nio-.*-exec-\\d+"))
+                .count();
         return Map.of(
                 "heap KiB",
                 ChildCommands.liveHeap(1) / 1_024,
                 "threads",
-                (long) ManagementFactory.getThreadMXBean().getThreadCount(),
+                threads.size() - ofTomcat,
+                OF_TOMCAT,
+                ofTomcat,
                 "open files",
                 system.getOpenFileDescriptorCount());
     }
@@ -49,7 +62,9 @@ final class Growth {
                 table.row(node.getKey(), resource, lowest(node.getValue(), 0, resource), second, last);
                 most = Math.max(most, 100.0 * (last - second) / second);
             }
-            report.must(Must.atMost("growth of " + resource, "%", MOST_PERCENT, most));
+            if (!resource.equals(OF_TOMCAT)) {
+                report.must(Must.atMost("growth of " + resource, "%", MOST_PERCENT, most));
+            }
         }
         report.line("").table(table);
     }
