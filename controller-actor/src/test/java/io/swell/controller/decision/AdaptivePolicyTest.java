@@ -82,6 +82,29 @@ class AdaptivePolicyTest {
     }
 
     @Test
+    void theReasonSaysWhenItsFiguresAreFromALoadThatHasEnded() {
+        DeploymentScaler state = of(deployment()).adopts(1).state();
+        for (long second = 0; second < 8_000 && (second <= 60 || state.dueMicros() != Long.MAX_VALUE); second++) {
+            long loaded = Math.min(second, 60);
+            state.decide(new Observation(
+                    second * 1_000_000,
+                    0,
+                    second < 60 ? 1 : 0,
+                    loaded * 1_000_000,
+                    1,
+                    Coverage.complete(1),
+                    new Counts(loaded, loaded, 0)));
+            if (second == 59) {
+                assertThat(DecisionText.of(state.explain()))
+                        .contains("requests a second")
+                        .doesNotContain("when it last had load");
+            }
+        }
+
+        assertThat(DecisionText.of(state.explain())).contains("when it last had load");
+    }
+
+    @Test
     void theLastReplicaIsRemovedAfterDownscaleToZeroDelay() {
         Timeline timeline = of(deployment().bounds(0, 5).delayToZero(30));
         timeline.at(0).load(2).running(1).adopts(1).decide();
