@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 
 /**
  * The controller's main loop. It takes in load reports, and in each turn decides targets, sends commands to replica hosts, and tells
- * each process which replica addresses changed. Each step only handles deployments that changed or are due, so a turn without changes
- * costs next to nothing.
+ * each process which replica addresses changed. A turn handles only the deployments that changed or are due. The exceptions are the
+ * CPU reservations, every five seconds, and the plan of a cluster with node pools, every second.
  */
 public final class ControlLoop {
 
