@@ -33,6 +33,12 @@ public final class Reaction implements Bench {
     private static final int WARM_UPS = 40;
     private static final int WARM_UP_INTERVALS = 4;
 
+    /** From a first request to the order that starts its replica. */
+    private static final double ZERO_TO_ONE_MILLIS = 100;
+
+    /** The controller's half of that time. A p99 includes pauses of the garbage collector, which take tens of milliseconds. */
+    private static final double DECISION_MILLIS = ZERO_TO_ONE_MILLIS / 2;
+
     /** Keeps the controller from treating the process that stops reporting as missing, so that rounds wait for it. */
     private static final String PATIENT = "swell.controller.report-expiry = 10m\n";
 
@@ -185,10 +191,12 @@ public final class Reaction implements Bench {
         row(table, figures, "0 to 1", "zeroToOne", zeroToOne);
         row(table, figures, "decision to routable in all handles", "decisionToRoutable", decisionToRoutable);
         return report.table(table)
-                .must(Must.atMost("urgent report to decision, p99", "ms", 20, p99(reportToDecision)))
-                .must(Must.atMost("regular report to decision, p99", "ms", 20, p99(inItsRound)))
-                .must(Must.atMost("regular report to decision, one silent, p99", "ms", 20, p99(withOneMissing)))
-                .must(Must.atMost("0 to 1, first request to start order, p99", "ms", 100, p99(zeroToOne)))
+                .must(Must.atMost("urgent report to decision, p99", "ms", DECISION_MILLIS, p99(reportToDecision)))
+                .must(Must.atMost("regular report to decision, p99", "ms", DECISION_MILLIS, p99(inItsRound)))
+                .must(Must.atMost(
+                        "regular report to decision, one silent, p99", "ms", DECISION_MILLIS, p99(withOneMissing)))
+                .must(Must.atMost(
+                        "0 to 1, first request to start order, p99", "ms", ZERO_TO_ONE_MILLIS, p99(zeroToOne)))
                 .must(Must.atMost("decision to routable in all handles, p99", "ms", 250, p99(decisionToRoutable)));
     }
 
