@@ -302,7 +302,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
                                 + account.capacity().proven() + " slots have proved themselves"
                         : "")
                 + (wanted >= maxReplicas ? ", at max-replicas" : "")
-                + (isIdle() && seenArrivals > 0 ? ", when it last had load" : "")
+                + (isIdle() && seenArrivals > 0 ? ", as of the last request" : "")
                 + "; " + its.background();
     }
 }

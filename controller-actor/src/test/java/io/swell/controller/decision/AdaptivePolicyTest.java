@@ -82,7 +82,7 @@ class AdaptivePolicyTest {
     }
 
     @Test
-    void theReasonSaysWhenItsFiguresAreFromALoadThatHasEnded() {
+    void withoutOngoingRequestsTheReasonSaysThatItsFiguresMayBeOld() {
         DeploymentScaler state = of(deployment()).adopts(1).state();
         for (long second = 0; second < 8_000 && (second <= 60 || state.dueMicros() != Long.MAX_VALUE); second++) {
             long loaded = Math.min(second, 60);
@@ -97,11 +97,11 @@ class AdaptivePolicyTest {
             if (second == 59) {
                 assertThat(DecisionText.of(state.explain()))
                         .contains("requests a second")
-                        .doesNotContain("when it last had load");
+                        .doesNotContain("as of the last request");
             }
         }
 
-        assertThat(DecisionText.of(state.explain())).contains("when it last had load");
+        assertThat(DecisionText.of(state.explain())).contains("as of the last request");
     }
 
     @Test
