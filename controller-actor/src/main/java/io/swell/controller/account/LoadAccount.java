@@ -49,6 +49,8 @@ public final class LoadAccount {
     private boolean hasBacklog;
     private boolean hasQueue;
     private boolean hasCheapReplicas;
+    private boolean isCatchingUp;
+    private boolean lacksProcess;
     private int replicas;
     private long reportedUntilMicros = Long.MAX_VALUE;
 
@@ -98,6 +100,20 @@ public final class LoadAccount {
         reportedUntilMicros = micros;
     }
 
+    /** Whether a process with ongoing requests does not report. Those still count as load, but none of them is seen to end. */
+    public boolean lacksProcess() {
+        return lacksProcess;
+    }
+
+    /** Whether delayed reports are arriving. The growth of the counters then says nothing about the present load. */
+    public boolean isCatchingUp() {
+        return isCatchingUp;
+    }
+
+    public void setCatchingUp(boolean is) {
+        isCatchingUp = is;
+    }
+
     /**
      * Takes in the totals before a decision.
      *
@@ -105,6 +121,7 @@ public final class LoadAccount {
      * @param terms null if replicas may not be taken away to find a bottleneck
      */
     public void watch(Totals now, long integralMicros, BottleneckWatch.@Nullable Terms terms) {
+        lacksProcess = false;
         cold.watch(now, () -> usualCallMicros(now.atMicros()));
         calls.setColdShare(cold.share());
         boolean wasContended = capacity.limit() == SlotLimit.CONTENTION;
@@ -129,6 +146,7 @@ public final class LoadAccount {
     public void watchIncomplete(Totals now, long integralMicros) {
         advance(now, integralMicros);
         isStepComplete = false;
+        lacksProcess = true;
         hasQueue = false;
         bottleneck.interrupt();
     }

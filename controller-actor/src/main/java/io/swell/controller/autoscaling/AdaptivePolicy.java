@@ -157,6 +157,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
         double allowed = context.config().slo().violations();
         its.configure(waitSeconds(context.config()), allowed, account.config().first(), maxReplicas);
         its.setHasCheapReplicas(account.hasCheapReplicas() && minReplicas > 0);
+        its.setLacksEnds(account.lacksProcess());
         double seconds = (context.nowMicros() - seenMicros) / 1e6;
         if (isIdle() && seconds > NEWS_SECONDS) {
             observe(
@@ -165,7 +166,9 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy {
                     allowed);
             seconds = NEWS_SECONDS;
         }
-        observe(its, interval(context, seconds), allowed);
+        if (!account.isCatchingUp()) {
+            observe(its, interval(context, seconds), allowed);
+        }
         wanted = Math.max(sized, forUnprovenSlots(its, context));
         isBridging = wanted > sized || (isBridging && context.target() > sized);
         hasLearned = true;

@@ -288,9 +288,11 @@ public final class Autoscaler {
             return List.of();
         }
         long oldestReportMicros = load.oldestReportMicros(nowMicros);
+        boolean isCatchingUp = load.isCatchingUp(nowMicros);
         List<Change> changes = new ArrayList<>();
         for (Scaled next = deployments.next(); next != null; next = deployments.next()) {
             next.state.account().setReportedUntil(oldestReportMicros);
+            next.state.account().setCatchingUp(isCatchingUp);
             next.state.watchCalls(next.load, next.running, nowMicros);
             noteSlots(next);
             Decision decision = next.state.decide(observe(next, nowMicros, oldestReportMicros));

@@ -24,6 +24,7 @@ public final class ClusterLoad {
 
     private final Map<ProcessId, ProcessLoad> processes = new HashMap<>();
     private final Ledger ledger;
+    private final CatchUp catchUp = new CatchUp();
     private @Nullable Reporters reporters;
 
     /** Called with a deployment's ordinal before its load changes for the first time since changes were last taken. */
@@ -67,6 +68,7 @@ public final class ClusterLoad {
 
     /** Marks processes as silent that have not reported for longer than {@code expiryMicros}. */
     public void markSilent(long nowMicros, long expiryMicros) {
+        catchUp.setExpiry(expiryMicros);
         for (ProcessLoad process : processes.values()) {
             if (!process.isSilent()
                     && process.lastReportMicros() != ProcessLoad.NEVER
@@ -92,8 +94,14 @@ public final class ClusterLoad {
         if (process.isMissing()) {
             reporters = null;
         }
+        catchUp.reported(process.lastReportMicros(), nowMicros);
         Receipt receipt = process.receive(report, nowMicros, ledger);
         return new Receipt.Filed(receipt, ledger.takeRefused());
+    }
+
+    /** Whether the counters lack the requests of a long gap in the reports, or are just receiving them. */
+    public boolean isCatchingUp(long nowMicros) {
+        return catchUp.isUnderWay(oldestReportMicros(nowMicros), nowMicros);
     }
 
     /** The deployment's load; zero if no process ever reported any. It is kept from now on. */

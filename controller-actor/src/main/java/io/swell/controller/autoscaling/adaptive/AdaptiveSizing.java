@@ -106,6 +106,11 @@ public final class AdaptiveSizing {
         hasCheapReplicas = has;
     }
 
+    /** Sets whether the next intervals have running calls whose ends are not counted. */
+    public void setLacksEnds(boolean lacks) {
+        cost.setLacksEnds(lacks);
+    }
+
     /** Returns the number of replicas there should be. */
     public int observe(Interval interval) {
         now += interval.seconds();

@@ -45,6 +45,12 @@ final class CallCost {
     private double meanArrivals;
     private double meanEnded;
     private double lastingBusy;
+    private boolean lacksEnds;
+
+    /** The other calls would seem dearer, so the known cost is kept meanwhile. */
+    void setLacksEnds(boolean lacks) {
+        lacksEnds = lacks;
+    }
 
     void observe(Interval interval, double window) {
         double seconds = interval.seconds();
@@ -62,7 +68,7 @@ final class CallCost {
         boolean hasCalls = interval.ended() > 0 || (interval.calls() > 0 && interval.replicas() > 0);
         measuredSeconds += hasCalls || busy > 0.5 ? seconds : 0;
         latest = latest.plus(Sums.NONE, seconds / window);
-        if (hasCalls && !areOverdue(interval)) {
+        if (hasCalls && !areOverdue(interval) && (!lacksEnds || hasFewCalls())) {
             learn(interval, window);
         }
         boolean isContended = interval.pace() == Pace.CONTENDED;

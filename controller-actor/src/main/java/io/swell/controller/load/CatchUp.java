@@ -1,0 +1,38 @@
+package io.swell.controller.load;
+
+/**
+ * Tells when the counters catch up with a long gap in the reports, as after a pause of the controller or a cut network. The requests of the
+ * whole gap are then added within moments, so no rate can be taken from them.
+ */
+final class CatchUp {
+
+    /** Shorter gaps are common on a busy machine. The policy {@code adaptive} evens them out by itself. */
+    private static final long SHORTEST_GAP_MICROS = 10_000_000;
+
+    /** How long a process may be silent. It grows with the interval of the reports; 0 until it is known. */
+    private long expiryMicros;
+
+    private long untilMicros = Long.MIN_VALUE;
+
+    void setExpiry(long micros) {
+        expiryMicros = micros;
+    }
+
+    /** A catch-up is followed by an equal time without one, so that processes that keep returning cannot stop the scaling. */
+    void reported(long previousMicros, long nowMicros) {
+        if (isGap(previousMicros, nowMicros) && nowMicros - expiryMicros >= untilMicros) {
+            untilMicros = nowMicros + expiryMicros;
+        }
+    }
+
+    /** @param oldestReportMicros of the processes that are not missing; after a pause, the controller may decide before it marks any */
+    boolean isUnderWay(long oldestReportMicros, long nowMicros) {
+        return nowMicros < untilMicros || isGap(oldestReportMicros, nowMicros);
+    }
+
+    private boolean isGap(long fromMicros, long toMicros) {
+        return expiryMicros > 0
+                && fromMicros != ProcessLoad.NEVER
+                && toMicros - fromMicros > Math.max(SHORTEST_GAP_MICROS, expiryMicros);
+    }
+}

@@ -1,0 +1,144 @@
+package io.swell.controller.decision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.swell.controller.load.Reported;
+import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.LoadSnapshot;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The README's policy while reports are held up. Two processes make calls of 200 ms, and a replica has ten slots. */
+class DelayedReportsTest {
+
+    private static final DeploymentId SHOP = new DeploymentId("shop");
+    private static final long SECOND = 1_000_000;
+    private static final long EXPIRY = 3 * SECOND;
+
+    private final class Caller {
+        final ProcessId process;
+        LoadSnapshot load = LoadSnapshot.ZERO;
+        long sequence;
+
+        Caller(ProcessId process) {
+            this.process = process;
+            autoscaler.load().admit(process, true, true);
+        }
+
+        /** Reports the calls of so many seconds. */
+        void report(int seconds) {
+            int calls = seconds * perSecond;
+            load = load.withoutCounts()
+                    .plus(new LoadSnapshot(0, perSecond / 5, 0, 0, calls, calls))
+                    .extrapolated(seconds * SECOND);
+            autoscaler
+                    .load()
+                    .record(
+                            Reported.by(process, ++sequence)
+                                    .names(0, "shop")
+                                    .row(0, 1, load)
+                                    .build(),
+                            now);
+        }
+    }
+
+    private final SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(
+                    "swell.deployments.shop { max-ongoing-requests = 10, autoscaling { max-replicas = 500, slo.wait = 500ms } }")
+            .withFallback(ConfigFactory.defaultReference()));
+    private final Autoscaler autoscaler = new Autoscaler(settings.controller(), () -> 0);
+    private final Caller one = new Caller(Reported.A);
+    private final Caller other = new Caller(Reported.B);
+    private int perSecond = 100;
+    private long now;
+    private int usual;
+    private int highest;
+
+    @BeforeEach
+    void theLoadIsSteady() {
+        autoscaler.deploy(settings.deployments().get(0), 0);
+        play(600, one, other);
+        usual = autoscaler.target(SHOP);
+        highest = usual;
+    }
+
+    private void play(int seconds, Caller... heard) {
+        for (int second = 0; second < seconds; second++) {
+            now += SECOND;
+            for (Caller caller : heard) {
+                caller.report(1);
+            }
+            autoscaler.load().markSilent(now, EXPIRY);
+            decide();
+        }
+    }
+
+    private void decide() {
+        autoscaler.observeRunning(SHOP, autoscaler.target(SHOP));
+        autoscaler.decide(now);
+        highest = Math.max(highest, autoscaler.target(SHOP));
+    }
+
+    /** The controller decides before it has read all reports that have piled up. */
+    @ParameterizedTest
+    @CsvSource({"15, 0", "15, 1", "15, 7", "60, 1"})
+    void aPauseOfTheControllerAddsNoReplica(int seconds, int readFirst) {
+        now += seconds * SECOND;
+        for (int report = 0; report < seconds; report++) {
+            if (report == readFirst) {
+                decide();
+                now += SECOND / 4;
+            }
+            one.report(1);
+            other.report(1);
+        }
+        decide();
+        play(60, one, other);
+
+        assertThat(highest).isEqualTo(usual);
+    }
+
+    /** The return of its share looks like a trend, which may add a quarter. */
+    @ParameterizedTest
+    @ValueSource(ints = {15, 80})
+    void theCallsOfANodeThatWasCutOffAreNoBurst(int seconds) {
+        play(seconds, one);
+        other.report(seconds);
+        play(60, one, other);
+
+        assertThat(highest).isBetween(usual, usual + 1);
+    }
+
+    @Test
+    void aLoadThatHasRisenInAPauseGetsItsReplicasSecondsLater() {
+        perSecond = 400;
+        now += 15 * SECOND;
+        one.report(15);
+        other.report(15);
+        play(8, one, other);
+
+        assertThat(autoscaler.target(SHOP)).isBetween(16, 26);
+    }
+
+    @Test
+    void processesThatKeepReturningDoNotStopTheScaling() {
+        Caller[] flapping = new Caller[12];
+        for (int i = 0; i < flapping.length; i++) {
+            flapping[i] = new Caller(ProcessId.of("flapping-" + i, 1));
+        }
+        for (int second = 0; second < 60; second++) {
+            int ofOthers = second < 30 ? 100 : 400;
+            perSecond = 0;
+            flapping[second % flapping.length].report(1);
+            perSecond = ofOthers;
+            play(1, one, other);
+        }
+
+        assertThat(autoscaler.target(SHOP)).isGreaterThanOrEqualTo(16);
+    }
+}
