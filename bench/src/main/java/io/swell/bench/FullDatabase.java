@@ -164,7 +164,7 @@ final class FullDatabase implements Bench {
                 .map(trial ->
                         """
                         swell.deployments.%s {
-                          resources.cpu = 0.01
+                          resources.cpu = 0.1
                           autoscaling { max-replicas = 20, slo.wait = 200ms, stop-at-bottleneck = %b }
                         }
                         """
@@ -177,8 +177,13 @@ final class FullDatabase implements Bench {
                 seed,
                 "controller, handle",
                 deployments + "swell.management { enabled = true, port = " + page + " }");
-        ActorSystem<Void> back =
-                system(BenchNode.freePort(), seed, "replica", deployments + "swell.management.enabled = false");
+        // The node offers room for all 80 replicas. A smaller declaration would be used up, and the diagnosis would
+        // name the CPU.
+        ActorSystem<Void> back = system(
+                BenchNode.freePort(),
+                seed,
+                "replica",
+                deployments + "swell { management.enabled = false, replica-host.resources.cpu = 10 }");
         ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
         try {
             NodeBuilder host = Swell.node(back);
