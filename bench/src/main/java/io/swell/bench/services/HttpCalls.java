@@ -24,12 +24,15 @@ import java.util.regex.Pattern;
 /**
  * Benchmarks the HTTP port with wrk, beside the same handler behind Akka HTTP alone. Each has a JVM, and they take turns. Then it
  * posts bodies of 1 MB to a replica on another node, and to a plain Netty server that forwards them to a second JVM. With
- * {@code --beside}, it compares the small JSON of two versions instead.
+ * {@code --beside}, it compares two versions of Swell instead.
  */
 public final class HttpCalls implements Bench {
 
     private static final double LEAST_SHARE = 0.7;
-    private static final double LEAST_SHARE_FOR_BODIES = 0.5;
+
+    /** Bodies of 1 MB that fill a link of 1 Gbit/s. The share of Netty's rate depends too much on the machine to be a limit. */
+    private static final double LEAST_BODIES_PER_SECOND = 125;
+
     private static final List<Integer> CONNECTIONS = List.of(64, 1_000);
     private static final int CONNECTIONS_FOR_BODIES = 8;
     private static final int HEAP_MEBIBYTES = 512;
@@ -62,6 +65,19 @@ public final class HttpCalls implements Bench {
     /** @param failed responses with an error's status, broken connections, and timeouts */
     private record Round(double perSecond, long failed, double p99Millis) {}
 
+    /** What a variant must reach, given its calls a second and their share of the first variant's. */
+    private interface Limit {
+        Must of(String what, Samples perSecond, Samples share);
+
+        static Limit ofShare(double least) {
+            return (what, perSecond, share) -> Must.atLeast(what, "of the first", least, share.median());
+        }
+
+        static Limit ofRate(double least) {
+            return (what, perSecond, share) -> Must.atLeast(what, "calls/s", least, perSecond.median());
+        }
+    }
+
     private record Variant(String name, String url, Samples perSecond, Samples p99Millis, List<Long> failed) {
         Variant(String name, String url) {
             this(name, url, new Samples(), new Samples(), new ArrayList<>());
@@ -83,13 +99,17 @@ public final class HttpCalls implements Bench {
             Path script = Files.createTempFile("swell-bench-", ".lua");
             try {
                 BenchReport report = new BenchReport("http");
-                Files.writeString(script, SMALL_JSON + SCRIPT);
                 Optional<Path> other = call.file("--beside");
-                if (other.isPresent()) {
-                    besideVersion(report, other.get(), script, call.quick());
-                } else {
-                    smallJson(report, script, call.quick());
-                    largeBodies(report, Files.writeString(script, LARGE_BODY + SCRIPT), call.quick());
+                if (call.includes("json")) {
+                    Files.writeString(script, SMALL_JSON + SCRIPT);
+                    if (other.isPresent()) {
+                        besideVersion(report, other.get(), script, call.quick());
+                    } else {
+                        smallJson(report, script, call.quick());
+                    }
+                }
+                if (call.includes("bodies")) {
+                    largeBodies(report, other, Files.writeString(script, LARGE_BODY + SCRIPT), call.quick());
                 }
                 return report;
             } finally {
@@ -124,7 +144,7 @@ public final class HttpCalls implements Bench {
                             new Variant("other version, " + method + " method", url(other, "words") + method),
                             new Variant("Swell, " + method + " method", url(own, "words") + method));
                     measure(variants, script, connections, isQuick);
-                    addRows(report, table, variants, connections, 1 / OtherVersion.TOLERANCE);
+                    addRows(report, table, variants, connections, Limit.ofShare(1 / OtherVersion.TOLERANCE));
                 }
             }
             report.table(table);
@@ -132,30 +152,38 @@ public final class HttpCalls implements Bench {
         }
     }
 
-    private static void largeBodies(BenchReport report, Path script, boolean isQuick) throws IOException {
-        try (ChildJvm plainBack = ChildJvm.start("plain-back", BodyNode.class, HEAP_MEBIBYTES, "plain");
-                ChildJvm plain = ChildJvm.start("plain", BodyNode.class, HEAP_MEBIBYTES, "plain", port(plainBack));
-                ChildJvm swellBack = ChildJvm.start("swell-back", BodyNode.class, HEAP_MEBIBYTES, "swell");
-                ChildJvm swell = ChildJvm.start("swell", BodyNode.class, HEAP_MEBIBYTES, "swell", port(swellBack))) {
-            warmUp(plain, script, List.of(url(plain, "bodies") + "echo"), CONNECTIONS_FOR_BODIES, isQuick);
-            warmUp(
-                    swell,
-                    script,
-                    List.of(url(swell, "bodies") + "length", url(swell, "bodies") + "echo"),
-                    CONNECTIONS_FOR_BODIES,
-                    isQuick);
+    /** @param other the checkout of a version that takes the place of plain Netty */
+    private static void largeBodies(BenchReport report, Optional<Path> other, Path script, boolean isQuick)
+            throws IOException {
+        String kind = other.isPresent() ? "swell" : "plain";
+        String name = other.isPresent() ? "other version" : "plain Netty";
+        Limit limit =
+                other.isPresent() ? Limit.ofShare(1 / OtherVersion.TOLERANCE) : Limit.ofRate(LEAST_BODIES_PER_SECOND);
+        List<String> options = other.map(OtherVersion::options).orElse(List.of());
+        try (ChildJvm firstBack = bodyNode("first-back", options, kind);
+                ChildJvm first = bodyNode("first", options, kind, port(firstBack));
+                ChildJvm swellBack = bodyNode("swell-back", List.of(), "swell");
+                ChildJvm swell = bodyNode("swell", List.of(), "swell", port(swellBack))) {
+            for (ChildJvm node : List.of(first, swell)) {
+                String url = url(node, "bodies");
+                warmUp(node, script, List.of(url + "length", url + "echo"), CONNECTIONS_FOR_BODIES, isQuick);
+            }
             TextTable table = newTable();
             for (String method : List.of("length", "echo")) {
                 String what = method.equals("echo") ? ", 1 MB in and out" : ", 1 MB in";
                 List<Variant> variants = List.of(
-                        new Variant("plain Netty" + what, url(plain, "bodies") + method),
+                        new Variant(name + what, url(first, "bodies") + method),
                         new Variant("Swell" + what, url(swell, "bodies") + method));
                 measure(variants, script, CONNECTIONS_FOR_BODIES, isQuick);
-                addRows(report, table, variants, CONNECTIONS_FOR_BODIES, LEAST_SHARE_FOR_BODIES);
+                addRows(report, table, variants, CONNECTIONS_FOR_BODIES, limit);
             }
             report.table(table);
             swell.requireCleanLog();
         }
+    }
+
+    private static ChildJvm bodyNode(String name, List<String> options, String... arguments) {
+        return ChildJvm.start(name, BodyNode.class, HEAP_MEBIBYTES, options, arguments);
     }
 
     private static String port(ChildJvm node) {
@@ -180,7 +208,7 @@ public final class HttpCalls implements Bench {
                     new Variant("Swell, blocking method", swell + "blocking"),
                     new Variant("Swell, async method", swell + "async"));
             measure(variants, script, connections, isQuick);
-            addRows(report, table, variants, connections, LEAST_SHARE);
+            addRows(report, table, variants, connections, Limit.ofShare(LEAST_SHARE));
         }
         report.table(table);
     }
@@ -203,7 +231,7 @@ public final class HttpCalls implements Bench {
 
     /** @param variants the first is the one that the others are compared with */
     private static void addRows(
-            BenchReport report, TextTable table, List<Variant> variants, int connections, double leastShare) {
+            BenchReport report, TextTable table, List<Variant> variants, int connections, Limit limit) {
         Variant reference = variants.get(0);
         for (Variant variant : variants) {
             Samples share = variant.perSecond().dividedBy(reference.perSecond());
@@ -216,7 +244,7 @@ public final class HttpCalls implements Bench {
                     variant.allFailed());
             if (!variant.name().equals(reference.name())) {
                 String what = variant.name() + ", " + connections + " connections";
-                report.must(Must.atLeast(what, "of the first", leastShare, share.median()))
+                report.must(limit.of(what, variant.perSecond(), share))
                         .must(Must.atMost(what, "failed", 0, (double) variant.allFailed()));
             }
         }
