@@ -1,5 +1,8 @@
 package io.swell.bench.soak;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.swell.bench.BenchReport;
@@ -10,8 +13,9 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Finds nodes whose heap, threads or open files keep growing. It compares the lowest sample of the second third of the run with that of
@@ -20,29 +24,38 @@ import java.util.TreeMap;
 final class Growth {
 
     /**
-     * Shown, but not judged. A stall fills Tomcat's bounded pool, which then uses its threads in turn. So their number follows the
-     * requests of the quietest minute since, and says nothing about leaks.
+     * Shown, but not judged. Tomcat and the soak's own load take a thread for each running request, and keep it for a minute or more. So
+     * their number follows the requests of the quietest minute, and says nothing about leaks.
      */
-    private static final String OF_TOMCAT = "Tomcat's threads";
+    private static final String OF_REQUESTS = "request threads";
 
-    private static final List<String> RESOURCES = List.of("heap KiB", "threads", OF_TOMCAT, "open files");
+    private static final Pattern REQUEST_THREAD =
+            Pattern.compile("http-nio-.*-exec-\\d+|HttpClient-\\d+-Worker-\\d+|" + SoakLoad.THREAD_NAME);
+
+    /** The other threads, counted by their names without numbers. */
+    private static final String KINDS = "kinds of threads";
+
+    private static final List<String> RESOURCES = List.of("heap KiB", "threads", OF_REQUESTS, "open files");
     private static final double MOST_PERCENT = 10;
 
     private final Map<String, List<JsonNode>> samples = new TreeMap<>();
 
-    static Map<String, Long> ofThisJvm() {
+    static Map<String, Object> ofThisJvm() {
         var system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-        Set<Thread> threads = Thread.getAllStackTraces().keySet();
-        long ofTomcat = threads.stream()
-                .filter(thread -> thread.getName().matches("http-nio-.*-exec-\\d+"))
-                .count();
+        List<String> all = Thread.getAllStackTraces().keySet().stream()
+                .map(Thread::getName)
+                .toList();
+        List<String> others =
+                all.stream().filter(REQUEST_THREAD.asMatchPredicate().negate()).toList();
         return Map.of(
                 "heap KiB",
                 ChildCommands.liveHeap(1) / 1_024,
                 "threads",
-                threads.size() - ofTomcat,
-                OF_TOMCAT,
-                ofTomcat,
+                others.size(),
+                OF_REQUESTS,
+                all.size() - others.size(),
+                KINDS,
+                others.stream().collect(groupingBy(name -> name.replaceAll("\\d+", "N"), counting())),
                 "open files",
                 system.getOpenFileDescriptorCount());
     }
@@ -57,21 +70,35 @@ final class Growth {
         for (String resource : RESOURCES) {
             double most = 0;
             for (Map.Entry<String, List<JsonNode>> node : samples.entrySet()) {
-                long second = lowest(node.getValue(), 1, resource);
-                long last = lowest(node.getValue(), 2, resource);
-                table.row(node.getKey(), resource, lowest(node.getValue(), 0, resource), second, last);
+                Function<JsonNode, JsonNode> count = sample -> sample.get(resource);
+                long second = lowest(node.getValue(), 1, count);
+                long last = lowest(node.getValue(), 2, count);
+                table.row(node.getKey(), resource, lowest(node.getValue(), 0, count), second, last);
                 most = Math.max(most, 100.0 * (last - second) / second);
             }
-            if (!resource.equals(OF_TOMCAT)) {
+            if (!resource.equals(OF_REQUESTS)) {
                 report.must(Must.atMost("growth of " + resource, "%", MOST_PERCENT, most));
             }
         }
+        samples.forEach((node, all) -> addGrownKinds(table, node, all));
         report.line("").table(table);
     }
 
-    private static long lowest(List<JsonNode> all, int third, String resource) {
+    /** Names the threads that have become more, so that a miss can be explained without another hour. */
+    private static void addGrownKinds(TextTable table, String node, List<JsonNode> all) {
+        all.get(all.size() - 1).get(KINDS).fieldNames().forEachRemaining(kind -> {
+            Function<JsonNode, JsonNode> count = sample -> sample.get(KINDS).path(kind);
+            long second = lowest(all, 1, count);
+            long last = lowest(all, 2, count);
+            if (last > second) {
+                table.row(node, "threads named " + kind, lowest(all, 0, count), second, last);
+            }
+        });
+    }
+
+    private static long lowest(List<JsonNode> all, int third, Function<JsonNode, JsonNode> count) {
         return all.subList(all.size() * third / 3, all.size() * (third + 1) / 3).stream()
-                .mapToLong(sample -> sample.get(resource).asLong())
+                .mapToLong(sample -> count.apply(sample).asLong())
                 .min()
                 .orElseThrow();
     }

@@ -42,6 +42,9 @@ final class SoakLoad {
     /** The kinds of calls that wait for the database. */
     static final Set<String> OF_DATABASE = Set.of("querying", "web");
 
+    /** Of the threads that each make one call and wait for its answer. */
+    static final String THREAD_NAME = "soak-call";
+
     record Failure(String kind, long call, Instant began, Instant ended, String text) {}
 
     private interface Call {
@@ -55,7 +58,7 @@ final class SoakLoad {
     final AtomicLong jobs = new AtomicLong();
 
     private final AtomicLong numbers = new AtomicLong();
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ExecutorService threads = Executors.newCachedThreadPool(task -> new Thread(task, THREAD_NAME));
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final long beganNanos = System.nanoTime();
