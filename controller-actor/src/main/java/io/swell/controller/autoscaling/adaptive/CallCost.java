@@ -47,7 +47,7 @@ final class CallCost {
     private double lastingBusy;
     private boolean lacksEnds;
 
-    /** The other calls would seem dearer, so the known cost is kept meanwhile. */
+    /** While some running calls are not seen to end, the time per ended call is too high. The known cost is kept meanwhile. */
     void setLacksEnds(boolean lacks) {
         lacksEnds = lacks;
     }
