@@ -19,6 +19,7 @@ import io.swell.shared.protocol.ClusterStatus;
 import io.swell.testsupport.EventLog;
 import io.swell.testsupport.FreePorts;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -144,24 +145,38 @@ class ActorHandleTest {
         TestProbe<StatusReply<Integer>> probe = kit.createTestProbe();
         var call = new ActorHandle.Call<Integer, Integer>(NEVER_ANSWERED, probe.getRef());
         var shared = behavior();
+        var spawned = new CompletableFuture<List<ActorRef<ActorHandle<Integer, Integer>>>>();
         ActorRef<String> parent = kit.spawn(Behaviors.setup(context -> {
             var children = Stream.generate(() -> context.spawnAnonymous(shared))
                     .limit(handles)
                     .toList();
             children.forEach(child -> child.tell(call));
+            spawned.complete(children);
             return Behaviors.receiveMessage(stop -> {
-                children.forEach(context::stop);
-                children.forEach(child -> child.tell(call));
+                // In the other order, Akka can drop a call without a dead letter.
+                children.forEach(child -> {
+                    child.tell(call);
+                    context.stop(child);
+                });
                 return Behaviors.stopped();
             });
         }));
         awaitHandlesWithOneCall(handles);
 
         parent.tell("stop");
-        assertThat(probe.receiveSeveralMessages(2 * handles, PATIENCE))
-                .map(reply -> ((RequestFailure) reply.getError()).kind())
-                .containsOnly(RequestFailure.Kind.CANCELLED, RequestFailure.Kind.NOT_RUNNING);
+        assertThat(kindsOfFailures(probe, 2 * handles))
+                .isSubsetOf(RequestFailure.Kind.CANCELLED, RequestFailure.Kind.NOT_RUNNING);
         awaitHandlesWithOneCall(0);
+
+        probe.expectTerminated(parent, PATIENCE);
+        spawned.join().forEach(child -> child.tell(call));
+        assertThat(kindsOfFailures(probe, handles)).containsOnly(RequestFailure.Kind.NOT_RUNNING);
+    }
+
+    private static List<RequestFailure.Kind> kindsOfFailures(TestProbe<StatusReply<Integer>> probe, int count) {
+        return probe.receiveSeveralMessages(count, PATIENCE).stream()
+                .map(reply -> ((RequestFailure) reply.getError()).kind())
+                .toList();
     }
 
     private void awaitHandlesWithOneCall(int count) {

@@ -18,8 +18,9 @@ import java.util.Objects;
 public sealed interface ActorHandle<Req, Res> {
 
     /**
-     * Calls the deployment. It is answered exactly once, even if the handle stops: with the response, or with the error of {@link
-     * DeploymentHandle#call(CallOptions, Object)}, which is usually a {@link RequestFailure}.
+     * Calls the deployment. It is answered once: with the response, or with the error of {@link DeploymentHandle#call(CallOptions,
+     * Object)}, which is usually a {@link RequestFailure}. That also holds if the handle stops before or after it was sent. But Akka can
+     * drop a message that is sent while its actor is stopping, so give an ask a timeout.
      */
     record Call<Req, Res>(Req request, CallOptions options, ActorRef<? super StatusReply<Res>> replyTo)
             implements ActorHandle<Req, Res> {

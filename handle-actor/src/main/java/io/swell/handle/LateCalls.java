@@ -22,6 +22,8 @@ import java.util.WeakHashMap;
 /**
  * Answers the messages that a handle no longer receives. An actor that is stopped leaves its mailbox unread, so a call that was sent just
  * before would get no answer, and a node that leaves would wait for that handle until its time is over.
+ *
+ * <p>A message that enters the mailbox just after Akka has emptied it becomes no dead letter. Only its sender's timeout ends that wait.
  */
 final class LateCalls implements Extension {
 
