@@ -10,6 +10,7 @@ import io.swell.bench.Must;
 import io.swell.bench.jvm.ChildCommands;
 import io.swell.cli.text.TextTable;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +33,24 @@ final class Growth {
     private static final Pattern REQUEST_THREAD =
             Pattern.compile("http-nio-.*-exec-\\d+|HttpClient-\\d+-Worker-\\d+|" + SoakLoad.THREAD_NAME);
 
-    /** The other threads, counted by their names without numbers. */
+    /** These follow the replicas that a node happens to have, and their calls. They are judged at rest, when they must have ended. */
+    private static final String OF_REPLICAS = "replica threads";
+
+    private static final Pattern REPLICA_THREAD = Pattern.compile(".*user-code-dispatcher.*|swell-spare-thread");
+
+    /** Threads counted by their names without numbers. Each deployment's threads have a name of their own. */
     private static final String KINDS = "kinds of threads";
 
-    private static final List<String> RESOURCES = List.of("heap KiB", "threads", OF_REQUESTS, "open files");
+    private static final String KINDS_OF_REPLICAS = "kinds of replica threads";
+
+    /** A replica's thread ends after a minute without work. */
+    static final Duration REST = Duration.ofSeconds(75);
+
+    /** Enough for two replicas that start or stop meanwhile. Each takes a thread, and another stands by in case that one blocks. */
+    private static final int MOST_AT_REST = 4;
+
+    private static final List<String> RESOURCES =
+            List.of("heap KiB", "threads", OF_REQUESTS, OF_REPLICAS, "open files");
     private static final double MOST_PERCENT = 10;
 
     private final Map<String, List<JsonNode>> samples = new TreeMap<>();
@@ -45,19 +60,33 @@ final class Growth {
         List<String> all = Thread.getAllStackTraces().keySet().stream()
                 .map(Thread::getName)
                 .toList();
-        List<String> others =
-                all.stream().filter(REQUEST_THREAD.asMatchPredicate().negate()).toList();
+        List<String> ofReplicas =
+                all.stream().filter(REPLICA_THREAD.asMatchPredicate()).toList();
+        List<String> others = all.stream()
+                .filter(REQUEST_THREAD
+                        .asMatchPredicate()
+                        .or(REPLICA_THREAD.asMatchPredicate())
+                        .negate())
+                .toList();
         return Map.of(
                 "heap KiB",
                 ChildCommands.liveHeap(1) / 1_024,
                 "threads",
                 others.size(),
                 OF_REQUESTS,
-                all.size() - others.size(),
+                all.size() - ofReplicas.size() - others.size(),
+                OF_REPLICAS,
+                ofReplicas.size(),
                 KINDS,
-                others.stream().collect(groupingBy(name -> name.replaceAll("\\d+", "N"), counting())),
+                byKind(others),
+                KINDS_OF_REPLICAS,
+                byKind(ofReplicas),
                 "open files",
                 system.getOpenFileDescriptorCount());
+    }
+
+    private static Map<String, Long> byKind(List<String> threads) {
+        return threads.stream().collect(groupingBy(name -> name.replaceAll("\\d+", "N"), counting()));
     }
 
     synchronized void add(Map<String, JsonNode> byNode) {
@@ -76,12 +105,27 @@ final class Growth {
                 table.row(node.getKey(), resource, lowest(node.getValue(), 0, count), second, last);
                 most = Math.max(most, 100.0 * (last - second) / second);
             }
-            if (!resource.equals(OF_REQUESTS)) {
+            if (!resource.equals(OF_REQUESTS) && !resource.equals(OF_REPLICAS)) {
                 report.must(Must.atMost("growth of " + resource, "%", MOST_PERCENT, most));
             }
         }
         samples.forEach((node, all) -> addGrownKinds(table, node, all));
         report.line("").table(table);
+    }
+
+    /** @param byNode after the time {@link #REST} without load */
+    static void reportRest(BenchReport report, Map<String, JsonNode> byNode) {
+        TextTable table = new TextTable("node", "replica threads", ">at rest");
+        long most = 0;
+        for (Map.Entry<String, JsonNode> node : new TreeMap<>(byNode).entrySet()) {
+            for (Map.Entry<String, JsonNode> kind :
+                    node.getValue().get(KINDS_OF_REPLICAS).properties()) {
+                table.row(node.getKey(), kind.getKey(), kind.getValue().asLong());
+                most = Math.max(most, kind.getValue().asLong());
+            }
+        }
+        report.line("").table(table).must(Must.atMost("threads of a deployment at rest", "", MOST_AT_REST, (double)
+                most));
     }
 
     /** Names the threads that have become more, so that a miss can be explained without another hour. */

@@ -148,6 +148,8 @@ public final class Soak implements Bench {
         checkCalls(report, load, journal, incidents);
         checkExits(report, journal, incidents.killed());
         growth.report(report);
+        Rig.sleep(Growth.REST);
+        Growth.reportRest(report, cluster.usage());
         return report;
     }
 
