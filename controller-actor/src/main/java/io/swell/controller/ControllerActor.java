@@ -529,8 +529,11 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     }
 
     private Behavior<ControllerCommand> end() {
-        LocalController.get(getContext().getSystem()).ends();
-        nodes.save();
+        try {
+            nodes.save();
+        } finally {
+            LocalController.get(getContext().getSystem()).ends();
+        }
         turns.close();
         return this;
     }

@@ -42,7 +42,8 @@ public final class ControllerSingleton {
      */
     public static ActorRef<ControllerCommand> init(ActorSystem<?> system, SwellSettings settings) {
         if (Cluster.get(system).selfMember().hasRole(ROLE)) {
-            ControllerData.get(system); // Starts the replicator: terms are written to a majority of these processes.
+            // Starts the replicator: terms are written to a majority of these processes.
+            ControllerData.get(system).handOverOnLeaving(LocalController.get(system)::ended);
             settings.nodePools()
                     .forEach(
                             ProviderActors.get(system)::of); // A wrong provider stops the start, not a later fail-over.

@@ -1,11 +1,14 @@
 package io.swell.controller;
 
+import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import io.swell.shared.protocol.ControllerCommand;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Gives direct access to the controller if it runs in this process, for queries that other processes should not send, such as metrics. */
 public final class LocalController implements Extension {
@@ -18,6 +21,7 @@ public final class LocalController implements Extension {
     };
 
     private volatile Optional<ActorRef<ControllerCommand>> running = Optional.empty();
+    private volatile CompletableFuture<Done> ended = CompletableFuture.completedFuture(Done.done());
 
     private LocalController() {}
 
@@ -30,11 +34,20 @@ public final class LocalController implements Extension {
         return running;
     }
 
+    /** Completes when the controller that runs here has saved its state and ended; at once if none runs. */
+    CompletionStage<Done> ended() {
+        return ended;
+    }
+
     void begins(ActorRef<ControllerCommand> controller) {
+        if (ended.isDone()) {
+            ended = new CompletableFuture<>();
+        }
         running = Optional.of(controller);
     }
 
     void ends() {
         running = Optional.empty();
+        ended.complete(Done.done());
     }
 }

@@ -1,5 +1,6 @@
 package io.swell.controller.saved;
 
+import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
@@ -18,6 +19,8 @@ import io.swell.shared.protocol.ControllerCommand;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Replicates the controller's saved state to every controller node, as maps of texts in Akka's Distributed Data. Only those processes
@@ -48,6 +51,7 @@ public final class ControllerData implements Extension {
     private final ActorRef<Replicator.Command> replicator;
     private final SelfUniqueAddress self;
     private final Optional<SavedState> saved;
+    private final StateHandover handover;
 
     private ControllerData(ActorSystem<?> system) {
         this.self = new SelfUniqueAddress(Cluster.get(system).selfMember().uniqueAddress());
@@ -63,12 +67,21 @@ public final class ControllerData implements Extension {
                         it -> settings.withDurableKeys(Set.of("*")).withDurableStoreProps(StateStore.props(it, self)))
                 .orElse(settings);
         this.replicator = system.systemActorOf(Replicator.behavior(kept), "swell-controller-data", Props.empty());
-        new StateHandover(system, replicator).runOnLeaving();
+        this.handover = new StateHandover(system, replicator);
     }
 
     /** The replica in this process, which must have the role {@code controller}. */
     public static ControllerData get(ActorSystem<?> system) {
         return system.registerExtension(ID);
+    }
+
+    /**
+     * Lets this node give its copy to the others when it leaves the cluster.
+     *
+     * @param controllerEnded completes when no controller on this node writes any more
+     */
+    public void handOverOnLeaving(Supplier<CompletionStage<Done>> controllerEnded) {
+        handover.runOnLeaving(controllerEnded);
     }
 
     public ActorRef<Replicator.Command> replicator() {

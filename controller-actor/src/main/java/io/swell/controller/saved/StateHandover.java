@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -34,6 +35,10 @@ final class StateHandover {
     /** Above the timeout of a write, and below that of the phase of the shutdown. */
     private static final Duration LONGEST_ANSWER = TermAcquisition.TIMEOUT.multipliedBy(2);
 
+    /** A controller saves these once more as it ends, which it does in the same phase. */
+    private static final List<String> SAVED_LAST =
+            List.of(Kind.POLICY.key(SavedTexts.NODE_POOLS), Kind.POLICY.key(SavedTexts.VERDICTS));
+
     private final ActorSystem<?> system;
     private final ActorRef<Replicator.Command> replicator;
 
@@ -43,12 +48,14 @@ final class StateHandover {
     }
 
     /** {@code cluster-exiting} is the last phase of the shutdown in which the other nodes take this one's writes. */
-    void runOnLeaving() {
+    void runOnLeaving(Supplier<CompletionStage<Done>> controllerEnded) {
         CoordinatedShutdown.get(system)
                 .addTask(
                         CoordinatedShutdown.PhaseClusterExiting(),
                         "swell-controller-data",
-                        () -> leavesOthersBehind() ? writeAll() : CompletableFuture.completedFuture(Done.done()));
+                        () -> leavesOthersBehind()
+                                ? handOver(controllerEnded.get())
+                                : CompletableFuture.completedFuture(Done.done()));
     }
 
     /** Whether another controller node stays. False if this node was downed, since the others ignore its writes. */
@@ -62,13 +69,16 @@ final class StateHandover {
                                 && member.status().equals(MemberStatus.up()));
     }
 
+    /** The controller ends only when its successor asks it to, so the first write does not wait for that. */
+    private CompletionStage<Done> handOver(CompletionStage<Done> controllerEnded) {
+        return all(Stream.of(
+                writeAll(),
+                controllerEnded.thenCompose(ended -> all(SAVED_LAST.stream().map(this::write)))));
+    }
+
     private CompletionStage<Done> writeAll() {
-        List<String> single = List.of(
-                TermAcquisition.KEY.id(),
-                Kind.POLICY.key(SavedTexts.NODE_POOLS),
-                Kind.POLICY.key(SavedTexts.CRASHES),
-                Kind.POLICY.key(SavedTexts.VERDICTS));
-        return all(Stream.of(single, Kind.APPLIED.keys(), Kind.TARGET.keys())
+        List<String> single = List.of(TermAcquisition.KEY.id(), Kind.POLICY.key(SavedTexts.CRASHES));
+        return all(Stream.of(single, SAVED_LAST, Kind.APPLIED.keys(), Kind.TARGET.keys())
                 .flatMap(Collection::stream)
                 .map(this::write));
     }

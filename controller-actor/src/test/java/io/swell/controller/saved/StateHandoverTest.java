@@ -2,6 +2,7 @@ package io.swell.controller.saved;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.Done;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.cluster.MemberStatus;
 import akka.cluster.ddata.LWWMap;
@@ -14,6 +15,7 @@ import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.shared.protocol.Term;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,11 +41,13 @@ class StateHandoverTest {
             }
             """;
 
+    private final CompletableFuture<Done> controllerEnded = new CompletableFuture<>();
     private final ActorTestKit leaver = node();
     private final ActorTestKit successor = node();
 
     @AfterEach
     void stop() {
+        controllerEnded.complete(Done.done());
         successor.shutdownTestKit();
         leaver.shutdownTestKit();
     }
@@ -63,6 +67,7 @@ class StateHandoverTest {
                 .as("before the other leaves")
                 .isEmpty();
 
+        controllerEnded.complete(Done.done());
         leaver.system().terminate();
         leaver.system().getWhenTerminated().toCompletableFuture().get(2, TimeUnit.MINUTES);
 
@@ -75,10 +80,30 @@ class StateHandoverTest {
         assertThat(inherited(Kind.POLICY, "index")).isEmpty();
     }
 
-    private static ActorTestKit node() {
+    @Test
+    void theSuccessorGetsWhatTheControllerSavesAsItEnds() throws Exception {
+        join(leaver);
+        save(Kind.TERM, "controller", "1:7");
+        join(successor);
+
+        leaver.system().terminate();
+        successor.createTestProbe().awaitAssert(Duration.ofMinutes(1), () -> assertThat(
+                        inherited(Kind.TERM, "controller"))
+                .as("while the controller still runs")
+                .isNotEmpty());
+        save(Kind.POLICY, SavedTexts.VERDICTS, state(SavedTexts.VERDICTS));
+        save(Kind.POLICY, SavedTexts.NODE_POOLS, state(SavedTexts.NODE_POOLS));
+        controllerEnded.complete(Done.done());
+        leaver.system().getWhenTerminated().toCompletableFuture().get(2, TimeUnit.MINUTES);
+
+        assertThat(inherited(Kind.POLICY, SavedTexts.VERDICTS)).containsValue(state(SavedTexts.VERDICTS));
+        assertThat(inherited(Kind.POLICY, SavedTexts.NODE_POOLS)).containsValue(state(SavedTexts.NODE_POOLS));
+    }
+
+    private ActorTestKit node() {
         ActorTestKit node = ActorTestKit.create(
                 "handover", ConfigFactory.parseString(WITHOUT_GOSSIP_OF_DATA).withFallback(ConfigFactory.load()));
-        ControllerData.get(node.system());
+        ControllerData.get(node.system()).handOverOnLeaving(() -> controllerEnded);
         return node;
     }
 
