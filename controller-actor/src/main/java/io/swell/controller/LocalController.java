@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Gives direct access to the controller if it runs in this process, for queries that other processes should not send, such as metrics. */
+/**
+ * Gives direct access to the controller if it runs in this process, for queries that other processes should not send, such as metrics. A
+ * node that leaves also learns here when its controller has ended.
+ */
 public final class LocalController implements Extension {
 
     private static final ExtensionId<LocalController> ID = new ExtensionId<>() {
