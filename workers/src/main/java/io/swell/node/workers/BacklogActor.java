@@ -143,6 +143,7 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
         }
         order = next;
         term = next.term();
+        setup.meter().lateAfter(next.goalMillis());
         if (next.size() != BacklogCommand.NO_SIZE) {
             setup.target().ifPresent(target -> target.resize(next.size()));
         }
@@ -169,6 +170,7 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
             order = null;
             reading = Optional.empty();
             waits = new JobWaits();
+            setup.meter().lateAfter(0);
             setup.meter().backlog(0, 0, Begun.NONE);
             lastCall = lastCall.thenRunAsync(setup.source()::close, blocking);
         }

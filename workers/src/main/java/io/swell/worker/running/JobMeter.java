@@ -2,6 +2,8 @@ package io.swell.worker.running;
 
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.WaitingJobs.Begun;
+import io.swell.shared.pauses.PauseWatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /** Counts the jobs of one deployment in this process. Its replicas and the backlog's reader take turns as the meter's one writer. */
@@ -13,6 +15,7 @@ public final class JobMeter {
     private final LoadMeter meter;
     private final Runnable reportSoon;
     private final LongConsumer served;
+    private final PausedJobs paused = new PausedJobs(PauseWatch::pauses);
     private Begun seenToBegin = Begun.NONE;
 
     /** @param served receives the nanoseconds that each job took, for replays */
@@ -23,7 +26,9 @@ public final class JobMeter {
     }
 
     synchronized void begun() {
-        meter.pulled(System.nanoTime());
+        long nowNanos = System.nanoTime();
+        meter.pulled(nowNanos);
+        paused.begun(nowNanos);
     }
 
     synchronized void ended(long begunNanos, boolean succeeded) {
@@ -36,7 +41,13 @@ public final class JobMeter {
         }
     }
 
-    public synchronized void backlog(long waiting, long arrived, Begun begun) {
+    /** The goal while this process reads the backlog; otherwise 0. */
+    public synchronized void lateAfter(long millis) {
+        paused.lateAfter(TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+
+    public synchronized void backlog(long waiting, long arrived, Begun shown) {
+        Begun begun = new Begun(shown.jobs(), paused.lateAtReading(shown.late()));
         seenToBegin = seenToBegin.plus(begun);
         meter.backlog(System.nanoTime(), (int) Math.min(waiting, MOST_WAITING), arrived, begun.late());
         if (waiting > 0) {
