@@ -212,9 +212,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         if (account().isStalled()) {
             return Pace.STALLED;
         }
-        SlotLimit limit = account().capacity().limit();
-        if (limit == SlotLimit.CONTENTION
-                || (limit == SlotLimit.HEAP
+        if (account().capacity().isContended()
+                || (account().capacity().limit() == SlotLimit.HEAP
                         && account().capacity().reach() <= account().config().first())) {
             return Pace.CONTENDED;
         }

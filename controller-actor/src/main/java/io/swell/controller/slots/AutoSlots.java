@@ -151,6 +151,11 @@ public final class AutoSlots implements Capacity {
     }
 
     @Override
+    public boolean isContended() {
+        return slots.isContended();
+    }
+
+    @Override
     public boolean isOnTrial() {
         return slots.isOnTrial();
     }

@@ -97,6 +97,11 @@ public sealed interface Capacity permits FixedSlots, AutoSlots, ServerNodes {
         return SlotLimit.FIXED;
     }
 
+    /** Whether more calls would only wait for each other. It stays so while failures set a lower {@link #limit}. */
+    default boolean isContended() {
+        return false;
+    }
+
     default boolean isOnTrial() {
         return false;
     }

@@ -97,7 +97,11 @@ final class MeasuredSlots {
         return room() == bound ? SlotLimit.BOUND : room() == byCpu ? SlotLimit.CPU : SlotLimit.HEAP;
     }
 
-    /** The slots at that limit. */
+    boolean isContended() {
+        return byContention.slots() < room();
+    }
+
+    /** The slots at the {@link #limit}. */
     int most() {
         return Math.min(room(), ceiling());
     }

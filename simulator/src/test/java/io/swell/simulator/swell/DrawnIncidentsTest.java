@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.stream.LongStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,36 +43,8 @@ class DrawnIncidentsTest {
     /** A story of a day takes ten times as long as one of a minute, so only the profile {@code release} plays all of them. */
     private static final int DAYS_FOR_ONE_PLAYED = Boolean.getBoolean("tests.release") ? 1 : 5;
 
-    /** Known faults of the policy. Each makes up to this share of the calls of some stories late. */
-    private enum KnownFault {
-        /** The pool of 12 is 70 % full. Its waits neither fill the slots nor count as late. */
-        UNSEEN_POOL_GETS_NO_REPLICA(0.03, Age.MINUTE, 57),
-
-        /** While a stall has cut the slots, calls do not count as contended, and their cost during the last queue is forgotten. */
-        LOCK_IS_FORGOTTEN_IN_A_STALL(0.6, Age.DAY, 23);
-
-        private final double late;
-        private final Age age;
-
-        @SuppressWarnings("ImmutableEnumChecker") // never changed
-        private final long[] seeds;
-
-        KnownFault(double late, Age age, long... seeds) {
-            this.late = late;
-            this.age = age;
-            this.seeds = seeds;
-        }
-
-        static double toleranceOf(Story story) {
-            for (KnownFault fault : values()) {
-                if (LongStream.of(fault.seeds)
-                        .anyMatch(seed -> Story.ofService(seed, fault.age).equals(story))) {
-                    return fault.late;
-                }
-            }
-            return TOLERANCE;
-        }
-    }
+    /** A known fault, and its tolerance for late calls. The pool of 12 is 70 % full. Its waits neither fill the slots nor count as late. */
+    private static final Map<Story, Double> LATER_BY = Map.of(Story.ofService(57, Age.MINUTE), 0.03);
 
     /** A tolerance for failed calls. The calm day has let one replica seem to serve more calls than its quota allows. */
     private static final Map<Story, Double> MORE_FAILED_BY = Map.of(Story.ofService(53, Age.DAY), 0.02);
@@ -97,9 +68,9 @@ class DrawnIncidentsTest {
         check(80, age, Story::ofService, DrawnIncidentsTest::expectNoWorseThanFiveSlots);
     }
 
-    /** Nearly full replicas, single slots, a quota, and two shared pools: replicas are full although the load seems to need fewer. */
+    /** A lock, nearly full replicas, single slots, a quota, and two shared pools: replicas are full although the load seems to need fewer. */
     @ParameterizedTest
-    @ValueSource(longs = {35, 46, 53, 70, 72, 73})
+    @ValueSource(longs = {33, 35, 46, 53, 70, 72, 73})
     void theSameHoldsAtTheLimitsThatAreHardestToSee(long seed) {
         assertThat(misses(Story.ofService(seed, Age.DAY), DrawnIncidentsTest::expectNoWorseThanFiveSlots))
                 .isEmpty();
@@ -200,7 +171,7 @@ class DrawnIncidentsTest {
                 .isLessThan(control.failedShare(later) + TOLERANCE);
         expect.assertThat(played.lateShare(later))
                 .as("late later")
-                .isLessThan(control.lateShare(later) + KnownFault.toleranceOf(story));
+                .isLessThan(control.lateShare(later) + LATER_BY.getOrDefault(story, TOLERANCE));
     }
 
     private static PlayedStory play(Story story, String slots) {
