@@ -45,6 +45,11 @@ final class CountedQueue implements ServerQueue {
         return new CountedQueue(() -> usageOf(pool), pool::getCompletedTaskCount);
     }
 
+    PoolUse use() {
+        Usage now = usage.get();
+        return new PoolUse(now.size(), now.busy(), now.waiting());
+    }
+
     /** Such a pool grows beyond its core size only when its queue is full. */
     private static Usage usageOf(ThreadPoolExecutor pool) {
         int size = pool.getQueue().remainingCapacity() == 0

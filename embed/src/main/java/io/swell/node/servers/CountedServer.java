@@ -9,6 +9,7 @@ import io.swell.server.ServerRequest;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.OpenRequests;
+import io.swell.shared.load.PoolGauge;
 import io.swell.shared.load.RouteTimes;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.pauses.PauseWatch;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * A server of the program. Its requests pass no actor and need no replica: the load balancer routes them, and they are counted where
  * they run. So a server answers alike with and without a controller.
  */
-final class CountedServer implements ServerLoad {
+final class CountedServer implements ServerLoad, PoolGauge.Owner {
 
     /**
      * Where the load of a server with a deployment goes.
@@ -88,6 +89,11 @@ final class CountedServer implements ServerLoad {
 
     WaitGauge waits() {
         return waits;
+    }
+
+    @Override
+    public PoolGauge pools() {
+        return sampler.sizedPools();
     }
 
     ServerSampler sampler() {
@@ -227,6 +233,10 @@ final class CountedServer implements ServerLoad {
 
     private void tell(Reporting to, CountedRequest request, RequestOutcome outcome, long waitedNanos, long tookNanos) {
         CallContext context = CallContext.NONE.withMethod(request.name.get());
+        request.waits.tellHolds(pools(), context.method());
+        if (tookNanos > waitedNanos && !request.isOnPurpose()) {
+            pools().ran(context.method(), tookNanos - waitedNanos);
+        }
         boolean isUnexplained = !request.isOnPurpose()
                 && times.judge(
                         new RouteTimes.Ended(

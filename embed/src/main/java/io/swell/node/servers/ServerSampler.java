@@ -6,8 +6,11 @@ import io.swell.replica.processors.ThreadGauge;
 import io.swell.replica.processors.WaitGauge;
 import io.swell.server.ServerLoad.Usage;
 import io.swell.shared.load.OpenRequests;
+import io.swell.shared.load.Part;
+import io.swell.shared.load.PoolGauge;
 import io.swell.shared.load.PoolUse;
 import io.swell.shared.load.ServerGauge;
+import io.swell.shared.load.SizedPool;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -52,6 +55,7 @@ final class ServerSampler {
     private final OpenRequests<?> requests;
     private final WaitGauge waits;
     private final ServerGauge gauge = new ServerGauge();
+    private final PoolGauge sizedPools = new PoolGauge(System.nanoTime());
     private final ThreadGauge threads = new ThreadGauge();
     private final Map<Executor, ServerQueue> queues = new ConcurrentHashMap<>();
     private final List<Pool> pools = new CopyOnWriteArrayList<>();
@@ -78,17 +82,24 @@ final class ServerSampler {
         this.waits = waits;
     }
 
-    ServerQueue queueOf(Executor executor) {
-        ServerQueue known = queues.get(executor);
-        return known != null ? known : queues.computeIfAbsent(executor, ServerSampler::measure);
+    PoolGauge sizedPools() {
+        return sizedPools;
     }
 
-    private static ServerQueue measure(Executor executor) {
+    ServerQueue queueOf(Executor executor) {
+        ServerQueue known = queues.get(executor);
+        return known != null ? known : queues.computeIfAbsent(executor, this::measure);
+    }
+
+    private ServerQueue measure(Executor executor) {
         if (executor instanceof StampedQueue stamped) {
             return stamped;
         }
         if (executor instanceof ThreadPoolExecutor pool) {
-            return CountedQueue.of(pool);
+            CountedQueue queue = CountedQueue.of(pool);
+            sizedPools.add(SizedPool.untimed(
+                    SizedPool.Setting.of(Part.THREADS, "the size of the server's executor"), queue::use));
+            return queue;
         }
         if (TimedQueue.suits(executor)) {
             return new TimedQueue(executor, System::nanoTime);

@@ -264,6 +264,9 @@ public final class Servers {
                 return hasLoad;
             }
             unexplained.ifPresent(links.system().classicSystem().eventStream()::publish);
+            server.pools()
+                    .everySecond(deployment, now.cpu() / size.processors(), System.nanoTime())
+                    .ifPresent(links.system().classicSystem().eventStream()::publish);
             idleReadings = hasLoad ? 0 : idleReadings + 1;
             if (hasLoad || idleReadings % READINGS_PER_IDLE_REPORT == 1) {
                 ServerUse use = ServerUse.of(deployment, links.process(), replica.get() != null, now)

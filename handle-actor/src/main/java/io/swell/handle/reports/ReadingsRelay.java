@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.ActorContext;
 import io.swell.handle.directory.CanaryWatched;
+import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.BacklogChanges;
 import io.swell.shared.protocol.BacklogCommand;
@@ -40,6 +41,8 @@ public final class ReadingsRelay {
 
     private record UnexplainedRead(Unexplained found) implements Reading {}
 
+    private record PoolsRead(PoolReading reading) implements Reading {}
+
     private record HostRead(HostMetrics part) implements Reading {}
 
     private record CanaryRead(CanaryReading reading) implements Reading {}
@@ -66,6 +69,8 @@ public final class ReadingsRelay {
                 CanaryReading.class, context.messageAdapter(CanaryReading.class, CanaryRead::new)));
         events.tell(new EventStream.Subscribe<>(
                 Unexplained.class, context.messageAdapter(Unexplained.class, UnexplainedRead::new)));
+        events.tell(new EventStream.Subscribe<>(
+                PoolReading.class, context.messageAdapter(PoolReading.class, PoolsRead::new)));
     }
 
     boolean note(Reading reading, long nowNanos) {
@@ -76,6 +81,9 @@ public final class ReadingsRelay {
             return pending.note(server.use(), nowNanos);
         } else if (reading instanceof HostRead host) {
             return pending.note(host.part());
+        } else if (reading instanceof PoolsRead pools) {
+            pending.note(pools.reading(), nowNanos);
+            return false;
         } else if (reading instanceof UnexplainedRead slow) {
             pending.note(slow.found(), nowNanos);
             return false;

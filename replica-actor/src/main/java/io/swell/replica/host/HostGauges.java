@@ -8,8 +8,10 @@ import io.swell.replica.processors.ProcessGauge;
 import io.swell.replica.processors.ServiceThreads;
 import io.swell.replica.running.ReplicaNews;
 import io.swell.shared.config.ReplicaHostSettings;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.load.PoolGauge;
 import io.swell.shared.load.WarmUp;
 import io.swell.shared.pauses.PauseWatch;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
@@ -18,11 +20,15 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostUse;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Everything that a host measures: its heap, its CPU use, the warm-up of its code, and the metrics that its replicas record. It keeps
+ * Everything that a host measures: its heap, its CPU use, its pools, the warm-up of its code, and the metrics that its replicas record. It keeps
  * the timers for these, and tells the controller what they find. Runs on the host's thread.
  */
 final class HostGauges {
@@ -45,6 +51,7 @@ final class HostGauges {
     private final ControllerLink link;
     private final HostMetricsBook metrics;
     private final WarmUps warmUps;
+    private final Map<DeploymentId, PoolGauge> pools = new HashMap<>();
     private Optional<HostMemory> memory = Optional.empty();
 
     HostGauges(
@@ -126,9 +133,23 @@ final class HostGauges {
                 .withPaused(PauseWatch.share());
         context.getSystem().eventStream().tell(new EventStream.Publish<>(use)); // for a recording
         tell(metrics.used(use));
+        readPools(use.cpu() / use.processors());
         if (memory.filter(HostMemory::check).isPresent()) {
             reports.changed();
         }
+    }
+
+    private void readPools(double cpu) {
+        long nowNanos = System.nanoTime();
+        Set<DeploymentId> hosted = new HashSet<>();
+        for (HostedEntry entry : inventory.all()) {
+            DeploymentId deployment = entry.replica().deployment();
+            hosted.add(deployment);
+            entry.gauge().waits().reportHoldsTo(pools.computeIfAbsent(deployment, first -> new PoolGauge(nowNanos)));
+        }
+        pools.keySet().retainAll(hosted);
+        pools.forEach((deployment, gauge) -> gauge.everySecond(deployment, cpu, nowNanos)
+                .ifPresent(context.getSystem().classicSystem().eventStream()::publish));
     }
 
     private void checkWarmth(HostReports reports) {

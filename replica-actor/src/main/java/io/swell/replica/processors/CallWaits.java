@@ -1,5 +1,8 @@
 package io.swell.replica.processors;
 
+import io.swell.shared.load.PoolGauge;
+import io.swell.shared.load.SizedPool;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -92,6 +95,7 @@ public final class CallWaits {
     private boolean areThreadsKnown;
     private @Nullable Span latest;
     private boolean hasEnded;
+    private @Nullable Map<SizedPool, Long> heldNanos;
 
     CallWaits(WaitGauge gauge, long begunNanos, long queuedNanos) {
         this.gauge = gauge;
@@ -152,6 +156,21 @@ public final class CallWaits {
     /** Another thread has waited for a connection on its behalf. */
     public synchronized void waitedForConnection(long nanos) {
         connectionNanos += nanos;
+    }
+
+    /** A server's request has returned a connection. Its route may be known only at its end. */
+    public synchronized void held(SizedPool pool, long nanos) {
+        if (heldNanos == null) {
+            heldNanos = new HashMap<>(2);
+        }
+        heldNanos.merge(pool, nanos, Long::sum);
+    }
+
+    /** Passes on what it has {@link #held}. */
+    public synchronized void tellHolds(PoolGauge pools, String route) {
+        if (heldNanos != null) {
+            heldNanos.forEach((pool, nanos) -> pools.held(pool, route, nanos));
+        }
     }
 
     /** It has waited for its thread to start. That is where a virtual thread waits for a CPU. */

@@ -3,6 +3,8 @@ package io.swell.replica.processors;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.swell.shared.load.Pauses;
+import io.swell.shared.load.PoolGauge;
+import io.swell.shared.load.SizedPool;
 import io.swell.shared.pauses.PauseWatch;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the {@link CallWaits} of one replica or server have in common. Reading a thread's wait for a CPU opens a file, so that is done
@@ -41,6 +44,7 @@ public final class WaitGauge {
     private volatile long slowNanos = SLOW_NANOS;
     private volatile InPools inPools = new InPools(List.of(), 1);
     private volatile double share;
+    private volatile @Nullable PoolGauge pools;
 
     public WaitGauge() {
         this(IS_COUNTED ? WaitGauge::waitOfThisThread : () -> UNKNOWN, NEXT_TURN_OF_JVM, PauseWatch::pauses);
@@ -82,6 +86,19 @@ public final class WaitGauge {
         long now = System.nanoTime();
         if (calls >= 1 || hasSlowCalls(now)) {
             PoolWatch.keepLooking(hasUntimedPool(now), now);
+        }
+    }
+
+    /** Sets the gauge that all replicas of its deployment share in this JVM. */
+    public void reportHoldsTo(PoolGauge ofDeployment) {
+        pools = ofDeployment;
+    }
+
+    /** A call or job of its replica has returned a connection. */
+    public void held(SizedPool pool, String route, long nanos) {
+        PoolGauge gauge = pools;
+        if (gauge != null) {
+            gauge.held(pool, route, nanos);
         }
     }
 

@@ -5,6 +5,7 @@ import io.swell.replica.processors.CallWaits;
 import io.swell.replica.processors.WaitGauge;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.load.SizedPool;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.Tracing;
@@ -23,6 +24,7 @@ final class ActiveRequest extends WorkContext {
     private final CallGraph graph;
     private final LongSupplier nanoTime;
     private final CallWaits waits;
+    private final WaitGauge gauge;
     private @Nullable InterceptedRequest intercepted;
     private boolean hasStreamFailed;
 
@@ -37,6 +39,7 @@ final class ActiveRequest extends WorkContext {
         super(replica, TRACING.run(replica, execute.context()), nanoTime, arrivedNanos, execute.remaining());
         this.execute = execute;
         this.graph = graph;
+        this.gauge = gauge;
         this.nanoTime = nanoTime;
         this.waits = gauge.begin(arrivedNanos, begunNanos());
     }
@@ -44,6 +47,12 @@ final class ActiveRequest extends WorkContext {
     @Override
     public CallWaits waits() {
         return waits;
+    }
+
+    @Override
+    public void held(SizedPool pool, long nanos) {
+        String method = execute.context().method();
+        gauge.held(pool, method.isEmpty() ? "a call" : method, nanos);
     }
 
     Execute execute() {

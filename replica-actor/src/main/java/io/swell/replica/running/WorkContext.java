@@ -3,6 +3,7 @@ package io.swell.replica.running;
 import io.swell.replica.RequestContext;
 import io.swell.replica.processors.CallWaits;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.load.SizedPool;
 import io.swell.shared.trace.ParentRequest;
 import io.swell.shared.trace.Tracing;
 import java.time.Duration;
@@ -171,6 +172,9 @@ public abstract class WorkContext extends ParentRequest implements RequestContex
     public @Nullable CallWaits waits() {
         return null;
     }
+
+    /** Its code has returned a connection after this time. */
+    public void held(SizedPool pool, long nanos) {}
 
     /** Its part of its trace. */
     public final Tracing.Step step() {

@@ -58,21 +58,29 @@ public final class ServerGauge {
         int samplesWithoutConnections;
         boolean couldNotConnect;
 
+        /** The most connections that it has had while requests waited, since it was last without waiters. */
+        int mostBusy = -1;
+
+        boolean hasGrown;
+
         void add(PoolUse use, int inside) {
             // Jobs and scheduled methods use the pool too.
             fill += (double) Math.min(use.busy(), inside) / Math.max(1, use.size());
             waiting += Math.min(use.waiting(), inside);
             samplesWithWaiters += use.waiting() > 0 ? 1 : 0;
             samplesWithoutConnections += use.waiting() > 0 && use.busy() < use.size() ? 1 : 0;
+            hasGrown |= use.waiting() > 0 && mostBusy >= 0 && use.busy() > mostBusy;
+            mostBusy = use.waiting() > 0 ? Math.max(mostBusy, use.busy()) : -1;
         }
 
-        /** A pool that grows has waiters below its size for a moment; one that cannot grow has them throughout. */
+        /** Only a pool that cannot grow has waiters below its size throughout, and gets no further connection. */
         boolean cannotConnect(int samples) {
-            return samplesWithoutConnections > FULL * (couldNotConnect ? samplesWithWaiters : samples);
+            return !hasGrown && samplesWithoutConnections > FULL * (couldNotConnect ? samplesWithWaiters : samples);
         }
 
         Pool next(int samples) {
             Pool next = new Pool();
+            next.mostBusy = mostBusy;
             next.couldNotConnect = cannotConnect(samples) || (couldNotConnect && fill == 0);
             return next;
         }

@@ -3,6 +3,7 @@ package io.swell.shared.protocol;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
@@ -16,13 +17,15 @@ import java.util.List;
  * @param host the latest round of the replica host's metrics, if it is new
  * @param canaries the latest counts of each
  * @param unexplained requests since the last report
+ * @param pools the latest reading of each deployment, if it is new
  */
 public record Readings(
         List<BacklogOffer> offers,
         List<ServerUse> servers,
         List<HostMetrics> host,
         List<CanaryReading> canaries,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Unexplained> unexplained)
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Unexplained> unexplained,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<PoolReading> pools)
         implements WireMessage {
 
     public static final Readings NONE = new Readings(List.of(), List.of(), List.of(), List.of());
@@ -30,9 +33,9 @@ public record Readings(
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public Readings {}
 
-    /** Without unexplained requests. */
+    /** Without unexplained requests and pools. */
     public Readings(
             List<BacklogOffer> offers, List<ServerUse> servers, List<HostMetrics> host, List<CanaryReading> canaries) {
-        this(offers, servers, host, canaries, List.of());
+        this(offers, servers, host, canaries, List.of(), List.of());
     }
 }

@@ -1,6 +1,7 @@
 package io.swell.shared.report;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.BacklogOffer;
 import io.swell.shared.protocol.CanaryReading;
@@ -27,7 +28,7 @@ import java.util.function.Consumer;
 
 /**
  * Keeps the {@link Readings} of a process for its next report. Offers, canaries and the host's metrics are repeated until they are
- * acknowledged. A server's reading and unexplained requests describe one second, and are sent once.
+ * acknowledged. Readings of servers and pools, and unexplained requests, describe a moment, and are sent once.
  *
  * <p>A report has readings only if the one before it was acknowledged. Otherwise the controller may be gone or new, and the servers'
  * readings would be lost. Methods that return a {@code boolean} say whether the next report is urgent.
@@ -67,6 +68,7 @@ public final class PendingReadings {
     private final Set<DeploymentId> changed = new LinkedHashSet<>();
     private final List<Noted<ServerUse>> servers = new ArrayList<>();
     private final Map<DeploymentId, Noted<Unexplained>> unexplained = new LinkedHashMap<>();
+    private final Map<DeploymentId, Noted<PoolReading>> pools = new LinkedHashMap<>();
     private final List<HostMetrics> host = new ArrayList<>();
     private final PendingCanaries canaries = new PendingCanaries();
 
@@ -110,6 +112,10 @@ public final class PendingReadings {
                         : new Noted<>(earlier.value().plus(found), earlier.nanos()));
     }
 
+    public void note(PoolReading reading, long nowNanos) {
+        pools.put(reading.deployment(), new Noted<>(reading, nowNanos));
+    }
+
     public boolean note(HostMetrics part) {
         host.removeIf(earlier -> earlier.sequence() < part.sequence());
         host.add(part);
@@ -146,6 +152,8 @@ public final class PendingReadings {
         room -= counted.size() * CANARY_BYTES;
         List<Unexplained> slow = takeUnexplained(nowNanos);
         room -= slow.stream().mapToInt(PendingReadings::textBytes).sum();
+        List<PoolReading> used = takePools(room / 2, nowNanos);
+        room -= used.stream().mapToInt(PendingReadings::bytes).sum();
         List<BacklogOffer> fitting = new ArrayList<>();
         for (DeploymentId deployment : changed) {
             BacklogOffer offer = offerOf(deployment);
@@ -160,7 +168,7 @@ public final class PendingReadings {
             host.forEach(tooLarge);
             host.clear();
         }
-        inFlight = new Readings(fitting, takeServers(), List.copyOf(host), counted, slow);
+        inFlight = new Readings(fitting, takeServers(), List.copyOf(host), counted, slow, used);
         inFlightSequence = part.sequence();
         return inFlight;
     }
@@ -216,6 +224,21 @@ public final class PendingReadings {
         return taken;
     }
 
+    /** Those that do not fit are the first of the next report. */
+    private List<PoolReading> takePools(int room, long nowNanos) {
+        pools.values().removeIf(noted -> nowNanos - noted.nanos() > SERVER_NANOS);
+        List<PoolReading> taken = new ArrayList<>();
+        int left = room;
+        for (Noted<PoolReading> noted : pools.values()) {
+            left -= bytes(noted.value());
+            if (left >= 0) {
+                taken.add(noted.value());
+            }
+        }
+        taken.forEach(each -> pools.remove(each.deployment()));
+        return taken;
+    }
+
     private List<ServerUse> takeServers() {
         List<ServerUse> taken = servers.stream().map(Noted::value).toList();
         servers.clear();
@@ -225,6 +248,14 @@ public final class PendingReadings {
     /** A record's text has all its field names and values, and so is longer than its CBOR. */
     private static int textBytes(Record entry) {
         return entry.toString().getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    private static int bytes(PoolReading reading) {
+        return ENTRY_BYTES
+                * (1
+                        + reading.pools().stream()
+                                .mapToInt(pool -> 1 + pool.routes().size())
+                                .sum());
     }
 
     private static long bytes(HostMetrics part) {

@@ -70,6 +70,15 @@ class ServerGaugeTest {
     }
 
     @Test
+    void aPoolThatGrowsAfterAResizeCanOpenConnections() {
+        sample(100, new PoolUse(200, 100, 0), new PoolUse(40, 12, 88));
+        sample(100, new PoolUse(200, 100, 0), new PoolUse(40, 20, 80));
+
+        assertThat(gauge.read(new Totals(100, 16, 84, 30, 0, 0, 0), IDLE, 1).incurable())
+                .isZero();
+    }
+
+    @Test
     void aNodeWhoseRequestsAreLateInAQueueIsFullForAnyCause() {
         sample(1, new PoolUse(0, 0, 30), UNUSED_POOL);
 

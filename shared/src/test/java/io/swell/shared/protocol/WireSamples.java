@@ -8,6 +8,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.LoadSnapshot;
+import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.ServiceTimes;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ChangeAnswer.UnableNode;
@@ -142,7 +143,19 @@ final class WireSamples {
                                         new ControllerCommand.CanaryCounts(
                                                 directory, ECHO, 4, new Calls(7, 3), Calls.NONE),
                                         -5)),
-                                List.of(new Unexplained(ECHO, 3, 2, "GET /books", 1.5, 0.02)))),
+                                List.of(new Unexplained(ECHO, 3, 2, "GET /books", 1.5, 0.02)),
+                                List.of(new PoolReading(
+                                        ECHO,
+                                        0.2,
+                                        List.of(new PoolReading.OfPool(
+                                                "size",
+                                                "its connection pool",
+                                                true,
+                                                10,
+                                                9.5,
+                                                3,
+                                                9,
+                                                List.of(new PoolReading.Holds("GET /books", 18, 9)))))))),
                 new ControllerCommand.SayGoodbye(PROCESS, Long.MAX_VALUE),
                 new ControllerCommand.TermRefused(new Term(3, -17)),
                 new ControllerCommand.HostReport(

@@ -89,12 +89,7 @@ final class JobSlots<J> {
     synchronized RunningJob<J> begin(J job) {
         Optional<Duration> timeout = timeoutOf(job);
         Tracing.Step step = tracing.job(site.replica(), CallContext.random(), () -> nameOf(job));
-        RunningJob<J> begun = new RunningJob<>(
-                job,
-                site.replica(),
-                step,
-                timeout.orElse(UNLIMITED),
-                site.gauge().jobThreads());
+        RunningJob<J> begun = new RunningJob<>(job, site.replica(), step, timeout.orElse(UNLIMITED), site.gauge());
         running.add(begun);
         meter.begun();
         measure();

@@ -1,10 +1,11 @@
 package io.swell.worker.running;
 
-import io.swell.replica.processors.ThreadGauge;
+import io.swell.replica.running.RequestGauge;
 import io.swell.replica.running.WorkContext;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.DurationText;
+import io.swell.shared.load.SizedPool;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.Tracing;
 import java.time.Duration;
@@ -15,20 +16,25 @@ final class RunningJob<J> extends WorkContext {
 
     private final J job;
     private final Duration timeout;
-    private final ThreadGauge threads;
+    private final RequestGauge gauge;
     private volatile boolean isLost;
     private volatile boolean isReleased;
 
-    RunningJob(J job, ReplicaId replica, Tracing.Step step, Duration timeout, ThreadGauge threads) {
+    RunningJob(J job, ReplicaId replica, Tracing.Step step, Duration timeout, RequestGauge gauge) {
         super(replica, step, System::nanoTime, System.nanoTime(), timeout);
         this.job = job;
         this.timeout = timeout;
-        this.threads = threads;
+        this.gauge = gauge;
     }
 
     /** Charges the job's replica with the CPU time of the calling thread. */
     void measureThisThread() {
-        threads.adoptThisThread();
+        gauge.jobThreads().adoptThisThread();
+    }
+
+    @Override
+    public void held(SizedPool pool, long nanos) {
+        gauge.waits().held(pool, "a job", nanos);
     }
 
     J job() {

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.metrics.IMetricsTracker;
 import com.zaxxer.hikari.pool.HikariPool;
 import io.swell.replica.processors.CallWaits;
+import io.swell.server.NamedPool;
 import io.swell.server.ServerLoad.Usage;
 import java.sql.SQLException;
 import java.util.Collections;
@@ -12,13 +13,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
-/** Times the waits of requests and calls at the application's pools of HikariCP, and shows a server's load how full these are. */
+/** Times the waits and holds of requests and calls at the application's pools of HikariCP, and shows a server's load how full these are. */
 final class HikariPools implements Adapter {
 
     private final ApplicationServers servers;
@@ -26,8 +28,14 @@ final class HikariPools implements Adapter {
     private final SingletonNames names;
     private final Set<DataSource> examined = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** With what takes their waits; null until the pool has started, which it may do only for its first connection. */
-    private final IdentityHashMap<HikariDataSource, @Nullable LongConsumer> found = new IdentityHashMap<>();
+    /** With the names of their beans. */
+    private final IdentityHashMap<HikariDataSource, String> found = new IdentityHashMap<>();
+
+    /** A pool may start only for its first connection. */
+    private final IdentityHashMap<HikariDataSource, Timing> started = new IdentityHashMap<>();
+
+    /** What takes the times of one pool. */
+    private record Timing(LongConsumer waits, NamedPool pool) {}
 
     HikariPools(ApplicationServers servers, ConfigurableListableBeanFactory beans) {
         this.servers = servers;
@@ -39,27 +47,31 @@ final class HikariPools implements Adapter {
     public void everySecond() {
         if (servers.counted().isPresent() || servers.hasDeploymentBeans()) {
             for (String name : names.get()) {
-                examine(beans.getSingleton(name));
+                Object bean = beans.getSingleton(name);
+                examine(bean, name);
+                if (bean instanceof HikariDataSource source) {
+                    found.put(source, name); // it may have been found behind another bean
+                }
             }
-            found.entrySet().forEach(this::watch);
+            found.forEach(this::watch);
         }
     }
 
     /** Looks behind proxies, and behind Spring's data sources that delegate or route. */
-    private void examine(@Nullable Object candidate) {
+    private void examine(@Nullable Object candidate, String bean) {
         if (!(candidate instanceof DataSource source) || !examined.add(source)) {
             return;
         }
         BeanWrapper properties = new BeanWrapperImpl(source);
         if (properties.isReadableProperty("resolvedDataSources")
                 && properties.getPropertyValue("resolvedDataSources") instanceof Map<?, ?> targets) {
-            targets.values().forEach(this::examine);
+            targets.values().forEach(target -> examine(target, ""));
         } else if (properties.isReadableProperty("targetDataSource")) {
-            examine(properties.getPropertyValue("targetDataSource"));
+            examine(properties.getPropertyValue("targetDataSource"), bean);
         } else {
             try {
                 if (source.isWrapperFor(HikariDataSource.class)) {
-                    found.putIfAbsent(source.unwrap(HikariDataSource.class), null);
+                    found.putIfAbsent(source.unwrap(HikariDataSource.class), bean);
                 }
             } catch (SQLException | UnsupportedOperationException e) {
                 // it is no pool of HikariCP
@@ -67,22 +79,29 @@ final class HikariPools implements Adapter {
         }
     }
 
-    private void watch(Map.Entry<HikariDataSource, @Nullable LongConsumer> entry) {
-        HikariDataSource source = entry.getKey();
+    private void watch(HikariDataSource source, String bean) {
         if (!(source.getHikariPoolMXBean() instanceof HikariPool pool)) {
             return;
         }
-        LongConsumer known = entry.getValue();
-        LongConsumer waits = known != null
-                ? known
-                : servers.counted()
-                        .map(load -> load.get().watchConnections(() -> usageOf(pool, source.getMaximumPoolSize())))
-                        .orElse(CallWaits::gotConnectionAfter);
-        entry.setValue(waits);
+        Timing timing = started.computeIfAbsent(
+                source,
+                first -> timingOf(
+                        new PoolSettings(beans).hikari(bean, source.getPoolName()),
+                        () -> usageOf(pool, source.getMaximumPoolSize())));
         IMetricsTracker present = trackerOf(pool);
         if (!(present instanceof Waits)) {
-            pool.setMetricsTrackerFactory((name, statistics) -> new Waits(present, waits));
+            pool.setMetricsTrackerFactory((name, statistics) -> new Waits(present, timing));
         }
+    }
+
+    private Timing timingOf(String key, Supplier<Usage> usage) {
+        NamedPool pool = NamedPool.ofTimedDatabase(key, usage);
+        servers.counted().map(Supplier::get).ifPresent(pool::addTo);
+        return new Timing(
+                servers.counted()
+                        .map(load -> load.get().watchConnections(usage))
+                        .orElse(CallWaits::gotConnectionAfter),
+                pool);
     }
 
     /** A connection that is being handed to a waiting thread is not active, but is not free either. */
@@ -106,11 +125,11 @@ final class HikariPools implements Adapter {
     }
 
     /** Passes all on to the application's own tracker. */
-    private record Waits(IMetricsTracker own, LongConsumer waits) implements IMetricsTracker {
+    private record Waits(IMetricsTracker own, Timing timing) implements IMetricsTracker {
 
         @Override
         public void recordConnectionAcquiredNanos(long nanos) {
-            waits.accept(nanos);
+            timing.waits().accept(nanos);
             own.recordConnectionAcquiredNanos(nanos);
         }
 
@@ -121,6 +140,7 @@ final class HikariPools implements Adapter {
 
         @Override
         public void recordConnectionUsageMillis(long millis) {
+            timing.pool().returned(1_000_000 * millis + 500_000); // HikariCP rounds down
             own.recordConnectionUsageMillis(millis);
         }
 

@@ -1,5 +1,6 @@
 package io.swell.spring.servers;
 
+import io.swell.server.NamedPool;
 import io.swell.server.ServerLoad.Usage;
 import io.swell.server.ServerRequest;
 import java.lang.reflect.Modifier;
@@ -8,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -53,6 +56,7 @@ final class ReactorPools implements Adapter {
 
     private volatile List<Object> pools = List.of();
     private volatile @Nullable LongConsumer used;
+    private final Set<Object> ofDatabases = ConcurrentHashMap.newKeySet();
     private long seconds;
     private long sampledNanos;
 
@@ -72,11 +76,38 @@ final class ReactorPools implements Adapter {
         List<Object> found =
                 search(owners.stream().flatMap(ReactorPools::poolsOf).toList(), ReactorPool::isPool);
         found.forEach(ReactorPool::readerOf); // fails here instead of in the sampler
+        reportDatabases();
         pools = found;
         if (used == null && !found.isEmpty()) {
             sampledNanos = System.nanoTime();
             used = servers.web().orElseThrow().get().watchConnections(this::sample);
+            NamedPool.ofClient("maxConnections of the WebClient's ConnectionProvider", this::fullestOfClients)
+                    .addTo(servers.web().orElseThrow().get());
         }
+    }
+
+    private void reportDatabases() {
+        List<Object> all = owners.stream()
+                .filter(each -> each.getClass().getName().startsWith("reactor.pool."))
+                .toList();
+        for (Object pool : all) {
+            if (ofDatabases.add(pool)) {
+                NamedPool.ofDatabase(new PoolSettings(beans).r2dbc(ofDatabases.size(), all.size()), () -> usageOf(pool))
+                        .addTo(servers.web().orElseThrow().get());
+            }
+        }
+    }
+
+    private Usage fullestOfClients() {
+        return pools.stream()
+                .filter(pool -> !ofDatabases.contains(pool))
+                .map(ReactorPools::usageOf)
+                .max(Comparator.comparingDouble(ReactorPools::pressure))
+                .orElse(new Usage(0, 0, 0));
+    }
+
+    private static Usage usageOf(Object pool) {
+        return ReactorPool.readerOf(pool).read(pool, new HashSet<>());
     }
 
     /** Charges the waiting requests with the time since the previous sample. Returns the fullest pool, with the waiters of all. */

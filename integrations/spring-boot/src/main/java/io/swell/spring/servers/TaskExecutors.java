@@ -1,5 +1,6 @@
 package io.swell.spring.servers;
 
+import io.swell.server.NamedPool;
 import io.swell.server.ServerLoad;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -37,9 +38,18 @@ final class TaskExecutors implements Adapter {
                 if ((target == null ? bean : target) instanceof ThreadPoolTaskExecutor executor
                         && watched.add(executor)) {
                     watch(executor, load.get());
+                    NamedPool.ofExecutor(new PoolSettings(beans).executor(name), () -> usageOf(executor))
+                            .addTo(load.get());
                 }
             }
         });
+    }
+
+    private static ServerLoad.Usage usageOf(ThreadPoolTaskExecutor executor) {
+        return new ServerLoad.Usage(
+                Math.max(executor.getCorePoolSize(), executor.getPoolSize()),
+                executor.getActiveCount(),
+                executor.getQueueSize());
     }
 
     private static void watch(ThreadPoolTaskExecutor executor, ServerLoad load) {

@@ -1,5 +1,6 @@
 package io.swell.spring.servers;
 
+import io.swell.server.NamedPool;
 import io.swell.server.ServerLoad;
 import io.swell.server.ServerLoad.Usage;
 import io.swell.server.ServerRequest;
@@ -127,6 +128,8 @@ final class TomcatConnectors {
             }
             if (executor instanceof ThreadPoolExecutor pool && !executors.containsValue(pool)) {
                 load.watchThreads(pool, () -> usageOf(pool), pool::getCompletedTaskCount);
+                NamedPool.ofThreads("server.tomcat.threads.max", () -> usageOf(pool))
+                        .addTo(load);
             }
         }
         executors = found;
