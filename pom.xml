@@ -37,6 +37,7 @@
     <module>integrations/sharding</module>
     <module>integrations/grpc</module>
     <module>integrations/spring-boot</module>
+    <module>integrations/spring-web</module>
     <module>cli</module>
     <module>dist</module>
     <module>bench</module>

@@ -107,6 +107,11 @@
       </dependency>
       <dependency>
         <groupId>io.swell</groupId>
+        <artifactId>swell-web-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swell</groupId>
         <artifactId>swell-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>

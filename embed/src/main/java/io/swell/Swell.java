@@ -18,6 +18,7 @@ import io.swell.node.PodDefaults;
 import io.swell.node.ProcessParts;
 import io.swell.node.Rejoining;
 import io.swell.node.SystemEnd;
+import io.swell.node.WebStarter;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.ClusterFormation;
@@ -187,6 +188,7 @@ public final class Swell implements Extension, AutoCloseable {
     /** The same with generic types. */
     public <Req, Res> DeploymentHandle<Req, Res> handle(
             String deployment, TypeRef<Req> requestType, TypeRef<Res> responseType) {
+        WebStarter.refuse("a client of " + deployment);
         DeploymentId id = new DeploymentId(deployment);
         DeploymentHandle<Req, Res> handle = new DeploymentHandle<>(
                 id,

@@ -75,7 +75,9 @@ public final class GuestNode {
 
     /** For settings that are {@linkplain #isCheckable checkable}, so that it replaces only defaults. */
     public static Config lightened(Config config) {
-        return ConfigFactory.parseResources("swell-guest.conf").withFallback(config);
+        return isLightened(config)
+                ? config
+                : ConfigFactory.parseResources("swell-guest.conf").withFallback(config);
     }
 
     /** Such a node expects no calls. */

@@ -68,6 +68,7 @@ public final class NodeMain {
                 .withFallback(RemovalTimes.of(cluster.size()))
                 .withFallback(LeavingTime.derived(resolved))
                 .withFallback(ServerDeployments.nodeDefaults(resolved))
+                .withFallback(WebStarter.defaults(resolved))
                 .withFallback(defaults)
                 .resolve()));
     }

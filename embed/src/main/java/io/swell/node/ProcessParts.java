@@ -132,7 +132,10 @@ public final class ProcessParts implements HandleRegistry {
     /** Without registered handlers; configured classes are loaded by the class loader of the actor system. */
     public static HandlerFactories handlersOf(ActorSystem<?> system) {
         ExtendedActorSystem classic = (ExtendedActorSystem) Adapter.toClassic(system);
-        return new HandlerFactories(classic.dynamicAccess().classLoader(), ServiceHandlers::ofClass);
+        return new HandlerFactories(classic.dynamicAccess().classLoader(), (type, instances) -> {
+            WebStarter.refuse("a service");
+            return ServiceHandlers.ofClass(type, instances);
+        });
     }
 
     private static void requireCluster(ActorSystem<?> system) {

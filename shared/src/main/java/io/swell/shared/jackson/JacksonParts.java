@@ -51,6 +51,7 @@ public final class JacksonParts {
             return config; // Akka's jar is missing, which the start reports
         }
         List<String> modules = config.getStringList(MODULES).stream()
+                .map(JacksonParts::relocated)
                 .filter(name -> !name.equals(SCALA) || isPresent(SCALA))
                 .map(name -> name.equals(JDK8) && !isPresent(JDK8) ? Optionals.class.getName() : name)
                 .distinct()
@@ -64,6 +65,11 @@ public final class JacksonParts {
             }
         }
         return adapted;
+    }
+
+    /** The web starter moves Jackson to another package. That changes the names in classes, but neither settings nor this pattern. */
+    private static String relocated(String name) {
+        return name.replaceFirst("^com\\.fasterxml\\.jackson", "com.fasterxml.jackson");
     }
 
     /** Whether an actor system with this configuration would fail for lack of CBOR. */

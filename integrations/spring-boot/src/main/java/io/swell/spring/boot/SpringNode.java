@@ -1,6 +1,7 @@
 package io.swell.spring.boot;
 
 import akka.actor.typed.ActorSystem;
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
@@ -8,7 +9,9 @@ import io.swell.NodeBuilder;
 import io.swell.PreparedNode;
 import io.swell.Swell;
 import io.swell.node.SystemEnd;
+import io.swell.node.WebStarter;
 import io.swell.server.ServerLoad;
+import io.swell.shared.config.SwellSettings;
 import io.swell.spring.NodeCustomizer;
 import io.swell.spring.beans.DeploymentBean;
 import io.swell.spring.beans.DeploymentBeans;
@@ -101,6 +104,9 @@ final class SpringNode
                         deployments.all().stream().map(DeploymentBean::deployment), listeners.deployments().stream())
                 .toList();
         try {
+            if (WebStarter.isPresent()) {
+                refuseAllButServers(settings.get(), deployments.calledServices(), system.isPresent());
+            }
             SpringSettings own = SpringSettings.of(settings.get());
             this.interceptors = new ApplicationInterceptors(beans, own, deployments.all(), instances::isWaiting);
             this.checks = new StartChecks(
@@ -120,8 +126,10 @@ final class SpringNode
                     () -> ownWork.finish(settings.get().getDuration("swell.longest-job")),
                     ownWork::resume);
             deployments.calledServices().forEach(node::checkService);
-            SpringValues.addTo(node, beans, own, deployments);
-            ApplicationJson.addTo(node, beans, own);
+            if (!WebStarter.isPresent()) {
+                SpringValues.addTo(node, beans, own, deployments);
+                ApplicationJson.addTo(node, beans, own);
+            }
             node.interceptCalls(interceptors).interceptRequests(interceptors).readiness(this::whyNotReady);
             if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, MeterRegistry.class, true, false).length
                     > 0) {
@@ -144,6 +152,22 @@ final class SpringNode
         } catch (RuntimeException e) {
             instances.contextStarted(false);
             throw new StartRefused(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private void refuseAllButServers(Config config, List<Class<?>> called, boolean hasOwnSystem) {
+        called.forEach(service -> WebStarter.refuse("a client of " + service.getName()));
+        Stream.concat(
+                        deploymentNames.stream(),
+                        SwellSettings.fromConfig(config).deployments().stream()
+                                .filter(each -> !each.isServer())
+                                .map(each -> each.id().name()))
+                .forEach(name -> WebStarter.refuse("the deployment " + name + " is no server, and"));
+        if (config.getBoolean("swell.http.enabled")) {
+            WebStarter.refuse("swell.http.enabled");
+        }
+        if (hasOwnSystem) {
+            WebStarter.refuse("an actor system as a bean");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.swell.spring.json;
 
+import io.swell.node.WebStarter;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -16,6 +17,7 @@ import org.springframework.util.ClassUtils;
 /**
  * Keeps Spring Boot from using Jackson 2 where only Swell has brought it. Jackson 2 is part of Swell's API, so it must be on the class
  * path. Its {@code Jdk8Module} shows that the application has chosen it: Spring Boot's starters bring that module, and Swell's does not.
+ * The web starter brings no Jackson that Spring could find.
  */
 final class UnchosenJackson implements AutoConfigurationImportFilter, ApplicationListener<ApplicationPreparedEvent> {
 
@@ -68,7 +70,8 @@ final class UnchosenJackson implements AutoConfigurationImportFilter, Applicatio
 
     /** The second class is of Actuator 3, which depends on Jackson 2. */
     static boolean isChosen() {
-        return has("com.fasterxml.jackson.datatype.jdk8.Jdk8Module")
+        return WebStarter.isPresent()
+                || has("com.fasterxml.jackson.datatype.jdk8.Jdk8Module")
                 || has("org.springframework.boot.actuate.health.Health");
     }
 
