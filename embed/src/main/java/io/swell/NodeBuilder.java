@@ -12,6 +12,7 @@ import io.swell.node.LonePorts;
 import io.swell.node.NodeMain;
 import io.swell.node.Rejoining;
 import io.swell.node.SystemEnd;
+import io.swell.node.WebStarter;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.workers.QueueWorkers;
@@ -370,15 +371,9 @@ public final class NodeBuilder {
             Joining.requireSeedsNamed(system.name(), config);
             requireDeployments();
         }
-        modules.forEach(PayloadFormat.get(system)::register);
-        jsonCustomizers.forEach(JsonMappers.get(system)::customize);
-        List<Class<?>> services = new ArrayList<>(checkedServices);
-        for (RequestHandlerFactory factory : handlers.values()) {
-            if (factory instanceof ServiceHandlers<?> service) {
-                services.add(service.description().type());
-            }
+        if (!WebStarter.isPresent()) {
+            prepareValues(system);
         }
-        ServiceFormat.requireServices(services, system);
         ownWork.forEach(OwnWork.get(system)::add);
         readinessChecks.forEach(NodeHealth.get(system)::addCondition);
         probeChecks.forEach(NodeHealth.get(system)::addProbeChecks);
@@ -393,6 +388,18 @@ public final class NodeBuilder {
                 registrations.inEachSystem(each -> registrations.handlers().register(deployment, factory.apply(each))));
         registerMetrics(system);
         return startSwell(system);
+    }
+
+    private void prepareValues(ActorSystem<?> system) {
+        modules.forEach(PayloadFormat.get(system)::register);
+        jsonCustomizers.forEach(JsonMappers.get(system)::customize);
+        List<Class<?>> services = new ArrayList<>(checkedServices);
+        for (RequestHandlerFactory factory : handlers.values()) {
+            if (factory instanceof ServiceHandlers<?> service) {
+                services.add(service.description().type());
+            }
+        }
+        ServiceFormat.requireServices(services, system);
     }
 
     private static Swell startSwell(ActorSystem<?> system) {

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  */
 public final class HandlerFactories {
 
+    /** Marks a handler that needs no format for values. Creating that format loads some hundred classes. */
+    public interface TakesNoCalls {}
+
     private final Map<DeploymentId, RequestHandlerFactory> registered = new ConcurrentHashMap<>();
     private final Map<DeploymentId, Set<HandlerTypes>> typesOfHandles = new ConcurrentHashMap<>();
     private final ClassAdapter adapter;
@@ -157,6 +160,9 @@ public final class HandlerFactories {
      */
     public RequestHandler<?, ?> create(String handlerClass, ReplicaContext context) throws HandlerUnusableException {
         RequestHandler<?, ?> handler = instantiate(handlerClass, context);
+        if (handler instanceof TakesNoCalls) {
+            return handler;
+        }
         PayloadFormat format = PayloadFormat.get(context.system());
         format.declareParameters(handler.getClass(), RequestHandler.class);
         typesOf(context.replica().deployment(), handlerClass, handler).ifPresent(types -> {

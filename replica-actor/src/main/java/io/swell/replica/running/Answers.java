@@ -49,7 +49,6 @@ public final class Answers {
 
     private final ReplicaId replica;
     private final Serialization serialization;
-    private final PayloadFormat format;
     private final PayloadChannel channel;
     private final ReplicaLog log;
     private final LongSupplier nanoTime;
@@ -60,7 +59,6 @@ public final class Answers {
     Answers(ReplicaId replica, ActorSystem<?> system, ReplicaLog log, LongSupplier nanoTime, Runnable whenSent) {
         this.replica = replica;
         this.serialization = SerializationExtension.get(system);
-        this.format = PayloadFormat.get(system);
         this.channel = PayloadChannel.get(system);
         this.log = log;
         this.nanoTime = nanoTime;
@@ -100,7 +98,7 @@ public final class Answers {
     private boolean complete(Execute execute, Object response, Notes notes) throws NotSerializableException {
         Payload payload = Payload.of(response);
         if (execute.replyTo().path().address().hasLocalScope()) {
-            payload = format.local(response);
+            payload = PayloadFormat.get(serialization.system()).local(response);
         } else {
             payload = payload.encode(serialization);
             Optional<String> tooLarge = channel.whyTooLarge("response", payload.encodedSize());

@@ -119,7 +119,7 @@ public final class PayloadChannel implements Extension {
         this.largeLimits = new Outlet.Limits(
                 isRemote ? config.getInt(ARTERY + "advanced.outbound-large-message-queue-size") / 2 : 1, LARGE_BYTES);
         this.lanes = isRemote ? config.getInt(ARTERY + "advanced.outbound-lanes") : 1;
-        this.longestInPieces = PayloadFormat.get(typed).maxSize();
+        this.longestInPieces = PayloadFormat.maxSize(config);
         this.transfers = new OutgoingTransfers((int) Math.min(PIECE, longest), this::sendStep);
         this.largeMessages = typed.systemActorOf(
                 LargeMessages.create(

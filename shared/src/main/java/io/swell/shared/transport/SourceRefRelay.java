@@ -54,7 +54,7 @@ final class SourceRefRelay implements StreamReader.Format<Object> {
     static void start(ActorSystem<?> system, PayloadChannel channel) {
         SourceRefRelay relay = new SourceRefRelay(system, channel);
         system.systemActorOf(Behaviors.receive(relay::serve), NAME, Props.empty());
-        PayloadFormat.get(system).receiveSourceRefs(relay::arrived);
+        PayloadFormat.receiveSourceRefs(system, relay::arrived);
     }
 
     private Behavior<Execute> serve(ActorContext<Execute> context, Execute request) {

@@ -112,6 +112,15 @@ public final class PayloadFormat implements Extension {
         }
     }
 
+    /** Apart from the format, so that setting it creates none. */
+    private static final class ArrivingRefs {
+        volatile UnaryOperator<SourceRef<?>> replace = UnaryOperator.identity();
+
+        static ArrivingRefs of(ClassicActorSystemProvider system) {
+            return LastingNode.get(system).keep(ArrivingRefs.class, ArrivingRefs::new);
+        }
+    }
+
     private volatile ExtendedActorSystem system;
     private volatile Serialization serialization;
     private final KnownClasses known;
@@ -125,7 +134,6 @@ public final class PayloadFormat implements Extension {
     private final boolean copiesLocalValues;
     private final DeclaredType any;
     private final DeclaredType text;
-    private volatile UnaryOperator<SourceRef<?>> arrivingRefs = UnaryOperator.identity();
 
     private PayloadFormat(ExtendedActorSystem system) {
         ClassLoader loader = system.dynamicAccess().classLoader();
@@ -148,13 +156,7 @@ public final class PayloadFormat implements Extension {
                 .forEach(classes::add);
         mapper.registerModule(new SimpleModule("swell-source-refs").addDeserializer(SourceRef.class, new SourceRefs()));
         Config config = system.settings().config();
-        this.maxSize = (int) Math.min(
-                1 << 30,
-                Stream.of(MAX_SIZE, LARGE_FRAME)
-                        .filter(config::hasPath)
-                        .mapToLong(config::getBytes)
-                        .max()
-                        .orElse(Long.MAX_VALUE));
+        this.maxSize = maxSize(config);
         this.codecs = new ValueCodecs(mapper, known, maxSize);
         codecs.registerModulesOf(loader);
         this.ofObject = codecs.of(Object.class);
@@ -174,6 +176,17 @@ public final class PayloadFormat implements Extension {
     /** Of an encoded request or response, in bytes. What fits into one frame is always allowed. */
     public int maxSize() {
         return maxSize;
+    }
+
+    /** The same without a format, which a node with only servers never creates. */
+    public static int maxSize(Config config) {
+        return (int) Math.min(
+                1 << 30,
+                Stream.of(MAX_SIZE, LARGE_FRAME)
+                        .filter(config::hasPath)
+                        .mapToLong(config::getBytes)
+                        .max()
+                        .orElse(Long.MAX_VALUE));
     }
 
     public ValueCodecs codecs() {
@@ -202,8 +215,8 @@ public final class PayloadFormat implements Extension {
     }
 
     /** Sets what replaces each {@link SourceRef} that is decoded. */
-    public void receiveSourceRefs(UnaryOperator<SourceRef<?>> replace) {
-        arrivingRefs = replace;
+    public static void receiveSourceRefs(ClassicActorSystemProvider system, UnaryOperator<SourceRef<?>> replace) {
+        ArrivingRefs.of(system).replace = replace;
     }
 
     /** Allows only the names of classes that this process knows, where annotations ask for names. */
@@ -342,7 +355,9 @@ public final class PayloadFormat implements Extension {
             Object value = serialization
                     .deserialize(encoded.bytes(), encoded.serializerId(), encoded.manifest())
                     .get();
-            return value instanceof SourceRef<?> ref ? arrivingRefs.apply(ref) : value;
+            return value instanceof SourceRef<?> ref
+                    ? ArrivingRefs.of(system).replace.apply(ref)
+                    : value;
         });
     }
 
@@ -447,7 +462,9 @@ public final class PayloadFormat implements Extension {
 
         @Override
         public SourceRef<?> deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-            return arrivingRefs.apply(StreamRefResolver.get(system).resolveSourceRef(parser.getText()));
+            return ArrivingRefs.of(system)
+                    .replace
+                    .apply(StreamRefResolver.get(system).resolveSourceRef(parser.getText()));
         }
     }
 
