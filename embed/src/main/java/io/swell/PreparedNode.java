@@ -32,6 +32,10 @@ public final class PreparedNode implements AutoCloseable {
         this.config = config;
         this.settings = settings;
         this.metrics = NodeMetrics.beforeStart(registries);
+        metrics.declare(settings.deployments());
+        if (!needsStart()) {
+            metrics.measureAlone(settings.deployments());
+        }
         this.servers =
                 new Servers(config, settings, new Servers.BeforeStart(metrics::answered, builder::isProgramReady));
     }

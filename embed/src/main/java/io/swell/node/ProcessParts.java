@@ -161,6 +161,7 @@ public final class ProcessParts implements HandleRegistry {
         this.handlers = handlers;
         this.services = LastingNode.get(system).keep(KnownServices.class, () -> new KnownServices(handlers));
         this.metrics = NodeMetrics.get(system);
+        metrics.declare(settings.deployments());
         this.handleProps = HandleThreads.register(system);
         UniqueAddress self = Cluster.get(system).selfMember().uniqueAddress();
         ProcessId process = ProcessId.of(self.address().toString(), self.longUid());

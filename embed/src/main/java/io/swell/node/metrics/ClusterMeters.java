@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +57,12 @@ final class ClusterMeters {
                     .wanted());
 
     /** A gauge of each deployment for which it is a number. */
-    private record DeploymentFigure(String name, String description, ToDoubleFunction<OfDeployment> value) {}
+    record DeploymentFigure(String name, String description, ToDoubleFunction<OfDeployment> value) {}
+
+    static final DeploymentFigure LATE_ALLOWED = new DeploymentFigure(
+            "swell.requests.late.allowed.ratio",
+            "Share of requests that may wait longer than slo.wait.",
+            deployment -> deployment.promised().orElse(Double.NaN));
 
     private static final List<DeploymentFigure> DEPLOYMENT_FIGURES = List.of(
             new DeploymentFigure("swell.requests.waiting", "Requests that wait for a replica.", OfDeployment::waiting),
@@ -105,10 +111,7 @@ final class ClusterMeters {
                     "swell.jobs.stalled",
                     "1 if jobs of a worker do not move or its backlog cannot be read, else 0.",
                     ClusterMeters::stalled),
-            new DeploymentFigure(
-                    "swell.requests.late.allowed.ratio",
-                    "Share of requests that may wait longer than slo.wait.",
-                    deployment -> deployment.promised().orElse(Double.NaN)),
+            LATE_ALLOWED,
             ofVerdict(
                     "swell.verdict.measured.seconds",
                     "Time that the verdict covers, 30 days at most.",
@@ -142,6 +145,7 @@ final class ClusterMeters {
                     VerdictTotals::hpaLate));
 
     private final MeterRegistry registry;
+    private final Predicate<String> isServer;
     private final List<Gauge> gauges = new ArrayList<>();
     private final Map<DeploymentFigure, MultiGauge> byDeployment = new LinkedHashMap<>();
     private final MultiGauge reportAges;
@@ -155,7 +159,8 @@ final class ClusterMeters {
     private volatile Map<String, OfDeployment> deployments = Map.of();
     private volatile Map<String, Double> ages = Map.of();
 
-    ClusterMeters(MeterRegistry registry) {
+    ClusterMeters(MeterRegistry registry, Predicate<String> isServer) {
+        this.isServer = isServer;
         this.registry = registry;
         for (DeploymentFigure figure : DEPLOYMENT_FIGURES) {
             byDeployment.put(
@@ -195,7 +200,6 @@ final class ClusterMeters {
             if (metrics.pools().isEmpty()) {
                 register(NODES_WANTED);
             }
-            registerDecisions();
         }
         Map<String, OfDeployment> named = new HashMap<>();
         metrics.deployments().forEach(each -> named.put(each.deployment().name(), each));
@@ -208,6 +212,7 @@ final class ClusterMeters {
         deployments = named;
         ages = reported;
         showRows();
+        registerDecisions();
         count(metrics);
         pools.show(metrics.term(), metrics.pools().map(NodesStatus::pools).orElse(List.of()));
     }
@@ -275,9 +280,15 @@ final class ClusterMeters {
         });
     }
 
-    /** All at 0: a rate is known only for counters that were there before they rose. */
+    /**
+     * At 0, since a rate is known only for counters that were there before they rose. Servers never have most reasons, and their
+     * registry may bill each series, so they get the rare ones when those occur.
+     */
     private void registerDecisions() {
-        for (DecisionReason reason : DecisionReason.values()) {
+        List<DecisionReason> expected = deployments.keySet().stream().allMatch(isServer)
+                ? List.of(DecisionReason.AS_WANTED)
+                : List.of(DecisionReason.values());
+        for (DecisionReason reason : expected) {
             decisions(new Cause(reason, true));
             decisions(new Cause(reason, false));
         }

@@ -19,6 +19,7 @@ import io.swell.handle.reports.ControllerAbsence;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.node.Joining;
 import io.swell.replica.host.ReplicaListener;
+import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.ServerDeployments;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,12 +66,16 @@ public final class NodeMetrics implements Extension {
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(8);
 
     private final CompositeMeterRegistry registries = new CompositeMeterRegistry();
-    private final RequestMeters requests = new RequestMeters(registries);
+    private final Set<String> servers = ConcurrentHashMap.newKeySet();
+    private final RequestMeters requests = new RequestMeters(registries, servers::contains);
     private final ReplicaMeters replicas = new ReplicaMeters(registries, System::nanoTime);
-    private final ClusterMeters cluster = new ClusterMeters(registries);
+    private final ClusterMeters cluster = new ClusterMeters(registries, servers::contains);
 
     /** Passes on the meters that end with one actor system. All others go on counting when the node rejoins. */
     private final CompositeMeterRegistry ofSystem = new CompositeMeterRegistry().add(registries);
+
+    /** The same for those that end when the first system starts. */
+    private final CompositeMeterRegistry withoutSystem = new CompositeMeterRegistry().add(registries);
 
     /** Null until the node starts. */
     private volatile @Nullable ActorSystem<?> current;
@@ -91,12 +97,33 @@ public final class NodeMetrics implements Extension {
         return metrics;
     }
 
+    /** The servers among these get no series for what only happens to calls. */
+    public void declare(List<DeploymentConfig> deployments) {
+        deployments.stream()
+                .filter(DeploymentConfig::isServer)
+                .forEach(server -> servers.add(server.id().name()));
+    }
+
+    /** For a node that does not start: the gauges that the board and the alert for late requests need. */
+    public void measureAlone(List<DeploymentConfig> deployments) {
+        count(() -> showNode(withoutSystem, true));
+        deployments.stream()
+                .filter(each -> each.autoscaling().sloWait().isPresent())
+                .forEach(each -> count(() -> Gauge.builder(
+                                ClusterMeters.LATE_ALLOWED.name(),
+                                each.autoscaling().slo()::violations)
+                        .description(ClusterMeters.LATE_ALLOWED.description())
+                        .tag("deployment", each.id().name())
+                        .register(withoutSystem)));
+    }
+
     private ActorSystem<?> system() {
         return Objects.requireNonNull(current, "the node has not started");
     }
 
     private NodeMetrics startIn(ActorSystem<?> next) {
         if (current == null) {
+            withoutSystem.clear();
             LastingNode.get(next).ended().thenRun(this::clear);
         }
         current = next;
@@ -121,6 +148,7 @@ public final class NodeMetrics implements Extension {
     /** A program's registry may outlive the node, and must not keep its last values. */
     public void clear() {
         isCounting = false;
+        withoutSystem.clear();
         registries.clear();
     }
 
@@ -135,20 +163,22 @@ public final class NodeMetrics implements Extension {
             registries.add(registry);
         }
         isCounting = true;
-        count(() -> Gauge.builder("swell.up", () -> 1)
-                .description("1 on every node, so that a cluster without a controller is seen.")
-                .register(registries));
-        count(() -> Gauge.builder(
-                        "swell.standalone",
-                        () -> isStandalone(system().settings().config()) ? 1 : 0)
-                .description("1 on a node that only measures its own servers, and joins no other node.")
-                .register(registries));
+        count(() -> showNode(registries, isStandalone(system().settings().config())));
         count(() -> Gauge.builder(
                         "swell.controller.absent",
                         () -> ControllerAbsence.get(system()).length().toSeconds())
                 .baseUnit("seconds")
                 .description("For how long no controller has answered this node; 0 while one does.")
                 .register(registries));
+    }
+
+    private static void showNode(MeterRegistry registry, boolean isStandalone) {
+        Gauge.builder("swell.up", () -> 1)
+                .description("1 on every node, so that a cluster without a controller is seen.")
+                .register(registry);
+        Gauge.builder("swell.standalone", () -> isStandalone ? 1 : 0)
+                .description("1 on a node that only measures its own servers, and joins no other node.")
+                .register(registry);
     }
 
     private static boolean isStandalone(Config node) {

@@ -9,14 +9,13 @@ import io.swell.handle.RequestFailure.Kind;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.RequestOutcome;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Requests of this process's callers, by deployment. Counted by the threads of its handles. */
@@ -33,57 +32,48 @@ final class RequestMeters {
             "stream.failures", "Streams that failed after their call had completed.",
             "outliers", "Times that a replica began to get fewer calls.");
 
-    /**
-     * The metrics of one deployment. All outcomes are registered at the first request, so that the first failure shows
-     * as a rise.
-     */
-    private record Meters(
-            Counter completed,
-            Map<Kind, Counter> failed,
-            Map<CallEvent, Counter> events,
-            Counter late,
-            Counter unexplained,
-            Timer waits,
-            Timer durations,
-            AtomicBoolean isUsed) {
+    private static final List<Kind> FAILURES_OF_SERVERS = List.of(Kind.QUEUE_FULL, Kind.HANDLER_FAILED);
 
-        static Meters of(String deployment, MeterRegistry registry) {
-            Map<Kind, Counter> failed = new EnumMap<>(Kind.class);
-            for (Kind kind : Kind.values()) {
-                failed.put(kind, requests(deployment, kind.name().toLowerCase(Locale.ROOT), registry));
+    /** The metrics of one deployment. All that can happen to it is registered at once, so that the first failure shows as a rise. */
+    private final class Meters {
+        final String deployment;
+        final Map<Kind, Counter> failed = new ConcurrentHashMap<>();
+        final Map<CallEvent, Counter> events = new ConcurrentHashMap<>();
+        final Counter completed;
+        final Counter late;
+        final Counter unexplained;
+        final Timer waits;
+        final Timer durations;
+        final AtomicBoolean isUsed = new AtomicBoolean();
+
+        Meters(String deployment) {
+            this.deployment = deployment;
+            this.completed = requests("completed");
+            this.late = Counter.builder("swell.requests.late")
+                    .description("Requests that waited longer than slo.wait.")
+                    .tag("deployment", deployment)
+                    .register(registry);
+            this.unexplained = Counter.builder("swell.requests.unexplained")
+                    .description("Requests that took much longer than usual, which no known wait explains.")
+                    .tag("deployment", deployment)
+                    .register(registry);
+            this.waits = Buckets.timer(
+                            "swell.request.wait",
+                            "How long requests waited for a slot and for a CPU, or until they were given up.",
+                            deployment)
+                    .register(registry);
+            this.durations = Buckets.timer(
+                            "swell.request.duration",
+                            "How long callers waited for their answer or failure.",
+                            deployment)
+                    .register(registry);
+
+            if (isServer.test(deployment)) {
+                FAILURES_OF_SERVERS.forEach(this::of);
+            } else {
+                List.of(Kind.values()).forEach(this::of);
+                List.of(CallEvent.values()).forEach(this::of);
             }
-            Map<CallEvent, Counter> events = new EnumMap<>(CallEvent.class);
-            for (CallEvent event : CallEvent.values()) {
-                events.put(
-                        event,
-                        Counter.builder("swell." + event.kind())
-                                .description(EVENTS.get(event.kind()))
-                                .tags("deployment", deployment, "reason", event.reason())
-                                .register(registry));
-            }
-            return new Meters(
-                    requests(deployment, "completed", registry),
-                    failed,
-                    events,
-                    Counter.builder("swell.requests.late")
-                            .description("Requests that waited longer than slo.wait.")
-                            .tag("deployment", deployment)
-                            .register(registry),
-                    Counter.builder("swell.requests.unexplained")
-                            .description("Requests that took much longer than usual, which no known wait explains.")
-                            .tag("deployment", deployment)
-                            .register(registry),
-                    Buckets.timer(
-                                    "swell.request.wait",
-                                    "How long requests waited for a slot and for a CPU, or until they were given up.",
-                                    deployment)
-                            .register(registry),
-                    Buckets.timer(
-                                    "swell.request.duration",
-                                    "How long callers waited for their answer or failure.",
-                                    deployment)
-                            .register(registry),
-                    new AtomicBoolean());
         }
 
         Stream<Meter> all() {
@@ -93,12 +83,21 @@ final class RequestMeters {
         }
 
         Counter of(RequestOutcome outcome) {
-            return outcome instanceof RequestOutcome.Failure failure
-                    ? Objects.requireNonNull(failed.get(Kind.of(failure)))
-                    : completed;
+            return outcome instanceof RequestOutcome.Failure failure ? of(Kind.of(failure)) : completed;
         }
 
-        private static Counter requests(String deployment, String outcome, MeterRegistry registry) {
+        Counter of(Kind failure) {
+            return failed.computeIfAbsent(failure, kind -> requests(kind.name().toLowerCase(Locale.ROOT)));
+        }
+
+        Counter of(CallEvent happened) {
+            return events.computeIfAbsent(happened, event -> Counter.builder("swell." + event.kind())
+                    .description(EVENTS.get(event.kind()))
+                    .tags("deployment", deployment, "reason", event.reason())
+                    .register(registry));
+        }
+
+        private Counter requests(String outcome) {
             return Counter.builder("swell.requests")
                     .description("Requests whose callers were answered.")
                     .tags("deployment", deployment, "outcome", outcome)
@@ -106,35 +105,37 @@ final class RequestMeters {
         }
     }
 
+    private final Predicate<String> isServer;
     private final MeterRegistry registry;
     private final Map<String, Meters> byDeployment = new ConcurrentHashMap<>();
 
-    RequestMeters(MeterRegistry registry) {
+    RequestMeters(MeterRegistry registry, Predicate<String> isServer) {
+        this.isServer = isServer;
         this.registry = registry;
     }
 
     void answered(AnsweredRequest request) {
         Meters meters = byDeployment.computeIfAbsent(
-                request.isDeployed() ? request.deployment().name() : UNKNOWN, name -> Meters.of(name, registry));
-        if (!meters.isUsed().get()) { // written seldom, since many threads read it
-            meters.isUsed().set(true);
+                request.isDeployed() ? request.deployment().name() : UNKNOWN, Meters::new);
+        if (!meters.isUsed.get()) { // written seldom, since many threads read it
+            meters.isUsed.set(true);
         }
         meters.of(request.outcome()).increment();
         if (request.isLate()) {
-            meters.late().increment();
+            meters.late.increment();
         } else if (request.isUnexplained()) {
-            meters.unexplained().increment();
+            meters.unexplained.increment();
         }
         if (request.tookNanos() > 0) { // refused requests would make waits look short
-            meters.waits().record(request.waitedNanos(), TimeUnit.NANOSECONDS);
-            meters.durations().record(request.tookNanos(), TimeUnit.NANOSECONDS);
+            meters.waits.record(request.waitedNanos(), TimeUnit.NANOSECONDS);
+            meters.durations.record(request.tookNanos(), TimeUnit.NANOSECONDS);
         }
     }
 
     void happened(DeploymentId deployment, CallEvent event) {
-        Meters meters = byDeployment.computeIfAbsent(deployment.name(), name -> Meters.of(name, registry));
-        meters.isUsed().set(true); // a node that only runs replicas answers no caller
-        Objects.requireNonNull(meters.events().get(event)).increment();
+        Meters meters = byDeployment.computeIfAbsent(deployment.name(), Meters::new);
+        meters.isUsed.set(true); // a node that only runs replicas answers no caller
+        meters.of(event).increment();
     }
 
     List<DeploymentId> deployments() {
@@ -155,7 +156,7 @@ final class RequestMeters {
     /** Removes the metrics of deployments without requests since the last call. */
     void forgetUnused() {
         byDeployment.values().removeIf(meters -> {
-            boolean isUnused = !meters.isUsed().getAndSet(false);
+            boolean isUnused = !meters.isUsed.getAndSet(false);
             if (isUnused) {
                 meters.all().forEach(registry::remove);
             }

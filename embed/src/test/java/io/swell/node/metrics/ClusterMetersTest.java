@@ -2,6 +2,7 @@ package io.swell.node.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.swell.controller.decision.DecisionReason;
 import io.swell.controller.decision.QueueLimits;
@@ -29,7 +30,34 @@ class ClusterMetersTest {
     private static final Cause COLD_START = new Cause(DecisionReason.COLD_START, true);
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final ClusterMeters meters = new ClusterMeters(registry);
+    private final ClusterMeters meters = new ClusterMeters(registry, "shop"::equals);
+
+    @Test
+    void serversGetTheCounterOfARareDecisionWhenItOccurs() {
+        meters.show(metrics(1, 0, "shop"));
+        assertThat(registry.get("swell.decisions").counters()).hasSize(2);
+
+        meters.show(metrics(1, 3, "shop"));
+        assertThat(decisions()).isEqualTo(3);
+
+        meters.show(metrics(1, 3, "shop", "echo"));
+        assertThat(registry.get("swell.decisions").counters()).hasSize(2 * DecisionReason.values().length);
+    }
+
+    @Test
+    void aNodeThatIsGoneLeavesNoSeriesInARegistryWithCommonTags() {
+        registry.config().commonTags("application", "shop");
+        var nested = new ClusterMeters(
+                new CompositeMeterRegistry().add(new CompositeMeterRegistry().add(registry)), "shop"::equals);
+        ClusterMetrics before = metrics(1, 0, "shop");
+        nested.show(before);
+        assertThat(registry.find("swell.report.age").gauges()).hasSize(1);
+
+        nested.show(new ClusterMetrics(
+                before.term(), 0, before.nodes(), before.deployments(), List.of(), Map.of(), Optional.empty()));
+
+        assertThat(registry.find("swell.report.age").gauges()).isEmpty();
+    }
 
     @Test
     void showsTheLatestTargetsDeploymentsAndReportAges() {

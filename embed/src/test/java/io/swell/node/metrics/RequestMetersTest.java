@@ -15,7 +15,18 @@ import org.junit.jupiter.api.Test;
 class RequestMetersTest {
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final RequestMeters meters = new RequestMeters(registry);
+    private final RequestMeters meters = new RequestMeters(registry, "shop"::equals);
+
+    @Test
+    void aServerHasOnlyTheCountersOfWhatCanHappenToIt() {
+        call("shop");
+
+        assertThat(registry.get("swell.requests").counters())
+                .extracting(counter -> counter.getId().getTag("outcome"))
+                .containsExactlyInAnyOrder("completed", "handler_failed", "queue_full");
+        assertThat(registry.getMeters())
+                .allMatch(meter -> meter.getId().getName().startsWith("swell.request"));
+    }
 
     @Test
     void removesTheMetersOfADeploymentThatIsNoLongerCalled() {
