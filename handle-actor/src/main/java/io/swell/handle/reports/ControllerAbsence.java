@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,9 +39,9 @@ public final class ControllerAbsence implements Extension {
     };
 
     private final InstantSource clock;
+    private final CompletableFuture<Void> firstAnswer = new CompletableFuture<>();
     private @Nullable Instant firstUnanswered;
     private int unanswered;
-    private boolean hasHadController;
     private boolean hasWarned;
 
     ControllerAbsence(InstantSource clock) {
@@ -55,7 +57,7 @@ public final class ControllerAbsence implements Extension {
             firstUnanswered = clock.instant();
         }
         // A node that has never had a controller says why in other warnings.
-        if (hasHadController && !hasWarned && length().compareTo(WARN_AFTER) >= 0) {
+        if (firstAnswer.isDone() && !hasWarned && length().compareTo(WARN_AFTER) >= 0) {
             hasWarned = true;
             LOG.warn(
                     "No controller answers; {}. Start a node with the role controller. since={}",
@@ -69,8 +71,13 @@ public final class ControllerAbsence implements Extension {
             LOG.info("A controller answers again. secondsWithout={}", length().toSeconds());
         }
         unanswered = 0;
-        hasHadController = true;
+        firstAnswer.complete(null);
         hasWarned = false;
+    }
+
+    /** Completes when a controller has a report of this node, on a thread that must not block. */
+    public CompletionStage<Void> firstAnswer() {
+        return firstAnswer;
     }
 
     /** Empty while a controller answers. */

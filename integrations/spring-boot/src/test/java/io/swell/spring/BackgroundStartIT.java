@@ -28,6 +28,7 @@ import org.springframework.boot.autoconfigure.web.servlet.DispatcherServletAutoC
 import org.springframework.boot.autoconfigure.web.servlet.ServletWebServerFactoryAutoConfiguration;
 import org.springframework.boot.autoconfigure.web.servlet.WebMvcAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -35,7 +36,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A web application with the manual's two settings serves before its node has started. */
+/** A web application with the manual's two settings can serve before its node has started. */
 @ExtendWith(OutputCaptureExtension.class)
 class BackgroundStartIT {
 
@@ -65,6 +66,7 @@ class BackgroundStartIT {
     private final MeterRegistry meters = new SimpleMeterRegistry();
     private final CompletableFuture<Thread> starter = new CompletableFuture<>();
     private final CompletableFuture<Void> mayStart = new CompletableFuture<>();
+    private final CompletableFuture<ConfigurableApplicationContext> created = new CompletableFuture<>();
     private final Properties ofBuild = (Properties) System.getProperties().clone();
 
     /** With these, the node would start first. */
@@ -96,7 +98,9 @@ class BackgroundStartIT {
                         "spring.main.banner-mode=off",
                         "logging.level.root=warn",
                         "server.address=127.0.0.1",
-                        "server.port=0")
+                        "server.port=0",
+                        "swell.spring.start-node=in-background")
+                .initializers(created::complete)
                 .initializers(context -> context.getBeanFactory().registerSingleton("holdsStart", holdsStart))
                 .run(arguments);
     }
@@ -164,6 +168,27 @@ class BackgroundStartIT {
     }
 
     @Test
+    void withAutoItIsAliveWhileItsNodeStartsAndThenReadyEvenWithoutAController() {
+        Thread main = new Thread(() -> run("--swell.spring.start-node=auto", "--akka.cluster.roles=handle,replica"));
+        main.start();
+        assertThat(starter).succeedsWithin(PATIENCE);
+        try (var shop = created.join()) {
+            ApplicationAvailability states = shop.getBean(ApplicationAvailability.class);
+            try {
+                await().atMost(PATIENCE)
+                        .until(() -> states.getLivenessState() == LivenessState.CORRECT
+                                && main.getState() != Thread.State.RUNNABLE);
+                assertThat(states.getReadinessState()).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
+            } finally {
+                mayStart.complete(null);
+            }
+
+            await().atMost(PATIENCE).until(() -> !main.isAlive());
+            assertServesAndCounts(shop);
+        }
+    }
+
+    @Test
     void aNodeThatIsStillStartingEndsWithItsContext() {
         var shop = run();
         assertThat(starter).succeedsWithin(PATIENCE);
@@ -193,6 +218,12 @@ class BackgroundStartIT {
         mayStart.complete(null);
         try (var shop = run("--swell.spring.start-node=if-needed")) {
             assertServesAndCounts(shop);
+            assertThat(meters.get("swell.standalone").gauge().value()).isOne();
+            assertThat(meters.get("swell.requests.late.allowed.ratio")
+                            .tag("deployment", "shop")
+                            .gauge()
+                            .value())
+                    .isPositive();
         }
         assertThat(starter).isNotDone();
         assertThat(meters.getMeters()).isEmpty();
@@ -205,7 +236,7 @@ class BackgroundStartIT {
     @Test
     void wrongSettingsStillStopTheApplication() throws Exception {
         mayStart.complete(null);
-        assertRefused("swell.spring.start-node=later", "must be first, in-background or if-needed");
+        assertRefused("swell.spring.start-node=later", "must be auto, first, in-background or if-needed");
         assertRefused("swell.deployments.shop.autoscaling.max-replica=3", "nearest: max-replicas");
         assertRefused("akka.remote.artery.transport=pigeon", "pigeon");
         assertRefused("akka.cluster.seed-nodes=nowhere", "must have addresses such as");

@@ -22,9 +22,15 @@ class PublicApiTest {
     /** The name of the method or constructor below a Javadoc comment that has the tag {@code @hidden}. */
     private static final Pattern HIDDEN = Pattern.compile("(?s)\\* @hidden\\b.*?\\*/.*?(?<![@\\w])(\\w+)\\(");
 
-    /** To tell whether a run needs a node, to end it within a shutdown hook, and to add HikariCP's waits to a call. */
-    private static final Set<String> INTERNAL =
-            Set.of("SwellSettings", "ManagementSettings", "Joining", "SystemEnd", "CallWaits");
+    /** To tell whether a run needs a node and when that has joined, to end it within a shutdown hook, and to add HikariCP's waits to a call. */
+    private static final Set<String> INTERNAL = Set.of(
+            "SwellSettings",
+            "ManagementSettings",
+            "WebStarter",
+            "Joining",
+            "ControllerAbsence",
+            "SystemEnd",
+            "CallWaits");
 
     private final JavaClasses starter = new ClassFileImporter()
             .importUrl(

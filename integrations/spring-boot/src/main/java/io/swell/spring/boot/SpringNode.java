@@ -51,7 +51,8 @@ import org.springframework.context.event.ContextRefreshedEvent;
 /**
  * The node of an application context. It starts when it is created, so that beans can inject clients; its replicas start and drain
  * with the context's lifecycle. Without a {@link NodeNeed}, it starts only if the application asks for it or for a client. A node
- * that only serves is just {@linkplain PreparedNode prepared}, and starts in the background once the servers listen.
+ * that only serves is just {@linkplain PreparedNode prepared}, and starts in the background once the servers listen,
+ * during a {@link ReadinessDelay}.
  */
 final class SpringNode
         implements SmartLifecycle, DisposableBean, ServerLoads, ApplicationListener<ApplicationContextEvent> {
@@ -81,6 +82,7 @@ final class SpringNode
     private final NodeBuilder node;
     private final Optional<PreparedNode> prepared;
     private final NodeStart when;
+    private final ReadinessDelay readiness = new ReadinessDelay();
     private final List<String> deploymentNames;
     private volatile @Nullable Started started;
     private volatile Optional<NodeAvailability> availability = Optional.empty();
@@ -182,7 +184,9 @@ final class SpringNode
             whyNotStarted.ifPresent(why -> {
                 throw new IllegalStateException(why);
             });
+            long beganNanos = System.nanoTime();
             Swell swell = start.get();
+            readiness.nodeStarted(swell, System.nanoTime() - beganNanos);
             present = new Started(swell, new DeploymentStates(swell, deploymentNames));
             started = present;
             if (isRunning) {
@@ -204,6 +208,7 @@ final class SpringNode
                             "Swell's node could not start, so the application serves without it until its next start. With"
                                     + " swell.spring.start-node = first, this would stop the application.",
                             failure.getCause());
+                    readiness.end();
                     return null;
                 });
     }
@@ -281,11 +286,24 @@ final class SpringNode
     @Override
     public void onApplicationEvent(ApplicationContextEvent event) {
         if (event instanceof ContextRefreshedEvent && isOwn(event)) {
-            prepared.filter(waiting -> when == NodeStart.IN_BACKGROUND || waiting.needsStart())
-                    .ifPresent(this::startInBackground);
+            prepared.filter(this::isToStart).ifPresent(this::startInBackground);
+            if (delaysReadiness()) {
+                ((ConfigurableApplicationContext) event.getApplicationContext()).addApplicationListener(readiness);
+            }
         } else if (event instanceof ContextClosedEvent && isOwn(event)) {
             beginClosing();
         }
+    }
+
+    private boolean isToStart(PreparedNode waiting) {
+        return waiting.needsStart()
+                || when == NodeStart.IN_BACKGROUND
+                || (when == NodeStart.AUTO && !WebStarter.isPresent());
+    }
+
+    /** A node that has started first may still have to join. */
+    private boolean delaysReadiness() {
+        return when == NodeStart.AUTO && prepared.map(this::isToStart).orElse(hasNode() && WebStarter.isPresent());
     }
 
     private boolean isOwn(ApplicationContextEvent event) {
@@ -294,6 +312,7 @@ final class SpringNode
 
     /** Comes before the web server stops, which on a node of a pool must go on until callers have another node. */
     private void beginClosing() {
+        readiness.end();
         backgroundStart.join();
         listeners.close();
         if (hasNode() && !SystemEnd.hasCome(swell().currentSystem())) {

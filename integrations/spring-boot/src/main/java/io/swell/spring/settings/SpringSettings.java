@@ -53,6 +53,7 @@ public record SpringSettings(
 
     /** When a node starts whose deployments are all servers. */
     public enum NodeStart {
+        AUTO,
         FIRST,
         IN_BACKGROUND,
         IF_NEEDED
@@ -168,7 +169,7 @@ public record SpringSettings(
         NodeStart nodeStart(String key) {
             return read(
                     key,
-                    "must be first, in-background or if-needed",
+                    "must be auto, first, in-background or if-needed",
                     () -> NodeStart.valueOf(
                             root.getString(SECTION + key).replace('-', '_').toUpperCase(Locale.ROOT)),
                     NodeStart.FIRST);
