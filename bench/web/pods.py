@@ -31,13 +31,13 @@ def free_port():
         return server.getsockname()[1]
 
 
-async def ask(port, path, method="GET"):
+async def ask(port, path, method="GET", host="127.0.0.1"):
     """The body, or None after any failure."""
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):
-            reader, writer = await asyncio.open_connection("127.0.0.1", port)
+            reader, writer = await asyncio.open_connection(host, port)
             try:
-                writer.write(f"{method} {path} HTTP/1.0\r\nHost: 127.0.0.1:{port}\r\nContent-Length: 0\r\n\r\n".encode())
+                writer.write(f"{method} {path} HTTP/1.0\r\nHost: {host}:{port}\r\nContent-Length: 0\r\n\r\n".encode())
                 head, _, body = (await reader.read()).partition(b"\r\n\r\n")
             finally:
                 writer.close()
@@ -47,26 +47,20 @@ async def ask(port, path, method="GET"):
 
 
 class Pod:
-    """A JVM that sees one processor. It may use all of that until it is ready, and then `limit`."""
+    """A JVM that sees one processor. It may use `start_limit` of that until it is ready, and then `limit`."""
 
-    def __init__(self, limit):
-        self.limit, self.is_ready = limit, False
-        self.port, self.cluster, self.management = free_port(), free_port(), free_port()
+    def __init__(self, command, limit, start_limit=1, host="127.0.0.1", environment=None):
+        self.limit, self.is_ready, self.host, self.port = limit, False, host, free_port()
         own = re.search(r"^\d+:(?:\w+,)*cpu(?:,\w+)*:(.*)", Path("/proc/self/cgroup").read_text(), re.M)
         if not own or os.geteuid() != 0:
             sys.exit("CPU limits need root, and the cpu controller of cgroup v1")
         self.group = Path(f"/sys/fs/cgroup/cpu{own[1]}/swell-bench-{self.port}")
         self.group.mkdir()
         (self.group / "cpu.shares").write_text("20480")  # gets its limit on a busy machine too
-        self.set_limit(1)
-        seed = launched[0] if launched else self
+        self.set_limit(start_limit)
         self.process = subprocess.Popen(
-            [COMMAND[0], "-XX:ActiveProcessorCount=1", *COMMAND[1:], f"--server.port={self.port}",
-             f"--akka.remote.artery.canonical.port={self.cluster}", f"--akka.cluster.seed-nodes=akka://swell@127.0.0.1:{seed.cluster}",
-             f"--swell.cluster.state-folder={WORK}/{self.port}", f"--swell.replica-host.resources.cpu={limit}",
-             "--swell.management.enabled=true", f"--swell.management.port={self.management}",
-             "--swell.deployments.shop.autoscaling.max-replicas=5"],
-            stdout=open(f"{WORK}/{self.port}.log", "w"), stderr=subprocess.STDOUT,
+            [command[0], "-XX:ActiveProcessorCount=1", *command[1:], f"--server.address={host}", f"--server.port={self.port}"],
+            env=os.environ | (environment or {}), stdout=open(f"{WORK}/{self.port}.log", "w"), stderr=subprocess.STDOUT,
             preexec_fn=lambda: (self.group / "cgroup.procs").write_text("0"))
         self.threads = {}
         self.start = asyncio.create_task(self.get_ready())
@@ -76,7 +70,7 @@ class Pod:
         (self.group / "cpu.cfs_quota_us").write_text(str(round(100_000 * cpus)))
 
     async def get_ready(self):
-        while await ask(self.port, "/actuator/health/readiness") is None:
+        while await ask(self.port, "/actuator/health/readiness", host=self.host) is None:
             if self.process.poll() is not None:
                 sys.exit(f"a pod has exited; see {WORK}/{self.port}.log")
             await asyncio.sleep(0.5)
@@ -100,6 +94,19 @@ class Pod:
         return used
 
 
+class Member(Pod):
+    """A pod whose seed node is the first."""
+
+    def __init__(self, limit):
+        self.cluster, self.management = free_port(), free_port()
+        seed = launched[0] if launched else self
+        super().__init__(
+            [*COMMAND, f"--akka.remote.artery.canonical.port={self.cluster}", f"--akka.cluster.seed-nodes=akka://swell@127.0.0.1:{seed.cluster}",
+             f"--swell.cluster.state-folder={WORK}/{self.cluster}", f"--swell.replica-host.resources.cpu={limit}",
+             "--swell.management.enabled=true", f"--swell.management.port={self.management}",
+             "--swell.deployments.shop.autoscaling.max-replicas=5"], limit)
+
+
 class Callers:
     """Sends requests to the ready pods in turn, without waiting for answers."""
 
@@ -119,12 +126,12 @@ class Callers:
             call.add_done_callback(self.open.discard)
 
     async def call(self, pod, due):
-        body = await ask(pod.port, "/catalog")
+        body = await ask(pod.port, "/catalog", host=pod.host)
         self.counts.update(ended=1, failed=body is None, late=monotonic() - due > LATE_SECONDS)
 
 
 async def first_pod(limit):
-    pod = Pod(limit)
+    pod = Member(limit)
     await pod.start
     if await ask(pod.port, "/catalog", "POST") is None:
         sys.exit(f"the catalog was not filled; see {WORK}/{pod.port}.log")
@@ -147,7 +154,7 @@ async def warm_up():
 async def steady():
     """Plays the HPA of the manual: every 15 s, it runs the most pods that Swell has wanted within a minute."""
     pods = [await first_pod(SMALL_LIMIT)]
-    pods += [Pod(SMALL_LIMIT) for _ in range(2)]
+    pods += [Member(SMALL_LIMIT) for _ in range(2)]
     await asyncio.gather(*(pod.start for pod in pods))
     callers, wanted = Callers(pods, rate=1), collections.deque(maxlen=4)
 
@@ -158,7 +165,7 @@ async def steady():
             callers.counts.update(unanswered=answer is None)
             wanted.append(json.loads(answer)["nodes"] if answer else len(pods))
             while len(pods) < wanted[-1]:
-                pods.append(Pod(SMALL_LIMIT))
+                pods.append(Member(SMALL_LIMIT))
             while len(pods) > max(wanted) and len(wanted) == wanted.maxlen:
                 pods.pop().stop()
 
@@ -176,10 +183,10 @@ async def steady():
         sys.exit(1)
 
 
-async def main():
+async def play(bench):
     asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, asyncio.current_task().cancel)
     try:
-        await (warm_up() if BENCH == "warm-up" else steady())
+        await bench()
     finally:
         for pod in launched:
             pod.process.kill()
@@ -187,4 +194,5 @@ async def main():
             pod.group.rmdir()
 
 
-asyncio.run(main())
+if __name__ == "__main__":
+    asyncio.run(play(warm_up if BENCH == "warm-up" else steady))

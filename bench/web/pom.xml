@@ -56,5 +56,15 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <id>web</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.swell</groupId>
+          <artifactId>swell-web-spring-boot-starter</artifactId>
+          <version>0.8.0-SNAPSHOT</version>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>
