@@ -14,17 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>io.swell</groupId>
-      <artifactId>swell-spring-boot-starter</artifactId>
-      <version>0.8.0-SNAPSHOT</version>
-    </dependency>
-    <dependency>
-      <groupId>io.swell</groupId>
-      <artifactId>swell-kubernetes</artifactId>
-      <version>0.8.0-SNAPSHOT</version>
-    </dependency>
-    <dependency>
-      <groupId>io.swell</groupId>
-      <artifactId>swell-page</artifactId>
+      <artifactId>swell-web-spring-boot-starter</artifactId>
       <version>0.8.0-SNAPSHOT</version>
     </dependency>
     <dependency>

@@ -12,9 +12,12 @@ WORK = ROOT / "target/comparison"
 LIGHT = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
 BOOT = {"3": "3.5.16", "4": "4.1.0"}
 
-# A setup is a stack, a version of Spring Boot, and optionally what else the application has chosen.
-USUAL = ["mvc-3", "mvc-4", "webflux-3", "webflux-4", "mvc-3-gson"]
-FURTHER = ["mvc-3-cbor", "mvc-4-jetty", "mvc-4-virtual"]
+# A setup is a stack, a version of Spring Boot, and optionally what else the application has chosen. After "web-", it has the web starter.
+USUAL = ["mvc-3", "mvc-4", "webflux-3", "webflux-4", "mvc-3-gson", "web-mvc-4-jpa", "web-mvc-3-gson"]
+FURTHER = ["mvc-3-cbor", "mvc-4-jetty", "mvc-4-virtual", "web-mvc-3", "web-webflux-3", "web-webflux-4"]
+
+GENERAL_STARTER = ["io.swell:swell-kubernetes", "io.swell:swell-spring-boot-starter"]
+WEB_STARTER = ["io.swell:swell-web-spring-boot-starter"]
 
 FORMATS = ["*/*", "application/json", "application/cbor", "application/xml", "application/x-jackson-smile", "application/yaml",
            "application/x-ndjson", "text/plain", "text/event-stream", "application/cbor, application/json;q=0.5"]
@@ -23,8 +26,10 @@ FORMATS = ["*/*", "application/json", "application/cbor", "application/xml", "ap
 class Setup:
     def __init__(self, name):
         self.name, self.folder = name, WORK / name
-        self.stack, self.boot, self.choice = (name.split("-") + [""])[:3]
-        self.has_actuator = name != "mvc-3-gson"  # Actuator 3 would bring Jackson
+        self.stack, self.boot, self.choice = (name.removeprefix("web-").split("-") + [""])[:3]
+        self.is_web = name.startswith("web-")
+        self.sides = {"without": [], **({"with": WEB_STARTER, "both": GENERAL_STARTER + WEB_STARTER} if self.is_web else {"with": GENERAL_STARTER})}
+        self.has_actuator = self.choice != "gson"  # Actuator 3 would bring Jackson
 
     def write_pom(self, side, swell_version):
         starter = "org.springframework.boot:spring-boot-starter-"
@@ -32,10 +37,11 @@ class Setup:
                     "webflux3": ["webflux"], "webflux4": ["webflux", "webclient"]}[self.stack + self.boot]
         added, removed = {"jetty": ([starter + "jetty"], [starter + "tomcat"]),
                           "cbor": (["com.fasterxml.jackson.dataformat:jackson-dataformat-cbor"], []),
+                          "jpa": ([starter + "data-jpa", "com.h2database:h2"], []),
                           "gson": (["com.google.code.gson:gson"], [starter + "json"])}.get(self.choice, ([], []))
         added.append(starter + "actuator" if self.has_actuator else "io.micrometer:micrometer-core")
         # First, so that their dependencies take precedence over the application's.
-        swell = [f"{each}:{swell_version}" for each in ("io.swell:swell-kubernetes", "io.swell:swell-spring-boot-starter") if side == "with"]
+        swell = [f"{each}:{swell_version}" for each in self.sides[side]]
         exclusions = "".join(f"<exclusion>{coordinates(each)}</exclusion>" for each in removed)
         dependencies = "".join(f"<dependency>{coordinates(each)}<exclusions>{exclusions}</exclusions></dependency>"
                                for each in swell + [starter + name for name in starters] + added)
@@ -53,7 +59,8 @@ class Setup:
         (self.folder / "Shop.java").write_text(shop.replace("JsonMixin", "JacksonMixin") if self.boot == "4" else shop)
         subprocess.run(["javac", *["-J" + flag for flag in LIGHT], "-parameters", "-proc:none", "-encoding", "UTF-8",
                         "-cp", self.class_path("without"), "-d", self.folder / "classes",
-                        self.folder / "Shop.java", SOURCES / "Facts.java", SOURCES / f"{self.stack.title()}.java"], check=True)
+                        self.folder / "Shop.java", SOURCES / "Facts.java", SOURCES / f"{self.stack.title()}.java",
+                        *([SOURCES / "Ledger.java"] if self.choice == "jpa" else [])], check=True)
         shutil.copy(SOURCES / "application.yaml", self.folder / "classes")
 
     def java(self):
@@ -129,6 +136,7 @@ def requests():
     yield "/customer", "POST", b"{}", {"Content-Type": "application/json", "Expect": "100-continue"}
     for header in ({"Accept-Encoding": "gzip"}, {"If-None-Match": '"1"'}, {"Range": "bytes=1-5"}, {"Origin": "http://other.example"}):
         yield "/text", "GET", None, header
+    yield "/invoice", "POST", None, {}
     yield "/actuator", "GET", None, {}
 
 
@@ -188,6 +196,7 @@ def serve(setup, side, name, *arguments):
         facts = dict(responses(port))
         if name == "with" and not shop.await_line("management listens", 300):
             sys.exit(f"{shop.log()}\n{setup.name} starts no node")
+        assert name != "with" or not setup.is_web or ask(management, "/page/uPlot.js").status == 200, "the live page lacks its library"
         facts["WebSockets"] = collections.Counter(web_socket(port) for _ in range(100))
         if setup.has_actuator:
             facts.update(probes(port, management if name == "with" else None))
@@ -215,6 +224,17 @@ def other_runs(setup, side, name):
             yield f"other run {purpose}", run.exit_code()
 
 
+def check_web_starter(setup):
+    """What only its merged jar can show."""
+    brought = set(setup.class_path("with").split(":")) - set(setup.class_path("without").split(":"))
+    assert not [jar for jar in brought if re.search("jackson|netty", Path(jar).name)], brought
+    with Shop(setup, "with", "measuring") as run:
+        assert run.await_line("STARTED") and "Remoting started" not in run.log(), run.log()
+    for side, arguments, error in (("both", [], "cannot be combined"), ("with", ["--swell.deployments.mail.handler=shop.Mail"], "mail is no server")):
+        with Shop(setup, side, f"{side}-refused", *arguments) as run:
+            assert run.exit_code() == 1 and error in run.log(), run.log()
+
+
 def require_working(plain, setup):
     """Two runs that fail alike would be equal too."""
     assert plain["concurrent async requests"] == {200: 40} and plain["request during SIGTERM"] == b"done"
@@ -224,12 +244,16 @@ def require_working(plain, setup):
     assert (plain.get("other run job", 0), plain.get("other run copy-whose-runner-fails", 7)) == (0, 7)
     assert setup.choice != "virtual" or "virtual thread: true" in str(plain)
     assert setup.choice != "jetty" or "bean jettyServletWebServerFactory" in plain
+    assert setup.choice != "jpa" or "due-after" in str(plain)
     assert setup.choice != "cbor" or "Cbor" in plain["converters of the server"]
 
 
 def allowed(setup, is_on):
     """The patterns in the last column of the manual's table, from the rows that apply."""
-    applies = {"always": True, "Swell is on": is_on, "no Jackson 2": setup.boot == "4" or setup.choice == "gson", "only Gson": setup.choice == "gson"}
+    general = not setup.is_web
+    applies = {"always": True, "Swell is on": is_on, "general starter": general,
+               "general starter, no Jackson 2": general and (setup.boot == "4" or setup.choice == "gson"),
+               "general starter, only Gson": general and setup.choice == "gson"}
     rows = re.findall(r"^\|.*\| (.*) \| (`.*) \|$", (ROOT / "docs/integrate/spring-differences.md").read_text(), re.M)
     return [pattern for when, patterns in rows if applies[when] for pattern in re.findall("`(.*?)`", patterns)]
 
@@ -254,7 +278,7 @@ def main():
     setups = [Setup(name) for name in options.setups]
     for setup in setups:
         shutil.rmtree(setup.folder, ignore_errors=True)
-    modules = "".join(setup.write_pom(side, options.version) for setup in setups for side in ("without", "with"))
+    modules = "".join(setup.write_pom(side, options.version) for setup in setups for side in setup.sides)
     write_pom(WORK, "all", f"<packaging>pom</packaging><modules>{modules}</modules>")
     subprocess.run(["mvn", "-B", "-q", "-T1", "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath", "-Dmdep.outputFile=class-path",
                     *([f"-Dmaven.repo.local={options.repository}"] if options.repository else [])], cwd=WORK, check=True)
@@ -264,9 +288,11 @@ def main():
         plain = serve(setup, "without", "without")
         require_working(plain, setup)
         with_swell = serve(setup, "with", "with")
-        assert "findable module Optionals" in with_swell, "programs rely on the starter for Jackson's module for Optional"
+        if setup.is_web:
+            check_web_starter(setup)
+        assert setup.is_web or "findable module Optionals" in with_swell, "programs rely on the starter for Jackson's module for Optional"
         wrong += compare(setup.name, plain, with_swell, allowed(setup, True))
-        if not setup.choice:
+        if setup.choice in ("", "jpa"):
             as_server = {key: value for key, value in plain.items() if not key.startswith("other run")}
             wrong += compare(setup.name + ", switched off", as_server, serve(setup, "with", "off", "--swell.enabled=false"), allowed(setup, False))
     return 1 if wrong else 0
