@@ -5,7 +5,6 @@ import io.swell.node.health.NodeHealth;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
-import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.running.RequestGauge;
 import io.swell.replica.running.Work;
 import io.swell.shared.protocol.ReplicaCommand;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The replica of a server, which only reserves its node. The node serves with or without it, until it is sealed. The replica runs only
  * once the node is ready, since a roll then removes the node that it replaces.
  */
-final class ServerReplica implements RequestHandler<Object, Object>, Work.Source, HandlerFactories.TakesNoCalls {
+final class ServerReplica implements RequestHandler<Object, Object>, Work.Source {
 
     private static final Duration POLL = Duration.ofMillis(100);
 

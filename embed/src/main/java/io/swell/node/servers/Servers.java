@@ -100,7 +100,8 @@ public final class Servers {
         if (attached == null) {
             LastingNode node = LastingNode.get(system);
             attached = node;
-            replicas.forEach((id, gauge) -> handlers.register(id, replica -> new ServerReplica(() -> has(id), gauge)));
+            replicas.forEach(
+                    (id, gauge) -> handlers.registerServer(id, replica -> new ServerReplica(() -> has(id), gauge)));
             node.ended().thenRun(this::end);
             awaitingNode.forEach(step -> step.accept(node));
         }

@@ -24,9 +24,7 @@ import java.util.stream.Stream;
  */
 public final class HandlerFactories {
 
-    /** Marks a handler that needs no format for values. Creating that format loads some hundred classes. */
-    public interface TakesNoCalls {}
-
+    private final Set<DeploymentId> servers = ConcurrentHashMap.newKeySet();
     private final Map<DeploymentId, RequestHandlerFactory> registered = new ConcurrentHashMap<>();
     private final Map<DeploymentId, Set<HandlerTypes>> typesOfHandles = new ConcurrentHashMap<>();
     private final ClassAdapter adapter;
@@ -76,6 +74,16 @@ public final class HandlerFactories {
     public HandlerFactories register(DeploymentId deployment, RequestHandlerFactory factory) {
         registered.put(deployment, factory);
         return this;
+    }
+
+    /** The same for a server, whose replica runs no user code and gets no calls. */
+    public void registerServer(DeploymentId deployment, RequestHandlerFactory factory) {
+        servers.add(deployment);
+        register(deployment, factory);
+    }
+
+    public boolean isServer(DeploymentId deployment) {
+        return servers.contains(deployment);
     }
 
     /** The deployments that have a registered factory, now and later. */
@@ -160,8 +168,8 @@ public final class HandlerFactories {
      */
     public RequestHandler<?, ?> create(String handlerClass, ReplicaContext context) throws HandlerUnusableException {
         RequestHandler<?, ?> handler = instantiate(handlerClass, context);
-        if (handler instanceof TakesNoCalls) {
-            return handler;
+        if (isServer(context.replica().deployment())) {
+            return handler; // the format would load some hundred classes
         }
         PayloadFormat format = PayloadFormat.get(context.system());
         format.declareParameters(handler.getClass(), RequestHandler.class);

@@ -83,8 +83,10 @@ final class HostGauges {
     }
 
     /** To be called before the replica's code runs. Returns the warm-up that must count its calls. */
-    WarmUp starts(StartReplica order) {
-        memory.ifPresent(it -> it.starts(order.replica(), order.spec().version()));
+    WarmUp starts(StartReplica order, boolean isServer) {
+        if (!isServer) { // what its requests allocate meanwhile would cause a full collection
+            memory.ifPresent(it -> it.starts(order.replica(), order.spec().version()));
+        }
         WarmUp warmUp = warmUps.of(order);
         if (!warmUp.isOver() && !timers.isTimerActive(Tick.CHECK_WARMTH)) {
             timers.startTimerWithFixedDelay(Tick.CHECK_WARMTH, WarmUps.INTERVAL);

@@ -250,7 +250,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             listener.starts(replica, order.spec().gracefulShutdownTimeout());
             formerHosts.startsReplica(process);
             journal.starts(replica, order.spec().version());
-            WarmUp warmUp = gauges.starts(order);
+            WarmUp warmUp = gauges.starts(order, factories.isServer(replica.deployment()));
             RequestGauge gauge = new RequestGauge(order.spec().gracefulShutdownTimeout(), System::nanoTime, nanos -> {
                 warmUp.served(nanos);
                 listener.served(replica.deployment(), nanos);
