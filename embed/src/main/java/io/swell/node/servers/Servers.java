@@ -17,6 +17,8 @@ import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.host.OwnWork;
 import io.swell.replica.processors.ApplicationCpu;
 import io.swell.replica.processors.ControlGroup;
+import io.swell.replica.processors.ProcessGauge;
+import io.swell.replica.processors.ProcessorGuard;
 import io.swell.replica.running.RequestGauge;
 import io.swell.server.ServerLoad;
 import io.swell.shared.config.DeploymentConfig;
@@ -241,6 +243,8 @@ public final class Servers {
         private final AtomicReference<@Nullable RequestGauge> replica;
         private final NodeCpu cpu =
                 new NodeCpu(ControlGroup.ofProcess(), declaredCpu, NodeCpu::inBackground, System.nanoTime());
+        private final ProcessGauge process = new ProcessGauge();
+        private long processReadNanos = System.nanoTime();
         private int idleReadings;
         private double startSeconds;
 
@@ -255,6 +259,9 @@ public final class Servers {
             Links links = current;
             if (startSeconds == 0 && isReady(links)) {
                 startSeconds = ManagementFactory.getRuntimeMXBean().getUptime() / 1e3;
+            }
+            if (links == null) {
+                readProcess();
             }
             Optional<Unexplained> unexplained = server.judgeRequests(deployment);
             NodeCpu.Size size = cpu.read(
@@ -276,6 +283,14 @@ public final class Servers {
                 links.system().classicSystem().eventStream().publish(use); // for the pusher, and for a recording
             }
             return hasLoad;
+        }
+
+        /** In place of the replica host. Where threads have no measured waits, they are estimated only in a busy process. */
+        private void readProcess() {
+            long nowNanos = System.nanoTime();
+            ProcessGauge.Reading whole = process.read((nowNanos - processReadNanos) / 1e9);
+            processReadNanos = nowNanos;
+            server.sampler().take(new ApplicationCpu(whole.processors(), 0, ProcessorGuard.isBusy(whole)));
         }
 
         private boolean isReady(@Nullable Links links) {

@@ -1,5 +1,7 @@
 package io.swell.replica.processors;
 
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 /**
@@ -9,6 +11,9 @@ import java.time.Duration;
 public final class ProcessGauge {
 
     private static final int MIB = 1 << 20;
+
+    private static final boolean HAS_MANAGEMENT =
+            ModuleLayer.boot().findModule("jdk.management").isPresent();
 
     /** A container's limit may change while it runs. */
     private static final int READINGS_PER_LIMIT = 10;
@@ -42,7 +47,11 @@ public final class ProcessGauge {
                 (int) Math.min(Integer.MAX_VALUE, runtime.maxMemory() / MIB));
     }
 
+    /** {@link ProcessHandle} also reads the command line and looks up the user, so it is the second choice. */
     private static long cpuNanos() {
+        if (HAS_MANAGEMENT && ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
+            return system.getProcessCpuTime();
+        }
         return ProcessHandle.current()
                 .info()
                 .totalCpuDuration()
