@@ -44,6 +44,7 @@ class ArchitectureTest {
                 "io.swell.controller.account",
                 "io.swell.controller.autoscaling",
                 "io.swell.controller.crashes",
+                "io.swell.controller.cure",
                 "io.swell.controller.deploy.applied",
                 "io.swell.controller.fleet",
                 "io.swell.controller.load",

@@ -228,6 +228,9 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
             backlogs.take(message.report().process(), readings.offers(), nowMicros);
             readings.servers().forEach(use -> state.autoscaler().observeServer(use, nowMicros));
             readings.unexplained().forEach(found -> state.autoscaler().observeUnexplained(found, nowMicros));
+            readings.pools()
+                    .forEach(
+                            pools -> state.nodes().cures().take(message.report().process(), pools, nowMicros));
             readings.host().forEach(hostIntake::take);
             readings.canaries().forEach(operators::count);
         }

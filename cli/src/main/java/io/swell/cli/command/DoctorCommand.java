@@ -9,6 +9,7 @@ import io.swell.cli.operate.NodeConnection;
 import io.swell.cli.operate.NotDone;
 import io.swell.cli.settings.SettingsFiles;
 import io.swell.node.management.ManagementEndpoint;
+import io.swell.node.management.view.DeploymentsView;
 import io.swell.node.remoting.ClusterPort;
 import io.swell.node.services.HttpEndpoint;
 import io.swell.shared.config.ConfigurationFile;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Parameters;
 final class DoctorCommand extends Subcommand {
 
     private final List<String> findings = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
     private final List<String> examined = new ArrayList<>();
 
     @Parameters(
@@ -139,7 +141,9 @@ final class DoctorCommand extends Subcommand {
     private void examineNode(NodeConnection connection, List<DeploymentConfig> declared) {
         examined.add("the running cluster");
         try {
-            findings.addAll(RunningCluster.findings(connection.deployments(), declared));
+            DeploymentsView status = connection.deployments();
+            findings.addAll(RunningCluster.findings(status, declared));
+            notes.addAll(RunningCluster.notes(status));
             findings.addAll(connection.findings());
         } catch (NotDone e) {
             findings.add(String.valueOf(e.getMessage()));
@@ -148,12 +152,20 @@ final class DoctorCommand extends Subcommand {
 
     private void print() throws IOException {
         if (node.json()) {
-            streams().out().println(Json.MAPPER.writeValueAsString(Map.of("findings", findings)));
-        } else if (findings.isEmpty()) {
+            streams()
+                    .out()
+                    .println(Json.MAPPER.writeValueAsString(
+                            notes.isEmpty()
+                                    ? Map.of("findings", findings)
+                                    : Map.of("findings", findings, "notes", notes)));
+            return;
+        }
+        if (findings.isEmpty()) {
             streams().out().println("no findings in " + String.join(", ", examined));
         } else {
             findings.forEach(finding -> streams().out().println(oneLine(finding)));
         }
+        notes.forEach(note -> streams().out().println("note on " + oneLine(note)));
     }
 
     /** Findings quote files and failures of user code, which must not control the terminal. */

@@ -3,9 +3,9 @@ package io.swell.cli.doctor;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentsView;
 import io.swell.shared.config.DeploymentConfig;
-import io.swell.shared.load.Part;
-import io.swell.shared.protocol.ClusterStatus.Lateness;
+import io.swell.shared.protocol.ClusterStatus.Cure;
 import io.swell.shared.protocol.ClusterStatus.Performance;
+import io.swell.shared.protocol.ClusterStatus.Remedies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds mistakes in the status of a cluster. */
 public final class RunningCluster {
@@ -31,11 +32,12 @@ public final class RunningCluster {
     public static List<String> findings(DeploymentsView status, List<DeploymentConfig> declared) {
         List<String> findings = new ArrayList<>();
         for (DeploymentView deployment : status.deployments()) {
-            if (!deployment.slotAdvice().isEmpty()) {
-                findings.add(deployment.name() + ": " + deployment.slotAdvice());
-            }
-            health(deployment).ifPresent(findings::add);
-            bottleneck(deployment).forEach(findings::add);
+            List<String> troubles = Stream.concat(health(deployment).stream(), bottleneck(deployment).stream())
+                    .toList();
+            deployment.allAdvice().stream()
+                    .filter(advice -> troubles.stream().noneMatch(trouble -> trouble.endsWith(advice)))
+                    .forEach(advice -> findings.add(deployment.name() + ": " + advice));
+            findings.addAll(troubles);
             if (queuesAtItsMaximum(deployment)) {
                 findings.add(
                         "the calls of " + deployment.name() + " wait longer than they run, and it is at max-replicas:"
@@ -77,11 +79,27 @@ public final class RunningCluster {
         return findings;
     }
 
-    /** A worker's jobs are meant to wait, and a bottleneck has a finding of its own. */
+    /** What is worth knowing, though it is no mistake. */
+    public static List<String> notes(DeploymentsView status) {
+        return status.deployments().stream()
+                .flatMap(each -> Stream.ofNullable(each.remedies())
+                        .map(Remedies::connections)
+                        .filter(sentence -> !sentence.isEmpty())
+                        .map(sentence -> each.name() + ": " + sentence))
+                .toList();
+    }
+
+    /** The controller's cure for the present waits. One of version 0.7 names none. */
+    private static Optional<Cure> currentCure(DeploymentView deployment) {
+        return deployment.cures().stream().filter(Cure::current).findFirst();
+    }
+
+    /** A worker's jobs are meant to wait, and a bottleneck or a cure has a finding of its own. */
     private static boolean queuesAtItsMaximum(DeploymentView deployment) {
         Performance recent = deployment.performance();
         return recent != null
                 && recent.bottleneck().isEmpty()
+                && currentCure(deployment).isEmpty()
                 && recent.waitSeconds() > recent.workSeconds()
                 && deployment.queued() > 0
                 && !"backlog".equals(deployment.policy())
@@ -92,12 +110,12 @@ public final class RunningCluster {
         Performance recent = deployment.performance();
         List<String> findings = new ArrayList<>();
         if (recent != null && !recent.bottleneck().isEmpty()) {
-            String cure = recent.bottleneck().equals("processors")
-                    ? "add nodes, or give them more CPU"
-                    : "widen that limit"
-                            + (deployment.server() == null
-                                    ? ", or set autoscaling.stop-at-bottleneck = true to save the replicas"
-                                    : "");
+            String cure = currentCure(deployment)
+                    .map(Cure::sentence)
+                    .orElse(
+                            recent.bottleneck().equals("processors")
+                                    ? "add nodes, or give them more CPU"
+                                    : "widen that limit");
             findings.add(deployment.name() + " has a bottleneck (" + recent.diagnosis() + "): " + cure);
         }
         if (recent != null && !recent.cpuAdvice().isEmpty()) {
@@ -133,30 +151,21 @@ public final class RunningCluster {
         if (detail.contains("may leak: ")) {
             return "take a heap dump or a thread dump of that node, and restart it unless a pool replaces it";
         }
+        boolean lacksNodes = detail.contains("on no node");
+        Optional<Cure> current = currentCure(deployment)
+                .filter(cure -> !deployment.health().equals(DeploymentView.UNHEALTHY))
+                .filter(cure ->
+                        !lacksNodes || !cure.nodesHelp() || !cure.settings().isEmpty());
+        if (current.isPresent()) {
+            return current.get().sentence();
+        }
         if (detail.contains("serves callers")) {
             return "add nodes with the role replica, or raise the max-nodes of their pool";
         }
-        if (detail.contains(Part.HEAP.awaited())) {
-            return "give its JVMs a larger heap, or take a heap dump to see what fills it";
-        }
-        Lateness lateness = deployment.lateness();
-        boolean missesGoal = lateness != null
-                && lateness.missesGoal()
-                && detail.startsWith(lateness.sentence())
-                && !detail.contains("on no node");
-        if (detail.contains(Part.UNKNOWN.awaited())
-                || (missesGoal && lateness != null && lateness.cause().equals("unknown"))) {
-            return "look for a lock, a slow query or a slow partner in a trace or a thread dump";
-        }
-        if (missesGoal || detail.contains("on average for")) {
-            return deployment.advice().isEmpty()
-                    ? "if it lasts, widen what they wait for, or raise max-replicas and the pool's max-nodes"
-                    : "widen what they wait for, or add nodes (" + deployment.advice() + ")";
-        }
-        if (detail.contains("; they wait for")) {
+        if (detail.contains("on average for") || detail.contains("; they wait for")) {
             return "take a thread dump of its nodes, and check what the requests wait for";
         }
-        return detail.contains("on no node")
+        return lacksNodes
                 ? "add nodes with the role replica, or lower its resources"
                 : "correct its code or configuration; the nodes' logs have the first failure";
     }

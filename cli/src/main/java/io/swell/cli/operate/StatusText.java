@@ -63,7 +63,8 @@ final class StatusText {
                 && !deployment.detail().contains(deployment.lateness().sentence())) {
             lines.add("last 20 s: " + deployment.lateness().sentence());
         }
-        if (!deployment.slotReason().isEmpty() && deployment.slotAdvice().isEmpty()) {
+        if (!deployment.slotReason().isEmpty()
+                && (deployment.server() != null || deployment.slotAdvice().isEmpty())) {
             lines.add(sizing(deployment) + ": " + deployment.slotReason());
         }
         lines.add("why: " + deployment.reason());
@@ -169,9 +170,8 @@ final class StatusText {
         if (!deployment.advice().isEmpty()) {
             lines.add(deployment.name() + ": " + deployment.advice() + ", but only advises");
         }
-        if (!deployment.slotAdvice().isEmpty()) {
-            lines.add(deployment.name() + ": " + deployment.slotAdvice());
-        }
+        deployment.allAdvice().forEach(advice -> lines.add(deployment.name() + ": " + advice));
+
         if (!deployment.health().equals(DeploymentView.HEALTHY)) {
             lines.add(deployment.name() + " is " + deployment.health() + ": " + deployment.detail());
         } else if (!deployment.detail().isEmpty()) {
@@ -184,6 +184,7 @@ final class StatusText {
                 && !deployment.performance().cpuAdvice().isEmpty()) {
             lines.add(deployment.name() + ": " + deployment.performance().cpuAdvice());
         }
+
         if (ApplyText.isTried(deployment)) {
             lines.add(ApplyText.trying(deployment));
         } else if (ApplyText.isTakenBack(deployment)) {

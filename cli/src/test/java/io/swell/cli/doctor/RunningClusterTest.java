@@ -58,6 +58,27 @@ class RunningClusterTest {
     }
 
     @Test
+    void givesTheControllersCureOnceAndNoOtherBesideIt() throws IOException {
+        DeploymentsView status = new JsonMapper()
+                .findAndRegisterModules()
+                .readValue(
+                        """
+                {"deployments": [{"name": "shop", "health": "degraded", "queued": 20, "reason": "holds 2, at max-replicas",
+                  "detail": "requests wait 2 s on average for their node; 1 replica fits on no node: no further node serves callers",
+                  "performance": {"waitSeconds": 2, "workSeconds": 0.5, "bottleneck": "", "diagnosis": "", "cpuAdvice": ""},
+                  "remedies": {"connections": "10 nodes would open 100",
+                    "cures": [{"current": true, "nodesHelp": false, "settings": {}, "sentence": "more nodes do not help"}]}}]}
+                """,
+                        DeploymentsView.class);
+
+        assertThat(RunningCluster.findings(status, List.of()))
+                .singleElement()
+                .asString()
+                .endsWith("): more nodes do not help");
+        assertThat(RunningCluster.notes(status)).containsExactly("shop: 10 nodes would open 100");
+    }
+
+    @Test
     void advisesNoNodesForADeploymentThatCrashesThem() throws IOException {
         String status =
                 """

@@ -2,6 +2,7 @@ package io.swell.controller.account;
 
 import io.swell.controller.bottleneck.BottleneckWatch;
 import io.swell.controller.bottleneck.Finding;
+import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.slots.AutoSlots;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.slots.Capacity;
@@ -16,6 +17,7 @@ import io.swell.controller.slots.Slowdown;
 import io.swell.controller.slots.Step;
 import io.swell.controller.throughput.KeptTotals;
 import io.swell.controller.throughput.Totals;
+import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -218,6 +220,18 @@ public final class LoadAccount {
         return inReplicas == Slowdown.NONE && bottleneck.finding().isPresent()
                 ? Slowdown.SLOWER_DEPENDENCY
                 : inReplicas;
+    }
+
+    /** What its calls wait for, or would wait for under more load. */
+    public Part causeOfWaits(ProcessorUse use, double lateShare) {
+        if (use.isLimitedByHeap() || (lateShare > 0 && use.paused() > lateShare / 2)) {
+            return Part.HEAP;
+        }
+        if (capacity instanceof ServerNodes nodes
+                && nodes.summary().overloaded().isPresent()) {
+            return Part.BALANCER;
+        }
+        return slowdown() == Slowdown.CPU || use.isStarved() ? Part.CPU : capacity.causeOfWaits();
     }
 
     /** The part of an integral of the ongoing requests that is demand. */

@@ -37,6 +37,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     private Facts facts = Facts.ofSlots(1);
 
     private @Nullable AdaptiveSizing sizing;
+    private boolean countsLate = true;
     private int minReplicas;
     private boolean sharesCpu;
     private int maxReplicas;
@@ -89,6 +90,11 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
 
     private LoadAccount account() {
         return facts.account();
+    }
+
+    /** Nothing measures the waits of a scale target. */
+    void setQueue(QueueFacts queue) {
+        countsLate = queue.kind() != QueueFacts.Kind.SCALE_TARGET;
     }
 
     @Override
@@ -308,6 +314,6 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
                         : "")
                 + (wanted >= maxReplicas ? ", at max-replicas" : "")
                 + (isIdle && seenArrivals > 0 ? ", as of the last request" : "")
-                + "; " + its.background();
+                + "; " + (countsLate ? its.background() : "waits are not measured");
     }
 }

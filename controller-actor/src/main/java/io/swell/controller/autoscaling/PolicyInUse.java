@@ -79,6 +79,9 @@ public final class PolicyInUse {
     /** Shows the load to a policy with a memory, once before each decision. */
     public void watch(AutoscalingContext context, Facts facts, QueueFacts queue) {
         watchFailure = null;
+        if (policy instanceof AdaptivePolicy adaptive) {
+            adaptive.setQueue(queue);
+        }
         if (JobGoalPolicy.replaces(policy, context.config(), queue)) {
             forJobs = forJobs == null ? new JobGoalPolicy(policy, context.with(facts)) : forJobs;
             forJobs.setQueue(queue);

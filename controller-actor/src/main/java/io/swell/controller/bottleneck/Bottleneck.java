@@ -15,8 +15,11 @@ public enum Bottleneck {
         this.code = code;
     }
 
-    /** Hosts measure used-up processors directly, so these need no finding. */
+    /** Hosts measure used-up processors directly, so these need no finding. A full heap only looks like either kind. */
     public static Optional<Bottleneck> of(Optional<Finding> finding, ProcessorUse use) {
+        if (use.isLimitedByHeap()) {
+            return Optional.empty();
+        }
         if (use.isStarved()) {
             return Optional.of(PROCESSORS);
         }

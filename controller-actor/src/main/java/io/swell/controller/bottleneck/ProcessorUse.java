@@ -4,9 +4,13 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The CPU use of one deployment's running replicas, as their hosts have measured it. */
 public final class ProcessorUse {
+
+    /** From this share of the time on, pauses are also what fills the CPU, the threads and the pools. */
+    private static final double PAUSES_THAT_LIMIT = 0.2;
 
     private final DeploymentId deployment;
     private final List<HostUse> usedUp = new ArrayList<>(0);
@@ -20,6 +24,7 @@ public final class ProcessorUse {
     private int slotLimit;
     private double offeredCpu;
     private double paused;
+    private Optional<HostUse> mostPaused = Optional.empty();
 
     public ProcessorUse(DeploymentId deployment) {
         this.deployment = deployment;
@@ -46,6 +51,15 @@ public final class ProcessorUse {
         return paused / Math.max(1, hosts);
     }
 
+    public boolean isLimitedByHeap() {
+        return paused() > PAUSES_THAT_LIMIT;
+    }
+
+    /** The host that its garbage collector stops most; empty if none has reported. */
+    public Optional<HostUse> mostPaused() {
+        return mostPaused;
+    }
+
     /** What the largest host offers. */
     public double offeredCpu() {
         return offeredCpu;
@@ -55,6 +69,9 @@ public final class ProcessorUse {
     public void add(int count, HostUse host) {
         add(count);
         paused += host.paused();
+        if (mostPaused.isEmpty() || host.paused() > mostPaused.get().paused()) {
+            mostPaused = Optional.of(host);
+        }
         double explained = 0;
         for (HostUse.Share share : host.deployments()) {
             explained += share.cpu();

@@ -201,6 +201,14 @@ public final class Autoscaler {
         }
     }
 
+    /** Sets the nodes that {@code max-connections} allows a server. */
+    public void limitNodes(DeploymentId server, int most) {
+        Scaled scaled = deployments.get(server);
+        if (scaled.state.limitNodes(most)) {
+            deployments.touch(scaled);
+        }
+    }
+
     /** Notes how many replicas run, and returns whether that changed. */
     public boolean observeRunning(DeploymentId deployment, int running) {
         Scaled scaled = deployments.find(deployment);

@@ -71,7 +71,9 @@ public enum DecisionReason {
     /** A budget has not even room for all minimums. */
     MINIMUMS_BEYOND_BUDGET,
     /** A budget has room again. */
-    BUDGET_HAS_ROOM;
+    BUDGET_HAS_ROOM,
+    /** More nodes of a server would open more than {@code max-connections}. */
+    AT_MAX_CONNECTIONS;
 
     /** Whether the target stays, however high the load is. */
     boolean freezesTarget() {

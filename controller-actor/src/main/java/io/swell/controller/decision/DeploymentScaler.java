@@ -416,10 +416,15 @@ public final class DeploymentScaler {
         return overrides.servedBy(nodes);
     }
 
+    /** Returns whether a decision is due. */
+    boolean limitNodes(int most) {
+        return overrides.limitNodes(most);
+    }
+
     /** The target that it would have without {@code recommend-only}. */
     public int recommended() {
         int raised = Math.max(account.withTrials(memory.replicas()), slots().keptForUnknownSize());
-        return Math.max(memory.replicas(), Math.min(config().maxReplicas(), raised));
+        return Math.min(overrides.mostNodes(), Math.max(memory.replicas(), Math.min(config().maxReplicas(), raised)));
     }
 
     /** Whether the target says nothing about the present load. */

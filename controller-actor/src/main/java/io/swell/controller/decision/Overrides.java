@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * fallback         a minimum of replicas, when there has been no data for too long
  * bottleneck       a maximum of replicas, with stop-at-bottleneck
  * manual order     paused, or a number of replicas
+ * max-connections  a maximum of a server's nodes
  * recommend-only   the target stays; that of a server follows its nodes
  * </pre>
  *
@@ -39,6 +40,8 @@ final class Overrides {
 
     /** The nodes that run the deployment, if it is a server; otherwise 0. */
     private int servingNodes;
+
+    private int mostNodes = Integer.MAX_VALUE;
 
     private long scheduledUntilMicros;
     private long dataMissingSinceMicros = NOT_MISSING;
@@ -67,6 +70,17 @@ final class Overrides {
         boolean isNews = nodes != servingNodes;
         servingNodes = nodes;
         return isNews && rules.config().overlays().recommendOnly();
+    }
+
+    /** Whether that is news. */
+    boolean limitNodes(int most) {
+        boolean isNews = most != mostNodes;
+        mostNodes = most;
+        return isNews;
+    }
+
+    int mostNodes() {
+        return mostNodes;
     }
 
     /** A null order ends the last one. */
@@ -128,17 +142,29 @@ final class Overrides {
         if (held != null) {
             long until = micros(held.untilMillis());
             Overridden by = new Overridden(decision, "", until == Long.MAX_VALUE ? until : until - now);
-            return outcome.continuedFrom(
-                    decision.override(held.reason(), target, held.replicas(), by), ScalingDelay.NONE);
+            return withinConnections(outcome.continuedFrom(
+                    decision.override(held.reason(), target, held.replicas(), by), ScalingDelay.NONE));
         }
+        outcome = withinConnections(outcome);
         if (rules.config().overlays().recommendOnly()) {
-            Overridden by = new Overridden(decision, "", 0);
+            Overridden by = new Overridden(outcome.decision(), "", 0);
             int present = servingNodes > 0 ? servingNodes : target;
             return outcome.with(decision.override(DecisionReason.RECOMMENDS_ONLY, target, present, by));
         }
         return rules.config().overlays().stopAtBottleneck()
                 ? within(account.bottleneck().limit(), outcome, target)
                 : outcome;
+    }
+
+    private Evaluation withinConnections(Evaluation outcome) {
+        Decision decision = outcome.decision();
+        return decision.target() <= mostNodes
+                ? outcome
+                : outcome.with(decision.override(
+                        DecisionReason.AT_MAX_CONNECTIONS,
+                        Math.min(mostNodes, decision.before()),
+                        mostNodes,
+                        new Overridden(decision, "", 0)));
     }
 
     /** A delay goes on, or short stalls that repeat would prevent every change. */

@@ -2,6 +2,7 @@ package io.swell.controller.nodes;
 
 import static java.util.Objects.requireNonNull;
 
+import io.swell.controller.cure.ConnectionBudget;
 import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.NodeSupply;
@@ -151,6 +152,27 @@ public final class NodePlanner implements NodeSupply {
         pools.values()
                 .forEach(
                         pool -> pool.onlyRecommend(servers.stream().anyMatch(server -> pool.fits(server.resources()))));
+    }
+
+    /** Every node that could run a deployment opens its connections. The remaining ones go to the cheapest pool that can grow. */
+    void limitByConnections(Map<DeploymentConfig, ConnectionBudget> budgets, long now) {
+        pools.values().forEach(pool -> pool.limitByConnections(Integer.MAX_VALUE));
+        budgets.forEach((deployment, budget) -> {
+            List<Pool> fitting = pools.values().stream()
+                    .filter(pool -> pool.fits(deployment.resources()))
+                    .sorted(Comparator.comparing((Pool pool) -> pool.hasRunOut(now))
+                            .thenComparing(pool -> rollOf(pool.config().name()).isEmpty())
+                            .thenComparing(pool -> pool.config().pricePerHour()))
+                    .toList();
+            boolean rolls = fitting.stream()
+                    .anyMatch(pool -> rollOf(pool.config().name()).isPresent());
+            int left = (rolls ? budget.mostInRollout() : budget.mostNodes())
+                    - fitting.stream().mapToInt(pool -> pool.roster.total()).sum();
+            for (Pool pool : fitting) {
+                pool.limitByConnections(Math.min(pool.mostByConnections(), Math.max(0, pool.roster.total() + left)));
+                left -= pool.mostNodes() - pool.roster.total();
+            }
+        });
     }
 
     /** The pool that would run such a replica, preferably one that Swell sizes. A pool without nodes may yet turn out to fit. */

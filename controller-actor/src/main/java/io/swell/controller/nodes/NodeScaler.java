@@ -2,6 +2,8 @@ package io.swell.controller.nodes;
 
 import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.bottleneck.BottleneckWatch;
+import io.swell.controller.cure.ConnectionBudget;
+import io.swell.controller.cure.CureFinder;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.decision.ReplicaNeed;
@@ -65,6 +67,7 @@ public final class NodeScaler {
     private final NodesForLoad nodesForLoad;
     private final ServingNodes servers;
     private final ServerAdvice advice;
+    private final CureFinder cures;
 
     /** Limits on how many of the replicas that the load needs get nodes. The fleet then applies its limits on starts. */
     private final List<ToIntFunction<DeploymentId>> limitsOnNodes =
@@ -95,7 +98,8 @@ public final class NodeScaler {
         this.sampleMicros = nowMicros;
         this.nodesForLoad = new NodesForLoad(autoscaler, specs, planner, nowMicros);
         this.servers = new ServingNodes(autoscaler, fleet, specs);
-        this.advice = new ServerAdvice(autoscaler, fleet, planner);
+        this.cures = new CureFinder(autoscaler, fleet, specs);
+        this.advice = new ServerAdvice(autoscaler, fleet, planner, cures, this::usefulBeforeBottleneck);
         fleet.setReservations(reservations::forTarget);
         fleet.setCalls(id -> {
             DeploymentLoad load = autoscaler.load().find(id);
@@ -108,6 +112,10 @@ public final class NodeScaler {
 
     public ServerAdvice advice() {
         return advice;
+    }
+
+    public CureFinder cures() {
+        return cures;
     }
 
     public NodePlanner planner() {
@@ -162,6 +170,8 @@ public final class NodeScaler {
         servers.update(nowMicros);
         planner.onlyRecommendFor(servers.recommending());
         planner.observeUndeclared(autoscaler.undeclaredServers().byNode(nowMicros));
+        cures.update(nowMicros);
+        planner.limitByConnections(cures.budgets(), nowMicros);
         advice.update(servers.all(), nowMicros);
         fleet.forgoUnneeded(id -> need(id, List.of(this::usefulBeforeBottleneck)));
         if (!planner.hasPools() || (nowMicros < nextPlanMicros() && hostNews == fleet.hostNews())) {
@@ -293,7 +303,19 @@ public final class NodeScaler {
         Reporters reporters = autoscaler.load().reporters();
         boolean isBlind = reporters.fresh() < reporters.known()
                 || !unread(needs, pool -> true, nowMicros).isEmpty();
-        return NodeDemand.prepare(fleet, needs, isBlind ? 1 : 0, nowMicros);
+        Supplier<NodeDemand> planned = NodeDemand.prepare(fleet, needs, isBlind ? 1 : 0, nowMicros);
+        int advised = servers.all().stream().mapToInt(advice::wanted).max().orElse(0);
+        // A server that is alone has one number, in its status and here.
+        boolean isAlone = servers.all().size() == 1
+                && specs.ids().size() == 1
+                && !autoscaler.of(servers.all().get(0).id()).isFrozen();
+        int most = isAlone
+                ? Math.max(1, advised)
+                : cures.budgets().values().stream()
+                        .mapToInt(ConnectionBudget::mostNodes)
+                        .min()
+                        .orElse(Integer.MAX_VALUE);
+        return () -> planned.get().within(advised, most);
     }
 
     /**

@@ -84,7 +84,7 @@ record Plan(
                 config.minNodes(),
                 config.maxNodes(),
                 ledger.nodes(),
-                wanted(pool),
+                Math.min(wanted(pool), pool.mostByConnections()),
                 pool.spare(),
                 pool.startTimes.usualMicros() / 1_000,
                 pool.managedBy(),

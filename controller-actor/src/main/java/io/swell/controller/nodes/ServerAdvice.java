@@ -1,6 +1,8 @@
 package io.swell.controller.nodes;
 
 import io.swell.controller.account.LoadAccount;
+import io.swell.controller.cure.CureFinder;
+import io.swell.controller.cure.Diagnosis;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.fleet.ReplicaFleet;
@@ -12,13 +14,16 @@ import io.swell.controller.slots.ServerNodes;
 import io.swell.controller.verdict.PoolTerms;
 import io.swell.controller.verdict.ServerSample;
 import io.swell.controller.verdict.ServerSample.Condition;
+import io.swell.controller.verdict.VerdictContext;
 import io.swell.controller.verdict.Verdicts;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ServerStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /** Says how many nodes Swell would run for the servers that something else sizes, and gives their {@link Verdicts} a sample each second. */
@@ -30,11 +35,21 @@ public final class ServerAdvice {
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
     private final NodePlanner planner;
+    private final CureFinder cures;
+    private final ToIntFunction<DeploymentId> usefulNodes;
     private final Verdicts verdicts = new Verdicts();
     private List<ServerNodes> measured = List.of();
     private long dueMicros = Long.MIN_VALUE;
 
-    ServerAdvice(Autoscaler autoscaler, ReplicaFleet fleet, NodePlanner planner) {
+    /** @param usefulNodes that fill a bottleneck which more nodes have failed to widen */
+    ServerAdvice(
+            Autoscaler autoscaler,
+            ReplicaFleet fleet,
+            NodePlanner planner,
+            CureFinder cures,
+            ToIntFunction<DeploymentId> usefulNodes) {
+        this.cures = cures;
+        this.usefulNodes = usefulNodes;
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.planner = planner;
@@ -61,7 +76,7 @@ public final class ServerAdvice {
             if (advises(server) && nodes(server) > 0) {
                 PoolTerms terms = terms(server);
                 autoscaler.of(server.id()).observeNodeStart(terms.startSeconds(), fleet.pending(server.id()) > 0);
-                verdicts.observe(server.id(), sample(server, terms, nowMicros), terms);
+                verdicts.observe(server.id(), sample(server, nowMicros), terms);
             } else {
                 verdicts.pause(server.id(), autoscaler.wallMillis(nowMicros));
             }
@@ -83,9 +98,17 @@ public final class ServerAdvice {
         PoolTerms terms = terms(config);
         return Optional.of(new ServerStatus(
                 nodes(config),
-                advises(config) ? wanted(config, terms) : autoscaler.target(config.id()),
+                advises(config) ? wanted(config) : autoscaler.target(config.id()),
                 advises(config),
-                verdicts.of(config.id(), terms, config.autoscaling().sloWait().isPresent(), withTimeline)));
+                verdicts.of(
+                        config.id(),
+                        terms,
+                        new VerdictContext(
+                                config.autoscaling().sloWait().isPresent(),
+                                config.autoscaling().slo().violations(),
+                                advises(config),
+                                cures.of(config, Optional.empty())),
+                        withTimeline)));
     }
 
     /** Whether something other than Swell sets the number of its nodes. */
@@ -98,9 +121,16 @@ public final class ServerAdvice {
         return fleet.hostsServing(server.id()) + fleet.of(server.id()).unreachableNodes();
     }
 
-    private int wanted(DeploymentConfig server, PoolTerms terms) {
+    /** The number for an HPA. */
+    int wanted(DeploymentConfig server) {
+        int useful = Math.max(nodes(server), usefulNodes.applyAsInt(server.id()));
+        return Math.min(cures.budget(server).mostNodes(), terms(server).nodesFor(Math.min(useful, decided(server))));
+    }
+
+    /** The number of the latest decision, before a pool's terms and a bottleneck. */
+    public int decided(DeploymentConfig server) {
         DeploymentScaler scaler = autoscaler.of(server.id());
-        return terms.nodesFor(server.autoscaling().overlays().recommendOnly() ? scaler.recommended() : scaler.target());
+        return server.autoscaling().overlays().recommendOnly() ? scaler.recommended() : scaler.target();
     }
 
     /** Without a pool, those of a pool with the default settings. The JVM's start time is 0 until a node has reported it. */
@@ -126,23 +156,26 @@ public final class ServerAdvice {
                                 / 1e6));
     }
 
-    private ServerSample sample(DeploymentConfig server, PoolTerms terms, long nowMicros) {
+    private ServerSample sample(DeploymentConfig server, long nowMicros) {
         DeploymentScaler scaler = autoscaler.of(server.id());
         DeploymentLoad load = autoscaler.load().load(server.id());
         return new ServerSample(
                 nowMicros,
                 autoscaler.wallMillis(nowMicros),
                 nodes(server),
-                wanted(server, terms),
+                wanted(server),
                 scaler.account().fullness(load.ongoing() - load.queued()).busyReplicas(),
                 new ServerSample.Requests(load.queued(), load.arrivals(), load.ends(), load.lateWaits()),
-                condition(scaler),
+                condition(server, scaler),
                 server.autoscaling().sloWait().map(wait -> wait.toNanos() / 1e9).orElse(Double.POSITIVE_INFINITY));
     }
 
-    private Condition condition(DeploymentScaler scaler) {
+    private Condition condition(DeploymentConfig server, DeploymentScaler scaler) {
         LoadAccount account = scaler.account();
-        if (account.isStalled() || !account.capacity().mayCureStall()) {
+        if (account.isStalled()
+                || cures.present(server)
+                        .filter(found -> found.byNodes() != Diagnosis.Relief.LIKELY)
+                        .isPresent()) {
             return Condition.STALLED;
         }
         Reporters reporters = autoscaler.load().reporters();

@@ -97,9 +97,10 @@ public final class Recall {
         read(Kind.POLICY.key(SavedTexts.CRASHES), nodes);
     }
 
-    /** The same for the verdicts of servers. */
+    /** The same for the verdicts of servers, and for cures. */
     public void verdicts() {
         read(Kind.POLICY.key(SavedTexts.VERDICTS), nodes);
+        read(Kind.POLICY.key(SavedTexts.CURES), nodes);
     }
 
     /** Names of the policies that have a state, by the key of its map. */

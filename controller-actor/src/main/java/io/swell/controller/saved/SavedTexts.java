@@ -55,6 +55,9 @@ public final class SavedTexts {
     /** So are the verdicts of servers. */
     static final String VERDICTS = "swell-verdicts";
 
+    /** And the cures for the last day's peak. */
+    static final String CURES = "swell-cures";
+
     /** In place of the time of an operator's command: the controller made the change by itself. */
     private static final long DECIDED = -1;
 
@@ -164,6 +167,10 @@ public final class SavedTexts {
         return kept(VERDICTS);
     }
 
+    public Optional<byte[]> cures() {
+        return kept(CURES);
+    }
+
     private Optional<byte[]> kept(String name) {
         return Optional.ofNullable(read(Kind.POLICY).get(name))
                 .map(KeptState::parse)
@@ -181,6 +188,10 @@ public final class SavedTexts {
 
     public void saveVerdicts(byte[] verdicts) {
         keep(VERDICTS, verdicts);
+    }
+
+    public void saveCures(byte[] cures) {
+        keep(CURES, cures);
     }
 
     private void keep(String name, byte[] state) {

@@ -36,8 +36,10 @@ final class StateHandover {
     private static final Duration LONGEST_ANSWER = TermAcquisition.TIMEOUT.multipliedBy(2);
 
     /** A controller saves these once more as it ends, which it does in the same phase. */
-    private static final List<String> SAVED_LAST =
-            List.of(Kind.POLICY.key(SavedTexts.NODE_POOLS), Kind.POLICY.key(SavedTexts.VERDICTS));
+    private static final List<String> SAVED_LAST = List.of(
+            Kind.POLICY.key(SavedTexts.NODE_POOLS),
+            Kind.POLICY.key(SavedTexts.VERDICTS),
+            Kind.POLICY.key(SavedTexts.CURES));
 
     private final ActorSystem<?> system;
     private final ActorRef<Replicator.Command> replicator;

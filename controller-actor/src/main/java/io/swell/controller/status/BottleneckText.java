@@ -1,12 +1,13 @@
 package io.swell.controller.status;
 
+import static io.swell.controller.throughput.MeasuredText.number;
+
 import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.bottleneck.Finding;
 import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.slots.Slowdown;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.math.BigDecimal;
-import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,7 @@ final class BottleneckText {
         String cause =
                 switch (bottleneck) {
                     case PROCESSORS -> processors(use, unit);
-                    case BEHIND_HANDLER -> slowdown.words() + ", so " + slowdown.advice();
+                    case BEHIND_HANDLER -> slowdown.words() + (slowdown.nodesHelp() ? "" : ", so " + slowdown.advice());
                 };
         return finding.map(found -> numbers(found, unit) + "; ").orElse("") + cause;
     }
@@ -71,15 +72,5 @@ final class BottleneckText {
                 .toPlainString();
         return "each replica uses " + number(each) + " cores and declares " + number(declared)
                 + "; declare resources.cpu = " + enough + (use.isStarved() ? " or more" : "");
-    }
-
-    /** Two significant digits, or all before the point. */
-    static String number(double value) {
-        return value >= 10
-                ? Long.toString(Math.round(value))
-                : BigDecimal.valueOf(value)
-                        .round(new MathContext(2))
-                        .stripTrailingZeros()
-                        .toPlainString();
     }
 }

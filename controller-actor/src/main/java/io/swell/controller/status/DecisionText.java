@@ -103,7 +103,7 @@ public final class DecisionText {
             case CUT_BY_BUDGET -> some + "; " + rest;
             case MINIMUMS_BEYOND_BUDGET -> some + ", and not for all minimums; " + rest;
             case STALLED -> because();
-            case TRIES_ONE_MORE, SIZE_UNKNOWN, TRIES_FEWER, AT_BOTTLENECK, TRIES_MORE ->
+            case TRIES_ONE_MORE, SIZE_UNKNOWN, TRIES_FEWER, AT_BOTTLENECK, TRIES_MORE, AT_MAX_CONNECTIONS ->
                 because() + "; otherwise it would have " + overridden.decision().target()
                         + (isShort ? "" : ": " + rest);
             case BUDGET_HAS_ROOM -> budget + "all " + decision.target() + " now; " + rest;
@@ -196,6 +196,7 @@ public final class DecisionText {
                 "testing whether fewer replicas give the same throughput" + setting("stop-at-bottleneck");
             case AT_BOTTLENECK -> "more replicas did not raise the throughput" + setting("stop-at-bottleneck");
             case TRIES_MORE -> "testing whether more replicas raise the throughput" + setting("stop-at-bottleneck");
+            case AT_MAX_CONNECTIONS -> "limited to " + decision.target() + " by max-connections";
             case PAUSED -> "paused manually";
             case SCALED_BY_HAND -> "scaled manually";
             case RECOMMENDS_ONLY -> "recommend-only is on";

@@ -3,6 +3,7 @@ package io.swell.controller.status;
 import io.swell.controller.account.LoadAccount;
 import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.bottleneck.ProcessorUse;
+import io.swell.controller.cure.CureFinder;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
 import io.swell.controller.decision.DeploymentScaler;
@@ -12,12 +13,14 @@ import io.swell.controller.fleet.FleetView;
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
+import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.nodes.ServerAdvice;
 import io.swell.controller.slots.ServerNodes;
 import io.swell.controller.status.DecisionText.Subject;
 import io.swell.controller.throughput.Window;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
@@ -47,6 +50,7 @@ final class DeploymentStatuses {
     private final ReplicaFleet fleet;
     private final DeployedSpecs specs;
     private final ServerAdvice advice;
+    private final CureFinder cures;
     private final long wallOffsetMicros;
 
     /** @param wallOffsetMicros wall time less monotonic time */
@@ -55,13 +59,14 @@ final class DeploymentStatuses {
             Autoscaler autoscaler,
             ReplicaFleet fleet,
             DeployedSpecs specs,
-            ServerAdvice advice,
+            NodeScaler nodes,
             long wallOffsetMicros) {
         this.term = term;
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.specs = specs;
-        this.advice = advice;
+        this.advice = nodes.advice();
+        this.cures = nodes.cures();
         this.wallOffsetMicros = wallOffsetMicros;
     }
 
@@ -85,7 +90,11 @@ final class DeploymentStatuses {
                 .or(() -> lateness.filter(Lateness::missesGoal).map(Lateness::sentence))
                 .orElse("");
         Decision latest = autoscaler.explain(config.id(), nowMicros);
-        Explanation why = DecisionText.present(latest, subject(config), view.limit());
+        Explanation why =
+                withAdvisedNumber(DecisionText.present(latest, subject(config), view.limit()), config, server);
+        Optional<Performance> performance = performance(config, scaler.account(), nowMicros);
+        Optional<Part> cause =
+                stuck.isEmpty() ? causeOfBottleneck(performance) : Optional.of(causeOfDelays(scaler.account(), late));
         Availability health = trouble.isEmpty() ? availability(view) : Availability.UNHEALTHY;
         return new DeploymentStatus(
                 config.id(),
@@ -114,13 +123,40 @@ final class DeploymentStatuses {
                 specs.applied(config.id()),
                 Optional.of(why),
                 scaler.queue().deadJobs().orElse(0),
-                performance(config, scaler.account(), nowMicros),
+                performance,
                 config.autoscaling().minReplicas() == config.autoscaling().maxReplicas(),
                 fleet.warming(config.id()),
                 ClusterStatus.MoreStatus.NONE
                         .withServer(server)
                         .withLateness(lateness)
+                        .withRemedies(cures.status(config, cause))
                         .withOldestJobSeconds(scaler.queue().oldestJobSeconds()));
+    }
+
+    private static Optional<Part> causeOfBottleneck(Optional<Performance> performance) {
+        return performance
+                .map(Performance::bottleneck)
+                .filter(code -> !code.isEmpty())
+                .map(code -> code.equals(Bottleneck.PROCESSORS.code()) ? Part.CPU : Part.UNKNOWN);
+    }
+
+    private static Part causeOfDelays(LoadAccount account, Optional<LatenessText> late) {
+        return late.filter(any -> SlowdownText.of(account).isEmpty())
+                .map(LatenessText::mainCause)
+                .orElseGet(account.capacity()::awaited);
+    }
+
+    /** A reason names the number that an HPA gets. */
+    private Explanation withAdvisedNumber(Explanation why, DeploymentConfig config, Optional<ServerStatus> server) {
+        if (server.isEmpty() || !server.get().advises() || server.get().wanted() == advice.decided(config)) {
+            return why;
+        }
+        String since = (autoscaler.of(config.id()).account().slowdown().nodesHelp()
+                        ? "by the bounds and the spare nodes of its pool"
+                        : "more nodes did not raise the throughput")
+                + "; ";
+        return new Explanation(
+                why.code(), "would run " + server.get().wanted(), since + why.cause(), since + why.summary());
     }
 
     /** Whether replicas of an earlier controller may run on hosts that have not reported yet. */
@@ -140,7 +176,17 @@ final class DeploymentStatuses {
         return config.autoscaling().sloWait().filter(goal -> config.hosted()).flatMap(goal -> account.misses()
                 .counts(nowMicros)
                 .map(counts -> new LatenessText(
-                        counts, LatenessText.cause(account, fleet.processors(config.id()), counts), goal)));
+                        counts,
+                        isDatabaseFull(config)
+                                ? Part.DATABASE
+                                : LatenessText.cause(account, fleet.processors(config.id()), counts),
+                        goal)));
+    }
+
+    private boolean isDatabaseFull(DeploymentConfig config) {
+        return cures.present(config)
+                .filter(found -> found.cause() == Part.DATABASE)
+                .isPresent();
     }
 
     /** What a server's requests wait for, if that takes long. A request counts as late only when it ends. */
@@ -184,7 +230,7 @@ final class DeploymentStatuses {
     private ClusterStatus.ReplicaSizing sizing(DeploymentConfig config, Window recent, ProcessorUse use) {
         DeploymentScaler scaler = autoscaler.of(config.id());
         if (scaler.slots() instanceof ServerNodes server) {
-            return ServerText.of(server, use.paused());
+            return ServerText.of(server, use, cures.present(config));
         }
         SlotText text = new SlotText(config, scaler.account(), scaler.queue().worker());
         boolean isBehindHandler =
@@ -193,7 +239,7 @@ final class DeploymentStatuses {
                 scaler.slots().present(),
                 scaler.slots().use().cpu(),
                 text.reason(),
-                isBehindHandler
+                isBehindHandler || cures.present(config).isPresent()
                         ? ""
                         : text.advice(
                                 recent, fleet.running(config.id()), scaler.target(), use.offeredCpu(), use.hosts()));

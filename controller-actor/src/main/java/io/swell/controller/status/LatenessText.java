@@ -1,15 +1,16 @@
 package io.swell.controller.status;
 
+import static io.swell.controller.throughput.MeasuredText.percent;
+import static io.swell.controller.throughput.MeasuredText.time;
+
 import io.swell.controller.account.LoadAccount;
 import io.swell.controller.account.RecentMisses.Counts;
 import io.swell.controller.bottleneck.ProcessorUse;
-import io.swell.controller.slots.Slowdown;
 import io.swell.shared.input.DurationText;
 import io.swell.shared.load.Part;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ClusterStatus.Lateness;
 import java.time.Duration;
-import java.util.Locale;
 
 /** Tells operators how many requests miss the goal, and why. */
 record LatenessText(Counts counts, Part cause, Duration goal) {
@@ -19,12 +20,9 @@ record LatenessText(Counts counts, Part cause, Duration goal) {
 
     private static final int NOTABLE_REQUESTS = 5;
 
-    /** From this share of the time on, pauses are also what fills the CPU, the threads and the pools. */
-    static final double PAUSES_THAT_LIMIT = 0.2;
-
     /** The innermost cause of the known waits. */
     static Part cause(LoadAccount account, ProcessorUse use, Counts counts) {
-        Part full = fullPart(account, use, counts.lateShare());
+        Part full = account.causeOfWaits(use, counts.lateShare());
         // Measured slots stay fitted to a pool after the calls have begun to wait for something else.
         boolean isFormerPool = full == Part.CONNECTIONS
                 && account.config().isMeasured()
@@ -33,15 +31,6 @@ record LatenessText(Counts counts, Part cause, Duration goal) {
                         && counts.areSlowOnesInTheWay()
                 ? Part.UNKNOWN
                 : full;
-    }
-
-    private static Part fullPart(LoadAccount account, ProcessorUse use, double lateShare) {
-        if (use.paused() > PAUSES_THAT_LIMIT || (lateShare > 0 && use.paused() > lateShare / 2)) {
-            return Part.HEAP;
-        }
-        return account.slowdown() == Slowdown.CPU || use.isStarved()
-                ? Part.CPU
-                : account.capacity().causeOfWaits();
     }
 
     /**
@@ -56,12 +45,12 @@ record LatenessText(Counts counts, Part cause, Duration goal) {
                 ? "no " + unit + " is late"
                 : percent(late) + " of the " + unit + "s are late: they wait over " + DurationText.of(goal) + " for "
                         + cause.awaited();
-        Part main = unexplained > late ? Part.UNKNOWN : cause;
+
         return new Lateness(
                 counts.requests(),
                 late,
                 unexplained,
-                missed == 0 ? "" : main.name().toLowerCase(Locale.ROOT),
+                missed == 0 ? "" : mainCause().code(),
                 counts.isLasting()
                         && missed >= NOTABLE_REQUESTS
                         && late + unexplained > Math.max(NOTABLE_SHARE, allowed),
@@ -70,16 +59,13 @@ record LatenessText(Counts counts, Part cause, Duration goal) {
                         .orElse(ofLate));
     }
 
+    /** Of the late and the unexplained requests together. */
+    Part mainCause() {
+        return counts.unexplained() > counts.late() && cause != Part.DATABASE ? Part.UNKNOWN : cause;
+    }
+
     private static String unexplained(double share, Unexplained found) {
         return percent(share) + " of the requests are slow, and no known wait explains it: " + found.route() + " takes "
                 + time(found.seconds()) + " instead of " + time(found.usualSeconds());
-    }
-
-    private static String percent(double share) {
-        return BottleneckText.number(100 * share) + " %";
-    }
-
-    private static String time(double seconds) {
-        return seconds >= 1 ? BottleneckText.number(seconds) + " s" : BottleneckText.number(1e3 * seconds) + " ms";
     }
 }

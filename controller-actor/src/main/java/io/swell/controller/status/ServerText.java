@@ -1,5 +1,9 @@
 package io.swell.controller.status;
 
+import static io.swell.controller.throughput.MeasuredText.number;
+
+import io.swell.controller.bottleneck.ProcessorUse;
+import io.swell.controller.cure.Diagnosis;
 import io.swell.controller.slots.NewNodes;
 import io.swell.controller.slots.ServerNodes;
 import io.swell.controller.slots.Slowdown;
@@ -8,8 +12,9 @@ import io.swell.shared.input.DurationText;
 import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ClusterStatus.ReplicaSizing;
 import java.time.Duration;
+import java.util.Optional;
 
-/** Tells operators what fills the nodes of a server, and why more nodes would not help. */
+/** Tells operators what fills the nodes of a server. */
 final class ServerText {
 
     private static final String UNKNOWN_SIZE =
@@ -17,28 +22,31 @@ final class ServerText {
 
     private ServerText() {}
 
-    static ReplicaSizing of(ServerNodes server, double paused) {
+    static ReplicaSizing of(ServerNodes server, ProcessorUse use, Optional<Diagnosis> present) {
         ServerNodes.Summary nodes = server.summary();
-        String limit = paused > LatenessText.PAUSES_THAT_LIMIT
-                ? Part.HEAP.words() + ": the garbage collector stops it for " + Math.round(100 * paused)
+        String limit = use.isLimitedByHeap()
+                ? Part.HEAP.words() + ": the garbage collector stops it for " + Math.round(100 * use.paused())
                         + " % of the time"
-                : nodes.limit().words();
+                : present.map(Diagnosis::cause)
+                        .filter(Part.DATABASE::equals)
+                        .orElse(nodes.limit())
+                        .words();
         String reason = "a node is full at about "
-                + BottleneckText.number(nodes.capacity()) + " running requests, limited by "
+                + number(nodes.capacity()) + " running requests, limited by "
                 + limit + (server.isSizeUnknown() ? UNKNOWN_SIZE : "");
         return new ReplicaSizing(
                 server.present(),
                 nodes.cpu(),
                 nodes.capacity() == 0 || nodes.stalledCalls() > 0 ? "" : reason,
-                advice(server));
+                present.map(Diagnosis::sentence).orElseGet(() -> slowStart(server)));
     }
 
     /** Empty unless even the mean wait misses the goal. */
     static String longWait(Part cause, Window recent, Duration goal) {
         double seconds = recent.perRequest(recent.waitedSeconds());
         return seconds > goal.toNanos() / 1e9
-                ? "requests wait " + BottleneckText.number(seconds) + " s on average for " + cause.awaited()
-                        + ", and slo.wait is " + DurationText.of(goal)
+                ? "requests wait " + number(seconds) + " s on average for " + cause.awaited() + ", and slo.wait is "
+                        + DurationText.of(goal)
                 : "";
     }
 
@@ -46,22 +54,11 @@ final class ServerText {
     static String inNodes(String diagnosis) {
         return diagnosis
                 .replace(Slowdown.CPU.advice(), "more nodes help")
-                .replaceAll("(slots or )?replicas", "nodes")
+                .replace("replicas", "nodes")
                 .replace("the handler", "the application");
     }
 
-    private static String advice(ServerNodes server) {
-        ServerNodes.Summary nodes = server.summary();
-        if (nodes.overloaded().isPresent()) {
-            return "requests queue at " + nodes.overloaded().get().address() + " while " + nodes.idle()
-                    + (nodes.idle() == 1 ? " node is" : " nodes are")
-                    + " mostly idle, so more nodes do not help: set the load balancer to least connections or least requests,"
-                    + " and check that it has all nodes and no sticky sessions";
-        }
-        if (nodes.lacksConnections()) {
-            return "requests wait because a connection pool cannot open connections, so more nodes do not help: check the"
-                    + " database and its limit of connections";
-        }
+    private static String slowStart(ServerNodes server) {
         return server.needsSlowStart()
                 ? "most late requests were at nodes in their first " + NewNodes.NEW_MINUTES
                         + " min, whose code is cold: turn on slow start at the load balancer"

@@ -1,5 +1,7 @@
 package io.swell.controller.status;
 
+import static io.swell.controller.throughput.MeasuredText.number;
+
 import io.swell.controller.account.LoadAccount;
 import io.swell.controller.decision.ReplicaNeed;
 import io.swell.controller.decision.WorkerTraits;
@@ -159,8 +161,6 @@ final class SlotText {
     }
 
     private static String duration(double seconds) {
-        return seconds >= 1
-                ? BottleneckText.number(seconds) + " s"
-                : BottleneckText.number(Math.rint(1e5 * seconds) / 100) + " ms";
+        return seconds >= 1 ? number(seconds) + " s" : number(Math.rint(1e5 * seconds) / 100) + " ms";
     }
 }

@@ -86,7 +86,7 @@ public final class StatusBoard {
         this.nodes = nodes;
         this.pools = new PoolStatuses(nodes.planner(), pools, nodes.advice());
         this.specs = specs;
-        this.statuses = new DeploymentStatuses(term, autoscaler, fleet, specs, nodes.advice(), wallOffsetMicros);
+        this.statuses = new DeploymentStatuses(term, autoscaler, fleet, specs, nodes, wallOffsetMicros);
     }
 
     public void count(MetricsReport report, Receipt.Filed filed) {

@@ -28,7 +28,7 @@ public record ServerSample(
         SOUND,
         /** A node does not report, or the policy does not decide. */
         INCOMPLETE,
-        /** Requests wait for something that more nodes would not bring. */
+        /** Requests wait for something that more nodes are not known to bring. */
         STALLED
     }
 }

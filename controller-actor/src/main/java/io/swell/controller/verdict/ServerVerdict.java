@@ -36,6 +36,7 @@ final class ServerVerdict {
 
     private ShadowPool ofSwell = new ShadowPool(Follower.SWELL, 0);
     private ShadowPool ofHpa = new ShadowPool(Follower.HPA, 0);
+    private Following following = new Following();
     private @Nullable ServerSample previous;
     private double sinceGapSeconds;
     private int nodesBeforeGap;
@@ -56,19 +57,32 @@ final class ServerVerdict {
         if (before == null || seconds > LONGEST_SAMPLE_SECONDS) {
             resume(now);
         } else {
-            // At first, the application's nodes get Swell one by one.
-            boolean isFirst = ledger.isEmpty() || ledger.spanSeconds() < ShadowPool.HOLD_SECONDS;
+            // At first, the application's nodes get Swell one by one. Those that it has asked for are starts.
+            boolean isFirst = (ledger.isEmpty() || ledger.spanSeconds() < ShadowPool.HOLD_SECONDS)
+                    && (now.nodes() < before.nodes() || now.nodes() > before.wanted());
             Tally paid = new Tally();
             for (ShadowPool pool : pools()) {
                 paid.add(pool.follower.nodeSeconds, pool.paid() * seconds);
                 pool.takeOver(isFirst ? Math.min(now.nodes() - before.nodes(), now.nodes() - pool.serving()) : 0);
             }
-            ledger.add(tally(before, now, seconds).add(paid), now.atMillis());
+            Tally tally = tally(before, now, seconds).add(paid);
+            ledger.add(tally, now.atMillis());
             if (!isFirst) {
                 countStarts(before.nodes(), now, terms.startSeconds());
             }
+            following
+                    .observe(now, toMeasured(tally), terms)
+                    .forEach(due -> ledger.correct(due.atMillis(), due.tally()));
         }
         pools().forEach(pool -> pool.resize(now.wanted(), justified(pool, now, terms), terms));
+    }
+
+    private static Tally toMeasured(Tally estimated) {
+        Tally correction = new Tally();
+        for (Follower follower : Follower.values()) {
+            correction.add(follower.late, estimated.get(Count.LATE) - estimated.get(follower.late));
+        }
+        return correction;
     }
 
     private List<ShadowPool> pools() {
@@ -86,7 +100,7 @@ final class ServerVerdict {
      */
     private int justified(ShadowPool pool, ServerSample now, PoolTerms terms) {
         boolean isInflated = (sinceOverloadSeconds < HELD_SECONDS || holdsWhatItFound(now)) && pool.waitSeconds() == 0;
-        return isInflated
+        return isInflated && !following.isSeen()
                 ? Math.min(now.wanted(), terms.nodesFor((int) Math.ceil(meanLoad + Math.sqrt(meanLoad))))
                 : now.wanted();
     }
@@ -108,6 +122,7 @@ final class ServerVerdict {
         }
         nodesBeforeGap = continues ? ofSwell.serving() : Integer.MAX_VALUE;
         sinceGapSeconds = 0;
+        following = new Following();
     }
 
     private Tally tally(ServerSample before, ServerSample now, double seconds) {
@@ -137,7 +152,7 @@ final class ServerVerdict {
         sinceOverloadSeconds = isOverloaded && late > 0 ? 0 : sinceOverloadSeconds + seconds;
         for (ShadowPool pool : pools()) {
             pool.serve(isStalled ? 0 : load, seconds);
-            double lateAnyway = isOverloaded && pool.serving() > Math.min(load, now.nodes()) ? 0 : late;
+            double lateAnyway = pool.relieves(isOverloaded, load, now.nodes()) ? 0 : late;
             tally.add(pool.follower.late, pool.waitSeconds() > now.allowedWaitSeconds() ? arrived : lateAnyway);
         }
         guess(now, late).ifPresent(why -> tally.add(why, seconds));
@@ -189,10 +204,10 @@ final class ServerVerdict {
         return ledger.isEmpty();
     }
 
-    Verdict status(PoolTerms terms, boolean hasGoal, boolean withTimeline) {
+    Verdict status(PoolTerms terms, VerdictContext context, boolean withTimeline) {
         Tally total = ledger.total();
         double gapSeconds = Math.max(0, ledger.spanSeconds() - total.get(Count.SECONDS));
-        VerdictText text = new VerdictText(total, hasGoal);
+        VerdictText text = new VerdictText(total, context, following.isSeen());
         return new Verdict(
                 text.sentence(),
                 text.notes(terms, gapSeconds),

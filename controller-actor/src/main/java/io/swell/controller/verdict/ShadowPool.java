@@ -39,6 +39,7 @@ final class ShadowPool {
     private final Deque<Double> drainEnds = new ArrayDeque<>();
     private double now;
     private double queuedNodeSeconds;
+    private boolean wasAhead;
 
     ShadowPool(Follower follower, int serving) {
         this.follower = follower;
@@ -50,6 +51,12 @@ final class ShadowPool {
         for (int i = 0; i < found; i++) {
             nodes.add(serving(), new ShadowNode(now, 0));
         }
+    }
+
+    /** Whether it would have spared the real nodes their present overload. That takes more nodes than they had at some time of it. */
+    boolean relieves(boolean isOverloaded, double load, int realNodes) {
+        wasAhead = isOverloaded && (wasAhead || serving() > realNodes);
+        return wasAhead && serving() > Math.min(load, realNodes);
     }
 
     /** Lets time pass under a load that fills so many nodes. */

@@ -56,6 +56,11 @@ final class VerdictLedger {
         }
     }
 
+    /** Adds to a step that has passed. */
+    void correct(long atMillis, Tally correction) {
+        steps.computeIfPresent(stepOf(atMillis), (at, step) -> step.add(correction));
+    }
+
     private void put(long millis, Tally tally) {
         steps.computeIfAbsent(stepOf(millis), first -> new Tally()).add(tally);
     }

@@ -1,16 +1,20 @@
 package io.swell.controller.verdict;
 
+import io.swell.controller.throughput.MeasuredText;
 import io.swell.controller.verdict.Tally.Count;
+import io.swell.shared.protocol.ClusterStatus.Cure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * A verdict in words.
+ * A verdict in words. It begins with what to do.
  *
- * @param hasGoal whether the deployment has {@code slo.wait}, without which no request is late
+ * @param follows whether the real nodes follow Swell's number already
  */
-record VerdictText(Tally total, boolean hasGoal) {
+record VerdictText(Tally total, VerdictContext context, boolean follows) {
 
     private static final double MINUTE = 60;
     private static final double HOUR = 3_600;
@@ -19,7 +23,56 @@ record VerdictText(Tally total, boolean hasGoal) {
     /** Swell begins with the nodes that run, and would remove none before this time. */
     private static final double EARLIEST_SECONDS = 5 * MINUTE;
 
+    /** A smaller saving is within the error of the estimate. */
+    private static final double NOTABLE_SAVING = 0.1;
+
     String sentence() {
+        Optional<String> action = context.cures().stream()
+                .flatMap(cure -> action(cure).stream())
+                .findFirst()
+                .or(this::choice);
+        return action.filter(any -> context.advises()).map(words -> words + " ").orElse("") + comparison();
+    }
+
+    private static Optional<String> action(Cure cure) {
+        if (!cure.settings().isEmpty()) {
+            return Optional.of(cure.settings().entrySet().stream()
+                    .map(each -> each.getKey() + " to " + each.getValue())
+                    .collect(Collectors.joining(
+                            " and ", "First set ", ": then " + MeasuredText.nodes(cure.nodes()) + " would do.")));
+        }
+        return cure.nodesHelp()
+                ? Optional.empty()
+                : Optional.of("Keep your HPA, and follow the advice above: more nodes would probably not help.");
+    }
+
+    private Optional<String> choice() {
+        if (total.get(Count.SECONDS) < EARLIEST_SECONDS) {
+            return Optional.empty();
+        }
+        if (follows) {
+            return Optional.of("Keep your HPA: your nodes follow Swell's number already.");
+        }
+        return gain(total.get(Count.HPA_NODE_SECONDS), Count.HPA_LATE)
+                .map(why -> "Let Swell lead your HPA: " + why)
+                .or(() -> gain(total.get(Count.SWELL_NODE_SECONDS) + total.get(Count.SECONDS), Count.SWELL_LATE)
+                        .map(why -> "Let Swell take control: " + why))
+                .or(() -> Optional.of("Keep your HPA: Swell would bring no clear gain."));
+    }
+
+    private Optional<String> gain(double nodeSeconds, Count estimate) {
+        double late = total.shareOfRequests(Count.LATE);
+        double estimated = total.shareOfRequests(estimate);
+        if (late > context.allowedShare() && estimated <= late / 2) {
+            return Optional.of("far fewer requests would be late.");
+        }
+        boolean saves = nodeSeconds <= (1 - NOTABLE_SAVING) * total.get(Count.RAN_NODE_SECONDS);
+        return saves && estimated <= Math.max(late, context.allowedShare())
+                ? Optional.of("that would cost less.")
+                : Optional.empty();
+    }
+
+    private String comparison() {
         double seconds = total.get(Count.SECONDS);
         if (seconds < EARLIEST_SECONDS) {
             return "It is too early for a verdict: " + time(seconds) + " of the first " + time(EARLIEST_SECONDS)
@@ -55,7 +108,7 @@ record VerdictText(Tally total, boolean hasGoal) {
     }
 
     private String late(String words, Count count) {
-        return hasGoal && total.get(Count.REQUESTS) > 0
+        return context.hasGoal() && total.get(Count.REQUESTS) > 0
                 ? words.formatted(number(100 * total.shareOfRequests(count)) + " %")
                 : "";
     }
@@ -80,6 +133,9 @@ record VerdictText(Tally total, boolean hasGoal) {
         notes.add(
                 "The HPA needs no controller pod. It would add a node %s later than Swell, and keep it for %s after it is needed."
                         .formatted(time(Follower.HPA.delaySeconds), time(Follower.HPA.keepSeconds(terms))));
+        if (follows) {
+            notes.add("While your nodes follow Swell's number, their late requests count on both sides.");
+        }
         guess(notes, Count.OVERLOADED_SECONDS, "your nodes were overloaded or stalled");
         guess(notes, Count.UNTRIED_SECONDS, "its nodes would have been over twice as full as yours ever were");
         guess(notes, Count.UNSURE_SECONDS, "the controller was new or lacked reports");

@@ -47,15 +47,11 @@ public final class Verdicts {
         hasNews |= verdicts.keySet().retainAll(servers);
     }
 
-    /**
-     * Empty until the server has been advised.
-     *
-     * @param hasGoal whether the server has {@code slo.wait}
-     */
-    public Optional<Verdict> of(DeploymentId server, PoolTerms terms, boolean hasGoal, boolean withTimeline) {
+    /** Empty until the server has been advised. */
+    public Optional<Verdict> of(DeploymentId server, PoolTerms terms, VerdictContext context, boolean withTimeline) {
         return Optional.ofNullable(verdicts.get(server))
                 .filter(verdict -> !verdict.isEmpty())
-                .map(verdict -> verdict.status(terms, hasGoal, withTimeline));
+                .map(verdict -> verdict.status(terms, context, withTimeline));
     }
 
     /** For {@link #restore}; empty if nothing has changed since the last call. */

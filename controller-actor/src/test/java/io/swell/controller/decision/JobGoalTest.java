@@ -41,6 +41,7 @@ class JobGoalTest {
         double parallelism;
         int mostRunning = Integer.MAX_VALUE;
         boolean measuresAges = true;
+        WorkerTraits.Kind kind = WorkerTraits.Kind.WORKER;
         int now;
         int peak;
         long replicaSeconds;
@@ -125,7 +126,7 @@ class JobGoalTest {
                     "",
                     OptionalLong.of(0),
                     measuresAges ? Optional.of(ages) : Optional.empty(),
-                    new WorkerTraits(WorkerTraits.Kind.WORKER, "", false, partitions)));
+                    new WorkerTraits(kind, "", false, partitions)));
             scaler.decide(new Observation(
                     now * 1_000_000L, queued, ongoing, integralMicros, running, Coverage.complete(1), this));
             while (readyTimes.size() < scaler.target()) {
@@ -322,6 +323,17 @@ class JobGoalTest {
 
         worker.meetsItsGoal();
         assertThat(worker.peak).isEqualTo(1);
+    }
+
+    @Test
+    void aScaleTargetGivesNoShare() {
+        Worker target = new Worker(60, 1, 5);
+        target.kind = WorkerTraits.Kind.NONE;
+        target.measuresAges = false;
+
+        assertThat(target.run(60, 5).reason())
+                .contains("waits are not measured")
+                .doesNotContain("% waited");
     }
 
     @Test

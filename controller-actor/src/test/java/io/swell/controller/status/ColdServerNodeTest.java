@@ -3,6 +3,7 @@ package io.swell.controller.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.load.Reported;
 import io.swell.controller.slots.ServerNodes;
@@ -12,6 +13,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -85,10 +87,14 @@ class ColdServerNodeTest {
         play(60, 0, 0);
         play(30, 0, 0, 100);
         play(600, 0, 0, 0);
-        assertThat(ServerText.of(nodes(), 0).advice()).contains("nodes in their first 3 min", "slow start");
+        assertThat(ServerText.of(nodes(), new ProcessorUse(SHOP), Optional.empty())
+                        .advice())
+                .contains("nodes in their first 3 min", "slow start");
 
         play(60, 100, 0, 0);
-        assertThat(ServerText.of(nodes(), 0).advice()).isEmpty();
+        assertThat(ServerText.of(nodes(), new ProcessorUse(SHOP), Optional.empty())
+                        .advice())
+                .isEmpty();
     }
 
     @Test
@@ -97,7 +103,9 @@ class ColdServerNodeTest {
         play(60, 100, 100, 120);
 
         assertThat(nodes().fullness(15, 3).curableShare()).isGreaterThan(0.9);
-        assertThat(ServerText.of(nodes(), 0).advice()).isEmpty();
+        assertThat(ServerText.of(nodes(), new ProcessorUse(SHOP), Optional.empty())
+                        .advice())
+                .isEmpty();
     }
 
     @Test
@@ -106,6 +114,8 @@ class ColdServerNodeTest {
         play(60, 0, 0, 100);
 
         assertThat(nodes().fullness(15, 3).curableShare()).isOne();
-        assertThat(ServerText.of(nodes(), 0).advice()).isEmpty();
+        assertThat(ServerText.of(nodes(), new ProcessorUse(SHOP), Optional.empty())
+                        .advice())
+                .isEmpty();
     }
 }

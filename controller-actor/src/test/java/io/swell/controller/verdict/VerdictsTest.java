@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.within;
 import io.swell.controller.verdict.ServerSample.Condition;
 import io.swell.controller.verdict.ServerSample.Requests;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.ClusterStatus.Cure;
 import io.swell.shared.protocol.ServerStatus.Verdict;
 import io.swell.shared.protocol.ServerStatus.VerdictTotals;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +26,8 @@ class VerdictsTest {
 
     private Verdicts verdicts = new Verdicts();
     private Requests requests = new Requests(0, 0, 0, 0);
+    private List<Cure> cures = List.of();
+    private Condition condition = Condition.SOUND;
     private long second = 1_800_000_000;
 
     private void run(int seconds, int nodes, int wanted, double load) {
@@ -37,8 +42,7 @@ class VerdictsTest {
                     requests.late() + (load > nodes ? arrived : 0));
             verdicts.observe(
                     SHOP,
-                    new ServerSample(
-                            second * 1_000_000, second * 1_000, nodes, wanted, busy, requests, Condition.SOUND, 0.5),
+                    new ServerSample(second * 1_000_000, second * 1_000, nodes, wanted, busy, requests, condition, 0.5),
                     TERMS);
         }
     }
@@ -51,8 +55,12 @@ class VerdictsTest {
         second += seconds;
     }
 
+    private VerdictContext context() {
+        return new VerdictContext(true, 0.01, true, cures);
+    }
+
     private Verdict verdict() {
-        return verdicts.of(SHOP, TERMS, true, true).orElseThrow();
+        return verdicts.of(SHOP, TERMS, context(), true).orElseThrow();
     }
 
     private VerdictTotals totals() {
@@ -65,7 +73,7 @@ class VerdictsTest {
 
         assertThat(verdict().sentence())
                 .isEqualTo(
-                        "In 6 days you ran 720 node-hours, and 0 % of the requests were late."
+                        "Let Swell lead your HPA: that would cost less. In 6 days you ran 720 node-hours, and 0 % of the requests were late."
                                 + " An HPA that follows Swell would have run 432 node-hours (40 % less), and an estimated 0 % would have been late."
                                 + " In control, Swell would have run 576 node-hours,"
                                 + " with its controller, and an estimated 0 % would have been late. Swell would cost 20 % less.");
@@ -78,7 +86,7 @@ class VerdictsTest {
 
         run(540, 2, 2, 1);
         assertThat(verdict().sentence())
-                .startsWith("In 10 minutes you ran 20 node-minutes")
+                .startsWith("Keep your HPA: Swell would bring no clear gain. In 10 minutes you ran 20 node-minutes")
                 .endsWith("cost 50 % more.");
         assertThat(verdict().notes().get(0)).endsWith("Without it, Swell would cost the same.");
     }
@@ -159,6 +167,50 @@ class VerdictsTest {
     }
 
     @Test
+    void aSettingComesBeforeAnyNodes() {
+        run(200, 2, 2, 1);
+        run(1_000, 2, 6, 3);
+        assertThat(verdict().sentence()).startsWith("Let Swell lead your HPA: far fewer requests would be late.");
+
+        cures = List.of(new Cure("connections", true, true, Map.of("size", "40"), 1, ""));
+        assertThat(verdict().sentence()).startsWith("First set size to 40: then 1 node would do.");
+    }
+
+    @Test
+    void promisesNothingBehindAFullDatabase() {
+        run(200, 2, 2, 1);
+        condition = Condition.STALLED;
+        cures = List.of(new Cure("database", true, false, Map.of(), 0, ""));
+        run(400, 2, 6, 3);
+
+        assertThat(totals().swellLate()).isEqualTo(totals().late());
+        assertThat(verdict().sentence()).startsWith("Keep your HPA").contains("would probably not help");
+    }
+
+    @Test
+    void nodesThatFollowSwellGetNoPromiseOfFewerLateRequests() {
+        run(30, 1, 1, 0.5);
+        run(45, 1, 3, 0.9);
+        run(25, 1, 3, 1.5);
+        run(300, 3, 3, 2);
+
+        assertThat(totals().late()).isPositive().isEqualTo(totals().swellLate()).isEqualTo(totals().hpaLate());
+        assertThat(totals().hpaNodeSeconds()).isCloseTo(totals().ranNodeSeconds(), within(20.0));
+        assertThat(verdict().sentence()).startsWith("Keep your HPA: your nodes follow");
+    }
+
+    @Test
+    void nodesThatComeMinutesLaterDoNotFollowSwell() {
+        run(30, 1, 1, 0.5);
+        run(70, 1, 3, 0.9);
+        run(120, 1, 3, 1.5);
+        run(300, 3, 3, 2);
+
+        assertThat(totals().hpaLate()).isZero();
+        assertThat(verdict().sentence()).startsWith("Let Swell lead");
+    }
+
+    @Test
     void overloadedNodesMakeItAGuess() {
         run(200, 2, 2, 1);
         run(1_000, 2, 6, 3);
@@ -209,12 +261,12 @@ class VerdictsTest {
         run(40 * DAY, 9, 2, 1);
         run(31 * DAY, 2, 2, 1);
 
-        assertThat(verdict().sentence()).startsWith("In 30 days").contains("50 % more");
+        assertThat(verdict().sentence()).contains("In 30 days", "50 % more");
         assertThat(verdict().timeline()).hasSizeBetween(250, 254);
         assertThat(verdicts.takeChanged().orElseThrow()).hasSizeLessThan(14_000);
 
         verdicts.pause(SHOP, 1_000 * (second + 31 * DAY));
-        assertThat(verdicts.of(SHOP, TERMS, true, false)).isEmpty();
+        assertThat(verdicts.of(SHOP, TERMS, context(), false)).isEmpty();
     }
 
     @Test

@@ -153,7 +153,8 @@ class ManagementEndpointTest {
                         "fixed",
                         "server",
                         "oldestJobSeconds",
-                        "lateness");
+                        "lateness",
+                        "remedies");
         JsonNode why = echo.path("explanation");
         assertThat(why.fieldNames()).toIterable().containsExactly("code", "headline", "cause", "summary");
         assertThat(why.path("headline").asText() + ": " + why.path("cause").asText())

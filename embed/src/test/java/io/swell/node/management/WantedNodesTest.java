@@ -5,7 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.node.management.ManagedNode.Answer;
+import io.swell.server.NamedPool;
+import io.swell.server.ServerLoad;
 import java.time.Duration;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,23 @@ class WantedNodesTest {
                     .as("the earlier status")
                     .isEqualTo(200);
             assertThat(asked.get(WANTED).status()).isEqualTo(503);
+        }
+    }
+
+    @Test
+    void maxConnectionsLimitsTheNumberInRouteStatusAndReason() throws Exception {
+        try (ManagedNode first = ManagedNode.start(
+                        NODE, "swell.deployments.shop.autoscaling { min-replicas = 5, max-connections = 45 }");
+                ManagedNode asked = serving(seed(first) + "akka.cluster.roles = [handle, replica]")) {
+            NamedPool.ofDatabase("size", () -> new ServerLoad.Usage(10, 0, 0))
+                    .addTo(asked.swell().server("shop"));
+
+            patiently().untilAsserted(() -> {
+                assertThat(wanted(asked)).isEqualTo(3);
+                JsonNode status = asked.get("/deployments/shop").body();
+                assertThat(status.path("reason").asText()).startsWith("would run 3: limited to 3 by max-connections");
+                assertThat(status.at("/remedies/connections").asText()).contains("allows 3 nodes", "up to 40");
+            });
         }
     }
 

@@ -1,7 +1,7 @@
 // One deployment: its load, its replicas, and the reasons of decisions.
 
 import { ChartStack } from "./charts.js";
-import { fill, h, say } from "./dom.js";
+import { fill, h, keyed, say } from "./dom.js";
 import { count, duration, moment, number, plural, unbroken } from "./format.js";
 import { playedAt, targets, thinned, waitsAt, withinSlots, withoutZeros } from "./history.js";
 import { knee } from "./knee.js";
@@ -60,6 +60,8 @@ export function deployment(name) {
   const bottleneck = h("p", { class: "notice bottleneck", hidden: true });
   const declare = h("p", { class: "change", hidden: true });
   const misfit = h("p", { class: "notice", hidden: true });
+  const cures = h("div");
+  const showCures = keyed(cures, (cure) => ({ element: h("p", { class: "notice cure" }, h("strong", {}, "Advice. "), sentence(unbroken(cure))) }));
   const missed = h("p", { class: "change", hidden: true });
   const sized = h("p", { class: "change", hidden: true });
   const throughput = knee();
@@ -129,6 +131,7 @@ export function deployment(name) {
     trouble,
     dead,
     bottleneck,
+    cures,
     declare,
     comparison.element,
     columns,
@@ -284,7 +287,9 @@ export function deployment(name) {
     bottleneck.hidden = !status?.performance?.diagnosis;
     declare.hidden = !status?.performance?.cpuAdvice;
     const sizing = status?.performance?.sizing;
-    misfit.hidden = !sizing?.advice;
+    const advice = status?.remedies?.cures.map((cure) => cure.sentence) ?? [];
+    showCures(advice);
+    misfit.hidden = !sizing?.advice || advice.includes(sizing.advice);
     sized.hidden = !sizing?.reason || !misfit.hidden;
     missed.hidden = !status?.lateness?.cause || status.detail.includes(status.lateness.sentence);
     columns.hidden = status === null;

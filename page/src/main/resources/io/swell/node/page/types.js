@@ -141,6 +141,7 @@
  * @property {number} deadJobs
  * @property {number | null} oldestJobSeconds
  * @property {{cause: string, sentence: string} | null} lateness
+ * @property {{cures: {sentence: string}[]} | null} remedies
  * @property {{diagnosis: string, cpuAdvice: string, sizing: {slots: number, cpu: number, reason: string, advice: string} | null} | null} performance
  * @property {number} ongoing
  * @property {number} queued

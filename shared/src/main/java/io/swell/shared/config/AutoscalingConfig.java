@@ -364,10 +364,16 @@ public record AutoscalingConfig(
     public static final class MoreSettings {
 
         /** The values of {@code reference.conf}. */
-        public static final MoreSettings DEFAULT = new MoreSettings(new Keys());
+        public static final MoreSettings DEFAULT = new MoreSettings(new Keys(OptionalInt.empty()));
 
         /** An applied configuration saves each component under its name with hyphens, which must be its key. */
-        private record Keys() {}
+        private record Keys(OptionalInt maxConnections) {
+            Keys {
+                new Require()
+                        .atLeast(1, "max-connections", maxConnections.orElse(1))
+                        .orThrow();
+            }
+        }
 
         @JsonUnwrapped
         private final Keys keys;
@@ -377,7 +383,12 @@ public record AutoscalingConfig(
         }
 
         static MoreSettings read(ConfigSection autoscaling) {
-            return new MoreSettings(new Keys());
+            return new MoreSettings(new Keys(autoscaling.optionalWholeNumber("max-connections")));
+        }
+
+        /** The connections to databases that all nodes of the deployment may open together. */
+        public OptionalInt maxConnections() {
+            return keys.maxConnections();
         }
 
         @Override

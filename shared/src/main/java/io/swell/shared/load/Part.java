@@ -1,6 +1,7 @@
 package io.swell.shared.load;
 
 import java.util.Arrays;
+import java.util.Locale;
 
 /** What can be full in a replica or a node, and what a call can wait for. Messages name a part by its words, so those must not change. */
 public enum Part {
@@ -15,6 +16,10 @@ public enum Part {
     LIMIT("max-ongoing-requests"),
     /** Requests are late although nothing else is full: an event loop blocks, or other processes take the CPU. */
     QUEUE("the server's queue or a busy machine"),
+    /** Connections are held for longer as the load rises. The controller concludes this cause and the next; no node reports them. */
+    DATABASE("the database"),
+    /** One node has a queue while others are idle. */
+    BALANCER("an uneven load balancer"),
     /** A lock, another service, or a part that only a later version knows. */
     UNKNOWN("something that Swell does not measure");
 
@@ -37,8 +42,15 @@ public enum Part {
             case LIMIT -> "a free slot (max-ongoing-requests)";
             case THREADS -> "a thread of the server";
             case CONNECTIONS -> "a database connection or another pool";
+            case DATABASE -> "a connection, probably since the database is full";
+            case BALANCER -> "their node while others are idle";
             default -> words;
         };
+    }
+
+    /** Its name in the JSON of the status. */
+    public String code() {
+        return name().toLowerCase(Locale.ROOT);
     }
 
     public static Part ofWords(String words) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.id.DeploymentId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -360,14 +361,17 @@ public record ClusterStatus(
 
         /** Each is a primitive or an {@code Optional}, since older controllers do not send it. */
         private record Fields(
-                Optional<ServerStatus> server, OptionalLong oldestJobSeconds, Optional<Lateness> lateness) {}
+                Optional<ServerStatus> server,
+                OptionalLong oldestJobSeconds,
+                Optional<Lateness> lateness,
+                Optional<Remedies> remedies) {}
 
         @JsonValue
         private final Fields fields;
 
         /** Jackson calls it if a message has no such fields. */
         private MoreStatus() {
-            this(new Fields(Optional.empty(), OptionalLong.empty(), Optional.empty()));
+            this(new Fields(Optional.empty(), OptionalLong.empty(), Optional.empty(), Optional.empty()));
         }
 
         @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -382,7 +386,7 @@ public record ClusterStatus(
 
         /** The same with the nodes of a server. */
         public MoreStatus withServer(Optional<ServerStatus> server) {
-            return new MoreStatus(new Fields(server, oldestJobSeconds(), lateness()));
+            return new MoreStatus(new Fields(server, oldestJobSeconds(), lateness(), remedies()));
         }
 
         /** For how long a worker's oldest waiting job has been due; 0 if none waits, and empty if that is not measured. */
@@ -392,7 +396,7 @@ public record ClusterStatus(
 
         /** The same with the age of the oldest job. */
         public MoreStatus withOldestJobSeconds(OptionalLong seconds) {
-            return new MoreStatus(new Fields(server(), seconds, lateness()));
+            return new MoreStatus(new Fields(server(), seconds, lateness(), remedies()));
         }
 
         /** Empty without {@code slo.wait}, and without recent requests. */
@@ -402,7 +406,17 @@ public record ClusterStatus(
 
         /** The same with the requests that miss the goal. */
         public MoreStatus withLateness(Optional<Lateness> lateness) {
-            return new MoreStatus(new Fields(server(), oldestJobSeconds(), lateness));
+            return new MoreStatus(new Fields(server(), oldestJobSeconds(), lateness, remedies()));
+        }
+
+        /** Empty if there is nothing to say. */
+        public Optional<Remedies> remedies() {
+            return fields.remedies();
+        }
+
+        /** The same with advice. */
+        public MoreStatus withRemedies(Optional<Remedies> remedies) {
+            return new MoreStatus(new Fields(server(), oldestJobSeconds(), lateness(), remedies));
         }
 
         @Override
@@ -428,12 +442,38 @@ public record ClusterStatus(
      * @param late the share whose known waits were longer
      * @param unexplained the further share that would be late if their time beyond the usual one were a wait
      * @param cause of most of them: {@code cpu}, {@code heap}, {@code threads}, {@code connections}, {@code executor}, {@code limit},
-     *     {@code queue} or {@code unknown}; empty if there are none. Later versions may have more
+     *     {@code queue}, {@code database}, {@code balancer} or {@code unknown}; empty if there are none. Later versions may have more
      * @param missesGoal whether they are so many, and for so long, that the deployment is degraded
      * @param sentence all that in words
      */
     public record Lateness(
             long requests, double late, double unexplained, String cause, boolean missesGoal, String sentence) {}
+
+    /**
+     * What an operator can do for a deployment.
+     *
+     * @param cures first that of the present waits, if there are any; then those of the last day
+     * @param connections how many connections to databases its nodes may open, in a sentence; empty if none is known
+     */
+    public record Remedies(List<Cure> cures, String connections) {}
+
+    /**
+     * The cheapest cure for one cause of waits. Swell applies none by itself.
+     *
+     * @param cause as in {@link Lateness}
+     * @param current whether requests wait for that now
+     * @param nodesHelp false if more nodes would probably not shorten these waits
+     * @param settings the advised values by their keys, or by a description if they are set in code; may be empty
+     * @param nodes that would do after the cure; 0 if that is not predicted
+     * @param sentence the evidence, the cure and the gain in words
+     */
+    public record Cure(
+            String cause,
+            boolean current,
+            boolean nodesHelp,
+            Map<String, String> settings,
+            int nodes,
+            String sentence) {}
 
     /**
      * How a deployment has answered in the last 20 s or so, and what limits it. Times are means over answered and failed requests.

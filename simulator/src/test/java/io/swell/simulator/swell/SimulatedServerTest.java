@@ -1,10 +1,14 @@
 package io.swell.simulator.swell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.typesafe.config.ConfigFactory;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.Part;
+import io.swell.shared.load.PoolReading;
 import io.swell.simulator.Backend;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.FixedSize;
@@ -16,10 +20,13 @@ import io.swell.simulator.Trace;
 import io.swell.simulator.Witness;
 import io.swell.simulator.cost.OtherFleets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each node of the server has one CPU and ten connections. A request holds a connection for half a second, so 20 a second fill a node. */
 class SimulatedServerTest {
@@ -65,6 +72,36 @@ class SimulatedServerTest {
         assertThat(play(trace, conditions(trace, POOL)).nodes().get(NodeSeries.STEPS - 2))
                 .isGreaterThanOrEqualTo(3);
         assertThat(play(trace, conditions(trace, Backend.UNLIMITED)).launched()).isZero();
+    }
+
+    /** 70 requests a second need five nodes. Of 40 connections, ten are left for a rollout. */
+    @ParameterizedTest
+    @CsvSource({"server = true, 1", "max-ongoing-requests = 10, 1", "max-ongoing-requests = 10, 5"})
+    void maxConnectionsLimitsThePoolOfAServerOrAService(String kind, int warm) {
+        SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(
+                        """
+                        swell.node-pools.general { resources.cpu = 1, max-nodes = 20, start-time = 30s }
+                        swell.deployments.shop { %s, autoscaling { max-connections = 40, share-when-quiet = false, slo.wait = 500ms } }
+                        """
+                                .formatted(kind))
+                .withFallback(ConfigFactory.defaultReference()));
+        DeploymentConfig shop = settings.deployments().get(0);
+        Trace trace = steady(70);
+        Conditions conditions = Conditions.of(shop, settings, trace, Duration.ofSeconds(1), Duration.ofMillis(500))
+                .withBackend(POOL)
+                .withWarmReplicas(warm);
+        ClusterSimulation simulation =
+                new ClusterSimulation(settings, List.of(new ClusterSimulation.Load(shop, trace, conditions)), 0.3);
+        var pool = new PoolReading.OfPool("size", Part.CONNECTIONS.words(), true, 10, 0, 0, 0, List.of());
+        simulation
+                .controller
+                .scaler
+                .cures()
+                .take(ProcessId.of("general-1", 1), new PoolReading(shop.id(), 0, List.of(pool)), 0);
+
+        List<Double> nodes = simulation.play(share -> {}).nodes();
+        assertThat(Collections.max(nodes.subList(warm == 1 ? 0 : NodeSeries.STEPS / 2, NodeSeries.STEPS)))
+                .isCloseTo(3, within(0.01));
     }
 
     @Test

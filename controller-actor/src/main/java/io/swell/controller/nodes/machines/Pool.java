@@ -66,6 +66,7 @@ public final class Pool {
     private boolean servesCallers;
     private int providersMinimum;
     private int providersMaximum = NodeListing.NO_MAXIMUM;
+    private int mostByConnections = Integer.MAX_VALUE;
     private double spare;
     /** Why it keeps one node although {@code min-nodes} is 0. */
     private Optional<StayReason> keptFor = Optional.empty();
@@ -347,12 +348,24 @@ public final class Pool {
         return isOwn() ? roster.doubtful() : 0;
     }
 
-    /** {@code max-nodes}, or the provider's own limit. */
+    /** Sets the nodes that the {@code max-connections} of its deployments allow. */
+    public void limitByConnections(int nodes) {
+        mostByConnections = nodes;
+    }
+
+    public int mostByConnections() {
+        return mostByConnections;
+    }
+
+    /** {@code max-nodes}, the provider's own limit, or that of the connections. */
     public int mostNodes() {
-        return Math.min(config.maxNodes(), providersMaximum);
+        return Math.min(mostByConnections, Math.min(config.maxNodes(), providersMaximum));
     }
 
     public String maximumInWords() {
+        if (mostByConnections < Math.min(config.maxNodes(), providersMaximum)) {
+            return "max-connections allows " + mostByConnections;
+        }
         return providersMaximum < config.maxNodes()
                 ? "the provider allows " + providersMaximum
                 : "max-nodes is " + config.maxNodes();

@@ -158,7 +158,8 @@ public final class Retirements {
 
     /** Nodes that go anyway come first, so that no more go than must. */
     private Set<ProcessId> aboveMax(Map<ProcessId, Mark> before) {
-        if (pool.hosts().size() <= pool.config().maxNodes()) {
+        int most = Math.min(pool.config().maxNodes(), pool.mostByConnections());
+        if (pool.hosts().size() <= most) {
             return Set.of();
         }
         List<HostState> staying = pool.hosts().stream()
@@ -169,7 +170,7 @@ public final class Retirements {
                 .sorted(Comparator.comparing((HostState host) -> host.phase() == Phase.OPEN)
                         .thenComparing(host -> !before.containsKey(host.process()))
                         .thenComparing(CHEAPEST_TO_EMPTY))
-                .limit(Math.max(0, staying.size() - pool.config().maxNodes()))
+                .limit(Math.max(0, staying.size() - most))
                 .map(HostState::process)
                 .toList());
     }

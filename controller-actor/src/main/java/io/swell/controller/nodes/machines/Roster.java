@@ -638,7 +638,7 @@ public final class Roster {
     }
 
     /** All that {@code max-nodes} limits. A member that is not listed yet fills an order. */
-    int total() {
+    public int total() {
         return count(entry -> !entry.isSurge()) + Math.max(orders.size(), unlisted - presumed());
     }
 

@@ -41,6 +41,11 @@ public record NodeDemand(int present, int wanted) {
         return () -> new NodeDemand(present, Math.max(floor, wanted(needs, isSpreading, nowMicros)));
     }
 
+    /** The same within bounds, of which the upper one takes precedence. */
+    public NodeDemand within(int least, int most) {
+        return new NodeDemand(present, Math.min(most, Math.max(least, wanted)));
+    }
+
     /** Needs no planning. */
     public static Supplier<NodeDemand> known(int present, int wanted) {
         return () -> new NodeDemand(present, wanted);

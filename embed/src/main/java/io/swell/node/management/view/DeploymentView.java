@@ -1,18 +1,21 @@
 package io.swell.node.management.view;
 
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
+import io.swell.shared.protocol.ClusterStatus.Cure;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.ClusterStatus.Explanation;
 import io.swell.shared.protocol.ClusterStatus.Lateness;
 import io.swell.shared.protocol.ClusterStatus.OrderStatus;
 import io.swell.shared.protocol.ClusterStatus.Performance;
+import io.swell.shared.protocol.ClusterStatus.Remedies;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.ServerStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param server its nodes and its verdict; null unless it has {@code server = true}
  * @param oldestJobSeconds for how long the oldest waiting job has been due; null unless it is a worker whose waits are measured
  * @param lateness the late and the unexplained requests of the last 20 s; null without requests or {@code slo.wait}
+ * @param remedies the cures for its waits, and the connections that it may open; null if there is nothing to say
  */
 public record DeploymentView(
         String name,
@@ -57,7 +61,8 @@ public record DeploymentView(
         @Nullable Boolean fixed,
         @Nullable ServerStatus server,
         @Nullable Long oldestJobSeconds,
-        @Nullable Lateness lateness) {
+        @Nullable Lateness lateness,
+        @Nullable Remedies remedies) {
 
     public DeploymentView {
         Objects.requireNonNull(name); // absent if other software answers at that port
@@ -80,6 +85,18 @@ public record DeploymentView(
         return performance == null || performance.sizing().isEmpty()
                 ? ""
                 : performance.sizing().get().advice();
+    }
+
+    public List<Cure> cures() {
+        return remedies == null ? List.of() : remedies.cures();
+    }
+
+    /** The sentences of its cures and its {@link #slotAdvice}, each once. */
+    public List<String> allAdvice() {
+        return Stream.concat(cures().stream().map(Cure::sentence), Stream.of(slotAdvice()))
+                .filter(sentence -> !sentence.isEmpty())
+                .distinct()
+                .toList();
     }
 
     /** Why a replica takes as many calls as it does; empty if that is not known. */
@@ -198,7 +215,8 @@ public record DeploymentView(
                 status.fixed(),
                 status.more().server().orElse(null),
                 status.more().oldestJobSeconds().stream().boxed().findAny().orElse(null),
-                status.more().lateness().orElse(null));
+                status.more().lateness().orElse(null),
+                status.more().remedies().orElse(null));
     }
 
     private static String health(DeploymentStatus status) {

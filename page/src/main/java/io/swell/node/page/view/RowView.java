@@ -3,6 +3,7 @@ package io.swell.node.page.view;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentView.Observed;
 import io.swell.node.management.view.DeploymentView.Order;
+import io.swell.shared.protocol.ClusterStatus.Cure;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +72,11 @@ public record RowView(
         State state = state(deployment, late, promised);
         String trouble =
                 state == State.TROUBLE || deployment.onlyMissesGoal() ? deployment.detail() : deployment.diagnosis();
-        String problem = deployment.slotAdvice().isEmpty() ? trouble : deployment.slotAdvice();
+        String problem = deployment.cures().stream()
+                .filter(cure -> !cure.settings().isEmpty() && (cure.current() || trouble.isEmpty()))
+                .map(Cure::sentence)
+                .findFirst()
+                .orElse(deployment.slotAdvice().isEmpty() ? trouble : deployment.slotAdvice());
         return new RowView(
                 deployment.name(),
                 word(state),

@@ -1,0 +1,191 @@
+package io.swell.controller.cure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.Part;
+import io.swell.shared.load.PoolReading;
+import io.swell.shared.load.PoolReading.Holds;
+import io.swell.shared.load.PoolReading.OfPool;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Each node has ten connections, and a request holds one for as long as its route says. */
+class CaseBookTest {
+
+    private CaseBook book = new CaseBook();
+    private long second;
+    private double ended;
+    private double queued;
+    private int nodes = 1;
+    private int size = 10;
+    private int threads = 200;
+    private int leaked;
+    private double cpuSeconds = 0.002;
+
+    private void play(int seconds, String route, double perSecond, double holdSeconds) {
+        queued = 0;
+        for (long end = second + seconds; second < end; second += PoolReading.SECONDS) {
+            double served = Math.min(perSecond, nodes * (size - leaked) / holdSeconds);
+            double busy = served * holdSeconds / nodes;
+            ended += served * PoolReading.SECONDS;
+            queued += (perSecond - served) * PoolReading.SECONDS;
+            List<Holds> routes = List.of(new Holds(route, served / nodes, busy));
+            PoolReading reading = new PoolReading(
+                    new DeploymentId("shop"),
+                    served * cpuSeconds / nodes,
+                    List.of(
+                            new OfPool(
+                                    "size", Part.CONNECTIONS.words(), true, size, busy + leaked, queued, busy, routes),
+                            new OfPool(
+                                    "threads",
+                                    Part.THREADS.words(),
+                                    false,
+                                    threads,
+                                    Math.min(threads, busy + queued),
+                                    0,
+                                    busy,
+                                    routes)));
+            for (int node = 0; node < nodes; node++) {
+                book.pools.take(ProcessId.of("node-" + node, 1), reading, second * 1_000_000);
+            }
+            step(Part.CONNECTIONS, queued > 0, Optional.empty());
+        }
+    }
+
+    private void step(Part cause, boolean isLate, Optional<HostUse> host) {
+        book.step(
+                new RecentPools.Counters(second * 1_000_000, (long) ended, (int) queued, (int) queued),
+                new Situation(cause, nodes, 1, isLate, "request"),
+                host,
+                second * 1_000);
+    }
+
+    private void riseTo(double perSecond) {
+        play(60, "GET /offers", 4, 0.5);
+        play(60, "GET /offers", perSecond, 0.5);
+    }
+
+    private Diagnosis advice() {
+        assertThat(book.ofLastDay()).hasSize(1);
+        return book.ofLastDay().get(0);
+    }
+
+    @Test
+    void nodesThatRunOnlyForTheirConnectionsGetALargerPool() {
+        nodes = 4;
+        riseTo(50);
+
+        assertThat(advice().sentence())
+                .contains(
+                        "3 of 4 nodes ran only for their connections. With size: 40, 1 node would do, with the same 40 connections",
+                        "GET /offers");
+        assertThat(book.present()).as("nothing waits").isEmpty();
+    }
+
+    @Test
+    void aFullPoolIsSizedForTheRequestsThatCameAndSoIsTheNextLimit() {
+        threads = 20;
+        riseTo(50);
+
+        assertThat(book.present().orElseThrow().settings()).isEqualTo(Map.of("size", "40", "threads", "40"));
+    }
+
+    @Test
+    void nodesThatTheCpuNeedsAnywayGetNoAdvice() {
+        nodes = 4;
+        cpuSeconds = 0.055;
+        riseTo(50);
+
+        assertThat(book.ofLastDay()).isEmpty();
+    }
+
+    @Test
+    void aBusyPoolWithoutWaitersGetsNoAdvice() {
+        riseTo(17);
+
+        assertThat(book.ofLastDay()).isEmpty();
+    }
+
+    @Test
+    void adviceOutlastsCalmHoursAndAFailOverButNotADay() throws IOException {
+        riseTo(50);
+        Diagnosis atPeak = advice();
+        ByteArrayOutputStream saved = new ByteArrayOutputStream();
+        book.write(new DataOutputStream(saved));
+        book = CaseBook.read(new DataInputStream(new ByteArrayInputStream(saved.toByteArray())));
+        assertThat(book.connectionsOfNode()).isEqualTo(10);
+
+        second += 23 * 3_600;
+        riseTo(25);
+        assertThat(advice()).isEqualTo(atPeak);
+
+        second += 3_600;
+        riseTo(4);
+        assertThat(advice().settings()).containsEntry("size", "24");
+    }
+
+    @Test
+    void adviceEndsOnceItIsFollowed() {
+        riseTo(50);
+        size = 40;
+        play(2, "GET /offers", 50, 0.5);
+
+        assertThat(book.ofLastDay()).isEmpty();
+    }
+
+    @Test
+    void holdsThatGrowWithTheLoadBlameTheDatabaseUntilItHasBorneThatLoad() {
+        play(60, "POST /sell", 6, 0.045);
+        play(60, "POST /sell", 30, 0.465);
+        play(60, "POST /sell", 6, 0.045);
+        assertThat(advice().settings()).isEmpty();
+        assertThat(advice().sentence())
+                .startsWith("the database is probably the limit")
+                .contains("instead of 45 ms");
+
+        play(60, "POST /sell", 30, 0.045);
+        assertThat(book.ofLastDay()).isEmpty();
+    }
+
+    @Test
+    void aHeavierRouteIsComparedOnlyWithItself() {
+        play(60, "GET /books", 20, 0.01);
+        play(60, "GET /export", 15, 1);
+        assertThat(book.present().orElseThrow().byNodes()).isEqualTo(Diagnosis.Relief.UNPROVEN);
+        assertThat(book.ofLastDay()).isEmpty();
+
+        play(60, "GET /export", 2, 1);
+        play(60, "GET /export", 15, 1);
+        assertThat(advice().settings()).containsKey("size");
+    }
+
+    @Test
+    void aLeakGetsNoLargerPool() {
+        leaked = 2;
+        riseTo(17);
+        leaked = 5;
+        riseTo(15);
+
+        assertThat(book.present().orElseThrow().sentence()).contains("5 of 10 connections", "leak");
+        assertThat(book.ofLastDay()).isEmpty();
+    }
+
+    @Test
+    void aHeapGetsTwiceItsLiveData() {
+        step(Part.HEAP, true, Optional.of(new HostUse(1, 1, true, 290, 300, List.of(), 0.9, 0.5)));
+        assertThat(advice().settings()).isEqualTo(Map.of("-Xmx", "576m"));
+
+        step(Part.CPU, false, Optional.of(new HostUse(1, 0.1, false, 290, 576, List.of(), 0.5, 0)));
+        assertThat(book.ofLastDay()).isEmpty();
+    }
+}
