@@ -42,6 +42,11 @@ public final class FirstHour implements Bench {
     /** Of the database that stalls: over twice what the load needs. */
     private static final int CONNECTIONS = 60;
 
+    private static final int USUAL_POOL = 10;
+
+    /** What Swell advises for the highest load, which keeps 32 connections busy. */
+    private static final int ADVISED_POOL = 49;
+
     /** The floor is what the last load needs at the HPA's target. */
     private static final double HPA_TARGET = 0.7;
 
@@ -66,8 +71,11 @@ public final class FirstHour implements Bench {
     private record Application(
             String name, String title, boolean isServer, int cores, double computes, Backend backend) {
 
+        /** A larger pool gets the load of the usual one. */
         double callsPerNode() {
-            return Math.min(cores / computes, backend.capacity() / (CALL_SECONDS - computes));
+            return Math.min(
+                    cores / computes,
+                    (backend.isLocal() ? USUAL_POOL : backend.capacity()) / (CALL_SECONDS - computes));
         }
     }
 
@@ -130,7 +138,14 @@ public final class FirstHour implements Bench {
                     true,
                     2,
                     0.005,
-                    new Backend(10, Double.POSITIVE_INFINITY, Backend.Scope.NODE)));
+                    new Backend(USUAL_POOL, Double.POSITIVE_INFINITY, Backend.Scope.NODE)),
+            new Application(
+                    "sized",
+                    "web, sized pool",
+                    true,
+                    2,
+                    0.005,
+                    new Backend(ADVISED_POOL, Double.POSITIVE_INFINITY, Backend.Scope.NODE)));
 
     /** From 0.3 nodes to 3.2 and back, in straight lines between these seconds. */
     private static IntToDoubleFunction hill(double rises, double isUp, double falls, double isDown) {

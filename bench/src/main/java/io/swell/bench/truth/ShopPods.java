@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
 /** The shop in JVMs with half a CPU each, and its callers in another. Swell is asked only as an operator would. */
 final class ShopPods implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    static final int HEAP_MIB = 300;
+    private static final int GOAL_MILLIS = 500;
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -63,16 +65,7 @@ final class ShopPods implements AutoCloseable {
         int brokerPort = rabbit == null ? 0 : rabbit.port();
         List<Integer> ports = FreePorts.several(nodes);
         for (int port : ports) {
-            Map<String, Object> all = settingsOf(port, brokerPort);
-            all.putAll(settings);
-            List<String> command = build.java(
-                    way,
-                    "ShopApplication",
-                    "-Xms" + heapMib + "m",
-                    "-Xmx" + heapMib + "m",
-                    "-XX:ActiveProcessorCount=1");
-            all.forEach((key, value) -> command.add("--" + key + "=" + value));
-            launch(command, "shop-" + port, 0.5);
+            launchNode(port, brokerPort, heapMib, settings);
         }
         await(() -> status().path("observed").path("running").asInt() > 0);
         managementPorts.forEach(port -> await(() -> ask(port, "/ready").statusCode() == 200));
@@ -83,6 +76,53 @@ final class ShopPods implements AutoCloseable {
                     case LISTENER -> List.of(brokerPort);
                     default -> ports;
                 });
+    }
+
+    private void launchNode(int port, int brokerPort, int heapMib, Map<String, Object> settings) throws IOException {
+        Map<String, Object> all = settingsOf(port, brokerPort);
+        all.putAll(settings);
+        List<String> command = build.java(
+                way, "ShopApplication", "-Xms" + heapMib + "m", "-Xmx" + heapMib + "m", "-XX:ActiveProcessorCount=1");
+        all.forEach((key, value) -> command.add("--" + key + "=" + value));
+        launch(command, "shop-" + port, 0.5);
+    }
+
+    /** Starts a further node of a server. The result is complete when that gets requests, which is after the earlier ones do. */
+    CompletableFuture<Void> addNode(CompletableFuture<Void> earlier) throws IOException {
+        int port = FreePorts.one();
+        launchNode(port, 0, HEAP_MIB, Map.of());
+        int management = managementPorts.get(managementPorts.size() - 1);
+        return earlier.thenRunAsync(() -> {
+            await(() -> ask(management, "/ready").statusCode() == 200);
+            ask(callersPort, "/add?" + port);
+        });
+    }
+
+    /** Stops the node that was added last. */
+    void removeNode() {
+        ask(callersPort, "/remove");
+        managementPorts.remove(managementPorts.size() - 1);
+        Rig.sleep(Duration.ofSeconds(1)); // for requests on their way
+        Process node = processes.get(processes.size() - 1);
+        node.destroy();
+        node.onExit().join();
+        processes.remove(node);
+    }
+
+    /** From now on, the first node gets all requests. */
+    void stick() {
+        ask(callersPort, "/stick");
+    }
+
+    /** The gauge that an HPA follows. */
+    int wantedNodes() {
+        return ask(managementPorts.get(0), "/metrics")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith("swell_nodes_wanted"))
+                .mapToInt(line -> (int) valueOf(line))
+                .max()
+                .orElse(1);
     }
 
     private Map<String, Object> settingsOf(int port, int brokerPort) {
@@ -172,6 +212,17 @@ final class ShopPods implements AutoCloseable {
                         .toList());
     }
 
+    void sendOne(String page, int millis) {
+        send(List.of(new Trouble.Requests(page, millis, millis, 1, 0, 1))).join();
+    }
+
+    static double percentLate(List<Long> delays) {
+        return 100.0
+                * (double)
+                        delays.stream().filter(millis -> millis > GOAL_MILLIS).count()
+                / delays.size();
+    }
+
     JsonNode status() {
         try {
             return new ObjectMapper()
@@ -186,8 +237,12 @@ final class ShopPods implements AutoCloseable {
         return managementPorts.stream()
                 .flatMap(port -> ask(port, "/metrics").body().lines())
                 .filter(line -> line.startsWith(metric + "{"))
-                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .mapToDouble(ShopPods::valueOf)
                 .sum();
+    }
+
+    private static double valueOf(String metric) {
+        return Double.parseDouble(metric.substring(metric.lastIndexOf(' ')));
     }
 
     private static HttpResponse<String> ask(int port, String path) {

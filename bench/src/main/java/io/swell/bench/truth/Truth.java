@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -25,14 +26,12 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /**
- * Loads real JVMs from outside, and compares the callers' clock with Swell's counts, health and named cause. {@code --only} takes ways,
+ * Loads real JVMs from outside, and compares the callers' clock with Swell's counts, health and named cause. It then follows Swell's advice. {@code --only} takes ways,
  * troubles and rows, as in {@code webflux,heap,mvc/lock}. {@code --beside} takes the jars of another version.
  */
 public final class Truth implements Bench {
 
-    private static final int GOAL_MILLIS = 500;
     private static final int MOST_POINTS = 5;
-    private static final int HEAP_MIB = 300;
 
     private static final String UNEXPLAINED = "swell_requests_unexplained_total";
 
@@ -82,14 +81,16 @@ public final class Truth implements Bench {
         }
     }
 
+    private record Results(List<Result> counts, List<FollowedAdvice.Row> advice) {}
+
     @Override
     public String question() {
-        return "Does what Swell calls late agree with the caller's clock?";
+        return "Does what Swell calls late agree with the caller's clock, and does its advice work?";
     }
 
     @Override
     public BenchReport run(BenchMain.Call call) {
-        List<Result> results;
+        Results results;
         try {
             results = runWays(call);
         } catch (BenchFailure e) {
@@ -99,7 +100,7 @@ public final class Truth implements Bench {
         }
         BenchReport report = new BenchReport("truth");
         TextTable table = new TextTable("row", ">by the clock", ">late", ">unexplained", "health", "cause", "wrong");
-        for (Result each : results) {
+        for (Result each : results.counts()) {
             table.row(each.cells());
             report.variant(name(each.way(), each.trouble()))
                     .putAll(Map.of(
@@ -112,19 +113,35 @@ public final class Truth implements Bench {
                             "status",
                             each.status()));
         }
-        return report.table(table)
-                .must(Must.never(
-                        "rows in which Swell is wrong",
-                        results.stream()
-                                .filter(each -> !each.mistake().isEmpty())
-                                .count()));
+        TextTable advice = new TextTable("row", ">by the clock", "advice", "result", "wrong");
+        for (FollowedAdvice.Row each : results.advice()) {
+            advice.row(each.name(), percent(each.percentLate()), each.advice(), each.result(), each.mistake());
+            report.variant(each.name())
+                    .putAll(Map.of(
+                            "clockPercent", each.percentLate(), "advice", each.advice(), "result", each.result()));
+        }
+        Stream<String> mistakes = Stream.concat(
+                results.counts().stream().map(Result::mistake),
+                results.advice().stream().map(FollowedAdvice.Row::mistake));
+        if (!results.counts().isEmpty()) {
+            report.table(table);
+        }
+        if (!results.advice().isEmpty()) {
+            report.table(advice);
+        }
+        return report.must(Must.never(
+                "rows in which Swell is wrong",
+                mistakes.filter(each -> !each.isEmpty()).count()));
     }
 
-    private static List<Result> runWays(BenchMain.Call call) throws Exception {
+    private static Results runWays(BenchMain.Call call) throws Exception {
         List<WayIn> ways = Stream.of(WayIn.values())
                 .filter(way -> !chosen(way, call).isEmpty())
                 .toList();
-        BenchFailure.unless(!ways.isEmpty(), "--only must name ways, troubles or rows, as in webflux,heap,mvc/lock");
+        List<Trial> trials = trials(call);
+        BenchFailure.unless(
+                !ways.isEmpty() || !trials.isEmpty(),
+                "--only must name ways, troubles or rows, as in webflux,heap,mvc/lock");
         ShopBuild build =
                 ShopBuild.of(Path.of(System.getProperty("bench.root"), "bench", "truth"), call.file("--beside"));
         Path logs = Files.createTempDirectory("swell-truth");
@@ -139,7 +156,7 @@ public final class Truth implements Bench {
                 runs.add(() -> {
                     try (ShopPods shop =
                             new ShopPods(build, way, database.url(), Files.createDirectory(logs.resolve(word(way))))) {
-                        shop.start(1, HEAP_MIB, Map.of());
+                        shop.start(1, ShopPods.HEAP_MIB, Map.of());
                         warmUp(shop);
                         return chosen(way, call).stream()
                                 .map(trouble -> play(shop, way, trouble))
@@ -154,11 +171,42 @@ public final class Truth implements Bench {
             for (Future<List<Result>> run : lanes.invokeAll(runs)) {
                 results.addAll(run.get());
             }
-            return results;
+            // One at a time, since these rows must meet the goal.
+            List<FollowedAdvice.Row> advice = new ArrayList<>();
+            for (Trial trial : trials) {
+                FollowedAdvice followed = new FollowedAdvice(build, trial.way(), database.url(), logs);
+                advice.add(
+                        trial.ailment().isPresent()
+                                ? followed.cure(trial.name(), trial.ailment().get())
+                                : followed.verdict(trial.name()));
+                System.err.println(advice.get(advice.size() - 1));
+            }
+            return new Results(results, advice);
         } finally {
             lanes.shutdownNow();
             database.remove();
         }
+    }
+
+    /** @param ailment empty for the trial of the verdict */
+    private record Trial(WayIn way, Optional<Ailment> ailment) {
+
+        String kind() {
+            return ailment.map(Truth::word).orElse("verdict");
+        }
+
+        String name() {
+            return word(way) + "/" + kind();
+        }
+    }
+
+    private static List<Trial> trials(BenchMain.Call call) {
+        Stream<Trial> cures = Stream.of(WayIn.values()).flatMap(way -> Stream.of(Ailment.values())
+                .filter(each -> each.appliesTo(way))
+                .map(each -> new Trial(way, Optional.of(each))));
+        return Stream.concat(cures, Stream.of(new Trial(WayIn.MVC, Optional.empty())))
+                .filter(trial -> Stream.of("advice", trial.kind(), trial.name()).anyMatch(call::includes))
+                .toList();
     }
 
     private static List<Trouble> chosen(WayIn way, BenchMain.Call call) {
@@ -170,17 +218,13 @@ public final class Truth implements Bench {
     }
 
     private static void warmUp(ShopPods shop) {
-        Trouble.ORDINARY.forEach(each -> sendOne(shop, each.page(), each.millis()));
+        Trouble.ORDINARY.forEach(each -> shop.sendOne(each.page(), each.millis()));
         shop.send(Trouble.ORDINARY).join();
-    }
-
-    private static void sendOne(ShopPods shop, String page, int millis) {
-        shop.send(List.of(new Trouble.Requests(page, millis, millis, 1, 0, 1))).join();
     }
 
     private static Result play(ShopPods shop, WayIn way, Trouble trouble) {
         if (trouble == Trouble.HEAP) {
-            sendOne(shop, "cache", 0);
+            shop.sendOne("cache", 0);
         }
         String lateMetric = way.hasJobs() ? "swell_jobs_late_total" : "swell_requests_late_total";
         double late = shop.count(lateMetric);
@@ -203,10 +247,7 @@ public final class Truth implements Bench {
         Result result = new Result(
                 way,
                 trouble,
-                percent
-                        * (double) delays.stream()
-                                .filter(millis -> millis > GOAL_MILLIS)
-                                .count(),
+                ShopPods.percentLate(delays),
                 percent * (shop.count(lateMetric) - late),
                 percent * (shop.count(UNEXPLAINED) - unexplained),
                 hasAlarm,

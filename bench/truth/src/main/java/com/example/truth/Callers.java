@@ -30,11 +30,11 @@ public final class Callers {
 
     public static void main(String[] arguments) throws Exception {
         System.setProperty("jdk.httpclient.allowRestrictedHeaders", "connection");
-        List<Clients.Client> nodes = new ArrayList<>();
+        Balancer client = new Balancer();
         for (int i = 2; i < arguments.length; i++) {
-            nodes.add(Clients.of(arguments[1], arguments[i]));
+            client.add(Clients.of(arguments[1], arguments[i]));
         }
-        Clients.Client client = Clients.inTurns(nodes);
+        
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", Integer.parseInt(arguments[0])), 500);
         server.setExecutor(THREADS);
         serve(server, "/sleep", millis -> {
@@ -45,7 +45,13 @@ public final class Callers {
             Clients.jobIsDone(job.split("&")[0], Long.parseLong(job.split("&")[1]));
             return "";
         });
-        serve(server, "/load", plan -> {
+        serve(server, "/add", address -> {
+try { client.add(Clients.of(arguments[1], address)); } catch (Exception e) { throw new IllegalStateException("cannot reach " + address, e); }
+return "";
+});
+serve(server, "/remove", none -> { client.removeNewest(); return ""; });
+serve(server, "/stick", none -> { client.stick(); return ""; });
+serve(server, "/load", plan -> {
             List<CompletableFuture<String>> delays =
                     plan.lines().map(line -> schedule(client, line.split(" "))).toList();
             return delays.stream().map(CompletableFuture::join).collect(Collectors.joining("\n"));

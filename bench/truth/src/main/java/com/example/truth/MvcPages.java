@@ -10,7 +10,7 @@ import org.springframework.web.context.request.async.DeferredResult;
 @RestController
 record MvcPages(Work work) {
 
-    @GetMapping({"/quick", "/report", "/export", "/query", "/compute", "/render", "/locked", "/partner", "/cache"})
+    @GetMapping({"/quick", "/report", "/export", "/query", "/compute", "/render", "/locked", "/partner", "/cache", "/stock", "/sell", "/leak"})
     String page(HttpServletRequest request, int millis) {
         return work.run(request.getRequestURI().substring(1), millis);
     }

@@ -1,5 +1,6 @@
 package com.example.truth;
 
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -27,7 +28,8 @@ class Work {
     static final List<String> PAGES =
             List.of("quick", "report", "export", "query", "compute", "render", "locked", "partner", "poll", "cache");
 
-    private static final double CACHED_SHARE_OF_HEAP = 0.86;
+    /** 86 % of the heap with which the shop starts. */
+private static final long CACHED_BYTES = 249L << 20;
 
     private final ObjectProvider<JdbcTemplate> database;
     private final String partner;
@@ -53,7 +55,10 @@ class Work {
     String run(String page, int millis) {
         switch (page) {
             case "query" -> database.getObject().execute("select pg_sleep(" + millis / 1e3 + ")");
-            case "compute" -> computeFor(millis);
+            case "stock" -> database.getObject().execute("create table stock as select 0 as sold");
+case "sell" -> database.getObject().execute("update stock set sold = sold + 1 returning pg_sleep(" + millis / 1e3 + ")");
+case "leak" -> DataSourceUtils.getConnection(database.getObject().getDataSource());
+case "compute" -> computeFor(millis);
             case "render" -> IntStream.range(0, 1_000).forEach(i -> result = new byte[1_000]);
             case "locked" -> sleepWithLock(millis);
             case "partner" -> fetch("/sleep?" + millis);
@@ -113,7 +118,7 @@ class Work {
     private synchronized void fillCache() {
         System.gc();
         Runtime heap = Runtime.getRuntime();
-        double missing = CACHED_SHARE_OF_HEAP * heap.maxMemory() - (heap.totalMemory() - heap.freeMemory());
+        double missing = CACHED_BYTES - (heap.totalMemory() - heap.freeMemory());
         for (; missing > 0; missing -= 1_000 * 84) { // with header and reference
             cache.add(new byte[1_000][64]);
         }
