@@ -74,7 +74,7 @@ async def first_minutes(pod):
     callers, questions = Callers([pod], RATE), []
     for _ in range(LOAD_SECONDS // 15):
         await asyncio.sleep(15)
-        if pod.host in clusters:
+        if clusters.get(pod.host) == "web":
             questions.append(asyncio.create_task(ask(MANAGEMENT_PORT, "/deployments/shop/wanted", host=pod.host)))
     callers.sending.cancel()
     await asyncio.gather(*callers.open)
@@ -92,7 +92,7 @@ async def measure(title, pod, filled):
     until_warm = process_seconds(pod)
     await jcmd(pod, "GC.run")
     heap = sum(map(int, re.findall(r"total \d+K, used (\d+)K", await jcmd(pod, "GC.heap_info"))))
-    await asyncio.sleep(10)
+    await asyncio.sleep(60)  # Swell watches the garbage collector for a minute after a request
     before = pod.cpu_seconds()
     await asyncio.sleep(IDLE_SECONDS)
     idle = pod.cpu_seconds() - before
