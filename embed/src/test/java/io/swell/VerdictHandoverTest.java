@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Join;
 import com.typesafe.config.ConfigFactory;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -55,6 +56,21 @@ class VerdictHandoverTest {
                                 meters.get("swell.verdict.requests").gauge().value())
                         .isGreaterThanOrEqualTo((double) counted));
             }
+        }
+    }
+
+    @Test
+    void countsTheRequestsFromBeforeTheNodeHadAController() {
+        try (Swell node = Swell.node(ConfigFactory.parseString(NODE + "swell.cluster.join-itself = false"))
+                .start()) {
+            for (int i = 0; i < 7; i++) {
+                node.server("shop").begin(() -> "GET /", null).ended(null);
+            }
+
+            Cluster cluster = Cluster.get(node.currentSystem());
+            cluster.manager().tell(Join.create(cluster.selfMember().address()));
+
+            eventually(() -> assertThat(requests(node)).isEqualTo(7));
         }
     }
 

@@ -18,6 +18,7 @@ import io.swell.controller.verdict.VerdictContext;
 import io.swell.controller.verdict.Verdicts;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.EarlyRequests;
 import io.swell.shared.protocol.ServerStatus;
 import java.util.HashMap;
 import java.util.List;
@@ -77,10 +78,18 @@ public final class ServerAdvice {
                 PoolTerms terms = terms(server);
                 autoscaler.of(server.id()).observeNodeStart(terms.startSeconds(), fleet.pending(server.id()) > 0);
                 verdicts.observe(server.id(), sample(server, nowMicros), terms);
+                verdicts.add(server.id(), takeEarly(server));
             } else {
                 verdicts.pause(server.id(), autoscaler.wallMillis(nowMicros));
+                if (!advises(server)) {
+                    takeEarly(server); // or they would count if it advises later
+                }
             }
         }
+    }
+
+    private EarlyRequests takeEarly(DeploymentConfig server) {
+        return autoscaler.of(server.id()).slots() instanceof ServerNodes nodes ? nodes.takeEarly() : EarlyRequests.NONE;
     }
 
     /** By address, how full the nodes of all servers are. */

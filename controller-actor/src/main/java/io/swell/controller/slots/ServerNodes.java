@@ -1,6 +1,7 @@
 package io.swell.controller.slots;
 
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.EarlyRequests;
 import io.swell.shared.load.Part;
 import io.swell.shared.load.ServerGauge;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
@@ -118,6 +119,7 @@ public final class ServerNodes implements Capacity {
 
     private final NewNodes newNodes = new NewNodes();
     private NewNodes.Excess cold = NewNodes.Excess.NONE;
+    private EarlyRequests early = EarlyRequests.NONE;
     private boolean hasNews;
     private long latestMicros;
     private double capacity;
@@ -131,6 +133,7 @@ public final class ServerNodes implements Capacity {
     public void take(ServerUse use, long nowMicros) {
         nodes.computeIfAbsent(use.process(), first -> new Node(use, nowMicros)).take(use, nowMicros, usualSeconds());
         newNodes.take(use, nowMicros);
+        early = use.early().map(early::plus).orElse(early);
         if (use.running() + use.queued() > 0) {
             filledBy.replaceAll((part, sum) -> (1 - WEIGHT / nodes.size()) * sum);
             filledBy.merge(use.part(), use.utilization(), Double::sum);
@@ -139,6 +142,13 @@ public final class ServerNodes implements Capacity {
         }
         latestMicros = nowMicros;
         hasNews = true;
+    }
+
+    /** Those that nodes have reported since the last call. */
+    public EarlyRequests takeEarly() {
+        EarlyRequests taken = early;
+        early = EarlyRequests.NONE;
+        return taken;
     }
 
     /** In bursts, that need not be the part that is fullest on average. */

@@ -2,6 +2,7 @@ package io.swell.controller.verdict;
 
 import io.swell.controller.verdict.ServerSample.Condition;
 import io.swell.controller.verdict.Tally.Count;
+import io.swell.shared.load.EarlyRequests;
 import io.swell.shared.protocol.ServerStatus.Verdict;
 import io.swell.shared.protocol.ServerStatus.VerdictTotals;
 import java.nio.ByteBuffer;
@@ -38,6 +39,7 @@ final class ServerVerdict {
     private ShadowPool ofHpa = new ShadowPool(Follower.HPA, 0);
     private Following following = new Following();
     private @Nullable ServerSample previous;
+    private EarlyRequests early = EarlyRequests.NONE;
     private double sinceGapSeconds;
     private int nodesBeforeGap;
     private boolean isOverloaded;
@@ -66,7 +68,7 @@ final class ServerVerdict {
                 pool.takeOver(isFirst ? Math.min(now.nodes() - before.nodes(), now.nodes() - pool.serving()) : 0);
             }
             Tally tally = tally(before, now, seconds).add(paid);
-            ledger.add(tally, now.atMillis());
+            ledger.add(takeEarly().add(tally), now.atMillis());
             if (!isFirst) {
                 countStarts(before.nodes(), now, terms.startSeconds());
             }
@@ -83,6 +85,18 @@ final class ServerVerdict {
             correction.add(follower.late, estimated.get(Count.LATE) - estimated.get(follower.late));
         }
         return correction;
+    }
+
+    void add(EarlyRequests more) {
+        early = early.plus(more);
+    }
+
+    /** Swell could not see them, so it claims to cure none. */
+    private Tally takeEarly() {
+        Tally tally = new Tally().add(Count.REQUESTS, (double) early.arrived()).add(Count.LATE, (double) early.late());
+        pools().forEach(pool -> tally.add(pool.follower.late, (double) early.late()));
+        early = EarlyRequests.NONE;
+        return tally;
     }
 
     private List<ShadowPool> pools() {

@@ -3,6 +3,7 @@ package io.swell.controller.verdict;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.EarlyRequests;
 import io.swell.shared.protocol.ServerStatus.Verdict;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -32,6 +33,11 @@ public final class Verdicts {
             verdicts.computeIfAbsent(server, first -> new ServerVerdict()).observe(sample, terms);
             hasNews = true;
         }
+    }
+
+    /** Counts them with the next sample of a server that is observed. */
+    public void add(DeploymentId server, EarlyRequests early) {
+        Optional.ofNullable(verdicts.get(server)).ifPresent(verdict -> verdict.add(early));
     }
 
     /** Swell sizes the server now, or knows none of its nodes. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.swell.controller.verdict.ServerSample.Condition;
 import io.swell.controller.verdict.ServerSample.Requests;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.EarlyRequests;
 import io.swell.shared.protocol.ClusterStatus.Cure;
 import io.swell.shared.protocol.ServerStatus.Verdict;
 import io.swell.shared.protocol.ServerStatus.VerdictTotals;
@@ -65,6 +66,19 @@ class VerdictsTest {
 
     private VerdictTotals totals() {
         return verdict().totals();
+    }
+
+    @Test
+    void requestsFromBeforeAFirstReportCountOnceAndAreLateForAll() {
+        run(1, 2, 2, 1);
+        verdicts.add(SHOP, new EarlyRequests(500, 200));
+        run(100, 2, 2, 1);
+
+        assertThat(totals().requests()).isEqualTo(1_500);
+        assertThat(totals().late())
+                .isEqualTo(totals().swellLate())
+                .isEqualTo(totals().hpaLate())
+                .isEqualTo(200);
     }
 
     @Test

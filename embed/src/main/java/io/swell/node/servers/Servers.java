@@ -11,6 +11,7 @@ import io.swell.handle.AnsweredRequest;
 import io.swell.handle.HandleRegistry;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
 import io.swell.handle.directory.SubscribeHandle;
+import io.swell.handle.reports.ControllerAbsence;
 import io.swell.handle.reports.MetricsPusherActor;
 import io.swell.node.health.NodeHealth;
 import io.swell.replica.factory.HandlerFactories;
@@ -29,6 +30,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.lasting.LastingNode;
+import io.swell.shared.load.EarlyRequests;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.ServerGauge;
 import io.swell.shared.load.Unexplained;
@@ -46,6 +48,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -170,7 +173,10 @@ public final class Servers {
             }
             followFile(deployment, server);
             inEachSystem(links -> register(deployment, server, links));
-            watch("swell-server-" + deployment, server, new Reports(deployment, server, replica)::send);
+            Reports reports = new Reports(deployment, server, replica);
+            inEachSystem(
+                    links -> ControllerAbsence.get(links.system()).firstAnswer().thenRun(reports::controllerCounts));
+            watch("swell-server-" + deployment, server, reports::send);
             return server;
         });
     }
@@ -243,6 +249,8 @@ public final class Servers {
         private final AtomicReference<@Nullable RequestGauge> replica;
         private final NodeCpu cpu =
                 new NodeCpu(ControlGroup.ofProcess(), declaredCpu, NodeCpu::inBackground, System.nanoTime());
+        private final AtomicBoolean isCounted = new AtomicBoolean();
+        private final AtomicReference<@Nullable EarlyRequests> early = new AtomicReference<>();
         private final ProcessGauge process = new ProcessGauge();
         private long processReadNanos = System.nanoTime();
         private int idleReadings;
@@ -252,6 +260,13 @@ public final class Servers {
             this.deployment = deployment;
             this.server = server;
             this.replica = replica;
+        }
+
+        /** A controller counts only what comes after the first report. Any thread may call this. */
+        void controllerCounts() {
+            if (!isCounted.getAndSet(true)) {
+                early.set(server.requests().soFar());
+            }
         }
 
         /** Returns whether the node has load. */
@@ -279,7 +294,8 @@ public final class Servers {
             if (hasLoad || idleReadings % READINGS_PER_IDLE_REPORT == 1) {
                 ServerUse use = ServerUse.of(deployment, links.process(), replica.get() != null, now)
                         .startedIn(startSeconds)
-                        .withUnknownSize(size.isUnknown());
+                        .withUnknownSize(size.isUnknown())
+                        .withEarly(Optional.ofNullable(early.getAndSet(null)).filter(it -> it.arrived() > 0));
                 links.system().classicSystem().eventStream().publish(use); // for the pusher, and for a recording
             }
             return hasLoad;

@@ -81,6 +81,8 @@ public final class OpenRequests<R> {
     private int queued;
     private long begun;
     private long arrivals;
+    private long everLate;
+    private long everRefused;
     private long arrivedNanos;
     private boolean hasServed;
     private long changedNanos;
@@ -105,6 +107,7 @@ public final class OpenRequests<R> {
         boolean waits = inside >= limit;
         if (waits && mostInLine >= 0 && requests.size() - limit >= mostInLine) {
             meter.rejected(nowNanos);
+            everRefused++;
             return Admission.REFUSED;
         }
         requests.put(request, nowNanos);
@@ -122,6 +125,7 @@ public final class OpenRequests<R> {
         line.remove(request);
         ended++;
         failed += hasFailed ? 1 : 0;
+        everLate += isLate ? 1 : 0;
         late += isLate ? 1 : 0;
         meter.served(nowNanos, hasFailed, isLate);
         return admit(nowNanos);
@@ -211,6 +215,11 @@ public final class OpenRequests<R> {
         meter = new LoadMeter(nowNanos);
         count(nowNanos);
         return meter;
+    }
+
+    /** What all its meters have counted. */
+    public synchronized EarlyRequests soFar() {
+        return new EarlyRequests(arrivals + everRefused, everLate);
     }
 
     private void integrate(long nowNanos) {

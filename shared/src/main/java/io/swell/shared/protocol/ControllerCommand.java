@@ -12,6 +12,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.OrderLimits;
 import io.swell.shared.input.ShortText;
+import io.swell.shared.load.EarlyRequests;
 import io.swell.shared.load.Part;
 import io.swell.shared.load.ServerGauge;
 import io.swell.shared.protocol.hosts.HostNode;
@@ -390,6 +391,7 @@ public sealed interface ControllerCommand {
      * @param cpu processors that the application used, on any thread
      * @param startSeconds from the start of its JVM until it was first ready; 0 until then
      * @param sizeUnknown whether it may get fewer processors than its utilization assumes
+     * @param early in only one reading of a process
      */
     record ServerUse(
             DeploymentId deployment,
@@ -402,7 +404,8 @@ public sealed interface ControllerCommand {
             double cpu,
             Progress progress,
             double startSeconds,
-            boolean sizeUnknown) {
+            boolean sizeUnknown,
+            Optional<EarlyRequests> early) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public ServerUse {}
@@ -418,7 +421,19 @@ public sealed interface ControllerCommand {
                 double queued,
                 double cpu,
                 Progress progress) {
-            this(deployment, process, hasReplica, utilization, fullest, running, queued, cpu, progress, 0, false);
+            this(
+                    deployment,
+                    process,
+                    hasReplica,
+                    utilization,
+                    fullest,
+                    running,
+                    queued,
+                    cpu,
+                    progress,
+                    0,
+                    false,
+                    Optional.empty());
         }
 
         /**
@@ -470,7 +485,8 @@ public sealed interface ControllerCommand {
                     cpu,
                     progress,
                     seconds,
-                    sizeUnknown);
+                    sizeUnknown,
+                    early);
         }
 
         public ServerUse withUnknownSize(boolean isUnknown) {
@@ -485,7 +501,24 @@ public sealed interface ControllerCommand {
                     cpu,
                     progress,
                     startSeconds,
-                    isUnknown);
+                    isUnknown,
+                    early);
+        }
+
+        public ServerUse withEarly(Optional<EarlyRequests> requests) {
+            return new ServerUse(
+                    deployment,
+                    process,
+                    hasReplica,
+                    utilization,
+                    fullest,
+                    running,
+                    queued,
+                    cpu,
+                    progress,
+                    startSeconds,
+                    sizeUnknown,
+                    requests);
         }
 
         /** The open requests whose answer is due. */

@@ -96,7 +96,8 @@ public final class PendingReadings {
     }
 
     public boolean note(ServerUse use, long nowNanos) {
-        servers.removeIf(noted -> nowNanos - noted.nanos() > SERVER_NANOS);
+        servers.removeIf(noted ->
+                nowNanos - noted.nanos() > SERVER_NANOS && noted.value().early().isEmpty());
         servers.add(new Noted<>(use, nowNanos));
         boolean isFirst = !hasServers;
         hasServers = true;

@@ -255,7 +255,7 @@ class WireRoundTripTest {
                         .map(type -> String.join(", ", names(type))))
                 .containsExactly(
                         "deployment, scaleTarget, leaving, reading, replicas, listener",
-                        "deployment, process, hasReplica, utilization, fullest, running, queued, cpu, progress, startSeconds, sizeUnknown",
+                        "deployment, process, hasReplica, utilization, fullest, running, queued, cpu, progress, startSeconds, sizeUnknown, early",
                         "directory, deployment, version, tried, others",
                         "term, handlerConfig, begun, takesOver, size, goalMillis, slots");
     }

@@ -7,6 +7,7 @@ import io.swell.shared.config.DeploymentText.Difference;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.load.EarlyRequests;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.ServiceTimes;
@@ -128,15 +129,16 @@ final class WireSamples {
                                         new ControllerCommand.WorkerHealth(2, 1, "read-only"),
                                         Optional.of(new ControllerCommand.ListenerState(true, "it holds jobs")))),
                                 List.of(new ControllerCommand.ServerUse(
-                                        ECHO,
-                                        PROCESS,
-                                        true,
-                                        0.8,
-                                        "its CPU",
-                                        1.5,
-                                        3,
-                                        1.4,
-                                        new ControllerCommand.ServerUse.Progress(40, 2, "its CPU"))),
+                                                ECHO,
+                                                PROCESS,
+                                                true,
+                                                0.8,
+                                                "its CPU",
+                                                1.5,
+                                                3,
+                                                1.4,
+                                                new ControllerCommand.ServerUse.Progress(40, 2, "its CPU"))
+                                        .withEarly(Optional.of(new EarlyRequests(9, 4)))),
                                 List.of(new ControllerCommand.HostMetrics(
                                         PROCESS, 1, 0, 1, List.of(), Optional.empty())),
                                 List.of(new CanaryReading(
