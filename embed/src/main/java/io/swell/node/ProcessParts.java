@@ -118,6 +118,10 @@ public final class ProcessParts implements HandleRegistry {
         if (!GuestNode.isLightened(config)) {
             SampleCall.runInBackground(system);
         }
+        FirstRuns.get(system).add(parts.metrics::refresh);
+        parts.management.ifPresent(
+                endpoint -> settings.deployments().stream().findFirst().ifPresent(any -> FirstRuns.get(system)
+                        .add(() -> endpoint.answerItself(any.id(), system))));
         Joining.warnIfOutside(system);
         OtherToolkitWatch.start(system);
         MissingRoles.warnAfterJoining(system);

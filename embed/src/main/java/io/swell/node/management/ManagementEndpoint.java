@@ -4,6 +4,7 @@ import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.ServerBinding;
 import akka.http.javadsl.settings.ServerSettings;
@@ -16,7 +17,14 @@ import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.protocol.ControllerCommand;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,11 +49,14 @@ public final class ManagementEndpoint {
     /** The page requests the history of up to 80 deployments at once, with names of up to 63 characters. */
     private static final String LONGEST_URI = "8k";
 
+    private static final int OWN_PROBE_MILLIS = 10_000;
     private static final Duration CLOSING_LIMIT = Duration.ofSeconds(2);
 
     private final CompletionStage<URI> url;
+    private final ManagementRoutes routes;
 
-    private ManagementEndpoint(CompletionStage<URI> url) {
+    private ManagementEndpoint(CompletionStage<URI> url, ManagementRoutes routes) {
+        this.routes = routes;
         this.url = url;
     }
 
@@ -93,7 +104,7 @@ public final class ManagementEndpoint {
                     return settings.withPort(binding.localAddress().getPort()).url();
                 });
         url.whenComplete((listening, failure) -> log(settings, listening, failure));
-        return new ManagementEndpoint(url);
+        return new ManagementEndpoint(url, routes);
     }
 
     /**
@@ -111,6 +122,26 @@ public final class ManagementEndpoint {
     /** The address of the endpoint; fails if the port was taken. */
     public CompletionStage<URI> url() {
         return url;
+    }
+
+    /** Answers a probe over HTTP, which needs no token, and writes a deployment's status. That loads the classes of both. */
+    public CompletionStage<?> answerItself(DeploymentId deployment, ActorSystem<?> system) {
+        return url.thenAcceptAsync(
+                        ManagementEndpoint::probe, system.dispatchers().lookup(DispatcherSelector.blocking()))
+                .thenCompose(probed -> routes.deployment(deployment));
+    }
+
+    private static void probe(URI own) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(own.getHost(), own.getPort()), OWN_PROBE_MILLIS);
+            socket.setSoTimeout(OWN_PROBE_MILLIS);
+            socket.getOutputStream()
+                    .write("GET /alive HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
+                            .getBytes(StandardCharsets.US_ASCII));
+            socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Request timeout: longer than the controller may take, so that its silence can still be answered with 503. */

@@ -222,7 +222,7 @@ final class ManagementRoutes {
                 IndispensableNodes.ofPair(system));
     }
 
-    private CompletionStage<HttpResponse> deployment(DeploymentId deployment) {
+    CompletionStage<HttpResponse> deployment(DeploymentId deployment) {
         return orLast(
                 controller.deployment(deployment).thenApply(found -> found.map(DeploymentView::of)
                         .map(JsonResponses::ok)

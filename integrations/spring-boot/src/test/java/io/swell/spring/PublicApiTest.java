@@ -24,13 +24,7 @@ class PublicApiTest {
 
     /** To tell whether a run needs a node and when that has joined, to end it within a shutdown hook, and to add HikariCP's waits to a call. */
     private static final Set<String> INTERNAL = Set.of(
-            "SwellSettings",
-            "ManagementSettings",
-            "WebStarter",
-            "Joining",
-            "ControllerAbsence",
-            "SystemEnd",
-            "CallWaits");
+            "SwellSettings", "ManagementSettings", "WebStarter", "Joining", "FirstRuns", "SystemEnd", "CallWaits");
 
     private final JavaClasses starter = new ClassFileImporter()
             .importUrl(

@@ -1,7 +1,7 @@
 package io.swell.spring.boot;
 
 import io.swell.Swell;
-import io.swell.handle.reports.ControllerAbsence;
+import io.swell.node.FirstRuns;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -9,19 +9,21 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Keeps an application from reporting that it is ready while its node starts and joins. That takes seconds of CPU time, for which
+ * Keeps an application from reporting that it is ready while its node starts, joins and has its {@link FirstRuns}. That takes seconds of CPU time, for which
  * requests would wait in a small pod.
  */
 final class ReadinessDelay implements ApplicationListener<ApplicationReadyEvent> {
 
     private static final Duration LONGEST = Duration.ofMinutes(1);
 
+    private final CompletableFuture<Void> begun = new CompletableFuture<>();
     private final CompletableFuture<Void> over = new CompletableFuture<>();
 
     /** Joining is less work than starting. A node that needs longer for it waits for other nodes, which must not hold the application up. */
     void nodeStarted(Swell swell, long tookNanos) {
-        ControllerAbsence.get(swell.currentSystem()).firstAnswer().thenRun(this::end);
-        var unused = over.completeOnTimeout(null, tookNanos, TimeUnit.NANOSECONDS);
+        var unused = begun.thenCompose(
+                        now -> FirstRuns.get(swell.currentSystem()).run(Duration.ofNanos(tookNanos)))
+                .whenComplete((done, failure) -> end());
     }
 
     void end() {
@@ -31,6 +33,7 @@ final class ReadinessDelay implements ApplicationListener<ApplicationReadyEvent>
     /** Spring reports liveness before this event, and readiness after it. */
     @Override
     public void onApplicationEvent(ApplicationReadyEvent event) {
+        begun.complete(null);
         over.completeOnTimeout(null, LONGEST.toSeconds(), TimeUnit.SECONDS).join();
     }
 }
