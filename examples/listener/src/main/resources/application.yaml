@@ -4,4 +4,4 @@ swell:
   deployments.invoices.autoscaling:
     min-replicas: 0
     max-replicas: 20
-    backlog.drain-within: 1m
+    slo.wait: 2m             # 99 % of the jobs begin within two minutes

@@ -5,7 +5,7 @@ swell:
     max-ongoing-requests: auto
     autoscaling: { max-replicas: 10, slo.wait: 500ms }
 
-  deployments.counter.autoscaling: { max-replicas: 4, backlog.drain-within: 1m }
+  deployments.counter.autoscaling: { max-replicas: 4, slo.wait: 1m }
 
   spring:
     propagate.user: true

@@ -3,4 +3,4 @@ swell:
   deployments.invoices.autoscaling:
     min-replicas: 0
     max-replicas: 20
-    backlog.drain-within: 2m
+    slo.wait: 2m

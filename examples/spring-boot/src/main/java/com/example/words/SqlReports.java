@@ -9,7 +9,7 @@ import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.server.ResponseStatusException;
 
-@SwellDeployment(value = "reports", maxOngoingRequests = 4)
+@SwellDeployment(value = "reports", maxOngoingRequests = SwellDeployment.AUTO)
 class SqlReports implements Reports {
 
     private static final Logger LOG = LoggerFactory.getLogger(SqlReports.class);

@@ -14,7 +14,7 @@ class ReportController {
     }
 
     @GetMapping("/report")
-    String report(@RequestParam int pages) throws InterruptedException {
+    String report(@RequestParam int pages) {
         return reports.render(pages);
     }
 }

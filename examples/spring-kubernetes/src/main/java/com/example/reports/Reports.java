@@ -1,5 +1,5 @@
 package com.example.reports;
 
 public interface Reports {
-    String render(int pages) throws InterruptedException;
+    String render(int pages);
 }
