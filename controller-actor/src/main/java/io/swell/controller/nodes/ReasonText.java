@@ -24,7 +24,7 @@ final class ReasonText {
         return switch (reason) {
             case DRAINED, SICK, OUTDATED -> reason.code();
             case ABOVE_MAX -> "above max-nodes";
-            case DEARER -> "dearer than an alternative";
+            case DEARER -> "costs more than an alternative";
         };
     }
 
@@ -45,7 +45,7 @@ final class ReasonText {
             case FOR_SPARE -> "needed for spare capacity";
             case FOR_MINIMUM -> "needed for the pool's minimum";
             case FOR_RELOCATION -> "needed for the replicas of a node that goes";
-            case FOR_EXCHANGE -> "needed for the replicas of a dearer node";
+            case FOR_EXCHANGE -> "needed for the replicas of a more expensive node";
             case REOPENED -> "needed for replicas that fit on no other node";
             case MOVES_ARE_OFF -> "it has replicas, and move-replicas is false";
             case UNSETTLED_REPLICAS -> "replicas of " + subject + " are being replaced, or fail to start";
