@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -78,12 +79,12 @@ class ManualTest {
     }
 
     @Test
-    void theIndexNamesEveryPage() throws IOException {
+    void theIndexNamesEveryPageOfThisVersion() throws IOException {
         Path index = DOCS.resolve("README.md");
 
         assertThat(prose(index))
                 .contains(manual().stream()
-                        .filter(page -> !page.equals(index))
+                        .filter(page -> !page.equals(index) && !page.endsWith("upgrading-older.md"))
                         .map(page -> "](" + DOCS.relativize(page) + ")")
                         .toList());
     }
@@ -104,18 +105,21 @@ class ManualTest {
     }
 
     @Test
-    void theTenKeysHaveTheirDefaults() throws IOException {
-        Config reference = ConfigFactory.defaultReference();
+    void theMainKeysHaveTheirDefaultsAndAreMarkedInTheList() throws IOException {
+        Config reference = ConfigFactory.defaultReference().withFallback(ofStarter());
         List<MatchResult> rows = MAIN_KEY.matcher(prose(DOCS.resolve("integrate/configuration.md")))
                 .results()
                 .toList();
 
-        assertThat(rows).hasSize(10).allSatisfy(row -> {
+        assertThat(rows).isNotEmpty().allSatisfy(row -> {
             String path = row.group(2).replace("s.NAME", "-defaults") + "." + row.group(1);
-            assertThat(row.group(3))
-                    .as(path)
-                    .isEqualTo(reference.getIsNull(path) ? "not set" : reference.getString(path));
+            boolean isUnset =
+                    reference.getIsNull(path) || reference.getAnyRef(path).equals(Map.of());
+            assertThat(row.group(3)).as(path).isEqualTo(isUnset ? "not set" : reference.getString(path));
         });
+        assertThat(Files.readAllLines(DOCS.resolve("reference/configuration-keys.md")))
+                .filteredOn(line -> line.contains("(***"))
+                .hasSameSizeAs(rows);
     }
 
     /** Pages leave out the beginning of a path, as in {@code slo.wait}. */
@@ -189,9 +193,13 @@ class ManualTest {
     private static Set<String> keys() {
         Set<String> keys = new TreeSet<>();
         collect(".swell", ConfigFactory.defaultReference().getObject("swell"), keys);
-        Path ofStarter = ROOT.resolve("integrations/spring-boot/src/main/resources/reference.conf");
-        collect(".swell", ConfigFactory.parseFile(ofStarter.toFile()).getObject("swell"), keys);
+        collect(".swell", ofStarter().getObject("swell"), keys);
         return keys;
+    }
+
+    private static Config ofStarter() {
+        return ConfigFactory.parseFile(ROOT.resolve("integrations/spring-boot/src/main/resources/reference.conf")
+                .toFile());
     }
 
     private static void collect(String path, ConfigValue value, Set<String> keys) {
