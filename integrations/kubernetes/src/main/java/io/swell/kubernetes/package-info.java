@@ -1,4 +1,4 @@
-/** Internal. The node provider {@code kubernetes}, and the discovery of pods. See docs/operate/kubernetes.md. */
+/** Internal. The node provider {@code kubernetes}, and the discovery of pods. See docs/operate/helm.md. */
 @NullMarked
 package io.swell.kubernetes;
 
