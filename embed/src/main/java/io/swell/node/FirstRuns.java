@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /**
  * Runs the code that reports a server's load and publishes Swell's number once, before requests come. A first run loads classes, which
- * takes minutes for a thread that shares half a CPU with the 200 threads of an overloaded server.
+ * can take a minute on a thread that shares half a CPU with the 200 threads of an overloaded server.
  */
 public final class FirstRuns implements Extension {
 

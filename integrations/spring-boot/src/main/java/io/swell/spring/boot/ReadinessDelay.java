@@ -9,8 +9,8 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Keeps an application from reporting that it is ready while its node starts, joins and has its {@link FirstRuns}. That takes seconds of CPU time, for which
- * requests would wait in a small pod.
+ * Keeps an application from reporting that it is ready while its node starts, joins and has its {@link FirstRuns}.
+ * That takes seconds of CPU time, for which requests would wait in a small pod.
  */
 final class ReadinessDelay implements ApplicationListener<ApplicationReadyEvent> {
 

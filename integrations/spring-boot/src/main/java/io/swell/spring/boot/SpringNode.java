@@ -301,9 +301,11 @@ final class SpringNode
                 || (when == NodeStart.AUTO && !WebStarter.isPresent());
     }
 
-    /** A node that has started first may still have to join. */
+    /** A node that has started first may still have to join. A test gets no requests to protect. */
     private boolean delaysReadiness() {
-        return when == NodeStart.AUTO && prepared.map(this::isToStart).orElse(hasNode() && WebStarter.isPresent());
+        return when == NodeStart.AUTO
+                && checks.node().outsideTest().isEmpty()
+                && prepared.map(this::isToStart).orElse(hasNode() && WebStarter.isPresent());
     }
 
     private boolean isOwn(ApplicationContextEvent event) {
