@@ -19,6 +19,7 @@ import io.swell.controller.verdict.Verdicts;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.EarlyRequests;
+import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ServerStatus;
 import java.util.HashMap;
 import java.util.List;
@@ -181,11 +182,13 @@ public final class ServerAdvice {
 
     private Condition condition(DeploymentConfig server, DeploymentScaler scaler) {
         LoadAccount account = scaler.account();
-        if (account.isStalled()
-                || cures.present(server)
-                        .filter(found -> found.byNodes() != Diagnosis.Relief.LIKELY)
-                        .isPresent()) {
+        Optional<Diagnosis> incurable =
+                cures.present(server).filter(found -> found.byNodes() != Diagnosis.Relief.LIKELY);
+        if (account.isStalled()) {
             return Condition.STALLED;
+        }
+        if (incurable.isPresent()) {
+            return incurable.get().cause() == Part.BALANCER ? Condition.UNEVEN : Condition.STALLED;
         }
         Reporters reporters = autoscaler.load().reporters();
         return scaler.isFrozen() || reporters.fresh() < reporters.known() ? Condition.INCOMPLETE : Condition.SOUND;

@@ -28,6 +28,8 @@ public record ServerSample(
         SOUND,
         /** A node does not report, or the policy does not decide. */
         INCOMPLETE,
+        /** One node has a queue while others are idle. */
+        UNEVEN,
         /** Requests wait for something that more nodes are not known to bring. */
         STALLED
     }

@@ -43,6 +43,7 @@ final class ServerVerdict {
     private double sinceGapSeconds;
     private int nodesBeforeGap;
     private boolean isOverloaded;
+    private int queuedWhileEven;
     private double sinceOverloadSeconds = Double.POSITIVE_INFINITY;
     private double meanLoad;
     private double meanBusy;
@@ -144,7 +145,7 @@ final class ServerVerdict {
                 Math.max(0, now.requests().arrived() - before.requests().arrived());
         double ended = Math.max(0, now.requests().ended() - before.requests().ended());
         double late = Math.max(0, now.requests().late() - before.requests().late());
-        boolean isStalled = now.condition() == Condition.STALLED;
+        boolean isStalled = isIncurable(now);
         boolean hasQueue = now.requests().queued() > 0;
         isOverloaded =
                 !isStalled && (isOverloaded ? hasQueue || late > 0 : hasQueue && now.busy() >= FULL * now.nodes());
@@ -171,6 +172,15 @@ final class ServerVerdict {
         }
         guess(now, late).ifPresent(why -> tally.add(why, seconds));
         return tally;
+    }
+
+    /** A queue that an overload has left at the old nodes looks uneven too, but it shrinks. */
+    private boolean isIncurable(ServerSample now) {
+        if (now.condition() == Condition.UNEVEN) {
+            return !isOverloaded || now.requests().queued() > queuedWhileEven;
+        }
+        queuedWhileEven = now.requests().queued();
+        return now.condition() == Condition.STALLED;
     }
 
     private Optional<Count> guess(ServerSample now, double late) {

@@ -202,6 +202,19 @@ class VerdictsTest {
     }
 
     @Test
+    void anUnevenLoadGetsNoPromiseUnlessAnOverloadHasLeftIt() {
+        run(200, 2, 6, 1);
+        run(100, 2, 6, 3);
+        condition = Condition.UNEVEN;
+        run(100, 2, 6, 3);
+        assertThat(totals().swellLate()).isZero();
+
+        run(10, 2, 6, 1);
+        run(100, 2, 6, 3);
+        assertThat(totals().swellLate()).isEqualTo(100 * 30);
+    }
+
+    @Test
     void nodesThatFollowSwellGetNoPromiseOfFewerLateRequests() {
         run(30, 1, 1, 0.5);
         run(45, 1, 3, 0.9);
