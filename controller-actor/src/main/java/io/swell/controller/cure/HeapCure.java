@@ -17,8 +17,8 @@ final class HeapCure {
     /** An emptier heap has its pauses for another reason. */
     private static final double FULL = 0.6;
 
-    /** Of the heap, for each byte of live data. */
-    private static final int ROOM = 2;
+    /** Of the heap, for each byte of live data. The old generation may get only two thirds of it. */
+    private static final int ROOM = 3;
 
     private static final int STEP_MIB = 64;
 

@@ -181,11 +181,11 @@ class CaseBookTest {
     }
 
     @Test
-    void aHeapGetsTwiceItsLiveData() {
+    void aHeapGetsThreeTimesItsLiveData() {
         step(Part.HEAP, true, Optional.of(new HostUse(1, 1, true, 290, 300, List.of(), 0.9, 0.5)));
-        assertThat(advice().settings()).isEqualTo(Map.of("-Xmx", "576m"));
+        assertThat(advice().settings()).isEqualTo(Map.of("-Xmx", "832m"));
 
-        step(Part.CPU, false, Optional.of(new HostUse(1, 0.1, false, 290, 576, List.of(), 0.5, 0)));
+        step(Part.CPU, false, Optional.of(new HostUse(1, 0.1, false, 290, 832, List.of(), 0.5, 0)));
         assertThat(book.ofLastDay()).isEmpty();
     }
 }
