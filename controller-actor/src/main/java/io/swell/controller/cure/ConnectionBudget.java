@@ -27,7 +27,7 @@ public record ConnectionBudget(int ofNode, OptionalInt limit) {
         return limitsNodes() ? Math.max(1, (int) (mostInRollout() / WITH_ROLLOUT)) : Integer.MAX_VALUE;
     }
 
-    private long inRollout(int nodes) {
+    long inRollout(int nodes) {
         return (long) Math.ceil(WITH_ROLLOUT * nodes) * ofNode;
     }
 

@@ -112,7 +112,8 @@ public final class CureFinder {
                         nodes,
                         config.isServer() ? Math.max(1, scaling.minReplicas()) : nodes,
                         scaling.sloWait().isEmpty() || late > scaling.slo().violations(),
-                        scaler.queue().worker().jobOr("request")),
+                        scaler.queue().worker().jobOr("request"),
+                        scaling),
                 use.mostPaused(),
                 autoscaler.wallMillis(nowMicros));
     }

@@ -17,6 +17,9 @@ final class HeapCure {
     /** An emptier heap has its pauses for another reason. */
     private static final double FULL = 0.6;
 
+    /** Of the time. Any heap has a long pause now and then. */
+    private static final double NOTABLE_PAUSES = 0.1;
+
     /** Of the heap, for each byte of live data. The old generation may get only two thirds of it. */
     private static final int ROOM = 3;
 
@@ -25,7 +28,7 @@ final class HeapCure {
     private HeapCure() {}
 
     static Optional<Peak> find(HostUse host, int nodes) {
-        if (host.collectedHeap() < FULL) {
+        if (host.collectedHeap() < FULL || host.paused() < NOTABLE_PAUSES) {
             return Optional.empty();
         }
         double liveMib = host.collectedHeap() * host.maxHeapMib();

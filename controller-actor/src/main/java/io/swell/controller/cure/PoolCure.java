@@ -141,7 +141,26 @@ record PoolCure(RecentPools recent, RecentPools.Means means, Situation situation
                                 time(times.seconds()),
                                 time(times.calmSeconds()),
                                 holders(pool));
-        return new Diagnosis(pool.part(), Relief.LIKELY, settings, nodes, sentence);
+        return new Diagnosis(pool.part(), Relief.LIKELY, settings, nodes, sentence + burden(pool, nodes));
+    }
+
+    /** Further nodes would open the larger pool too. */
+    private String burden(PoolLoad pool, int nodes) {
+        if (!pool.setting().ofDatabase()) {
+            return "";
+        }
+        ConnectionBudget after = new ConnectionBudget(
+                recent.connectionsOfNode() - pool.size() + sizeFor(pool, nodes),
+                situation.config().more().maxConnections());
+        if (after.limitsNodes()) {
+            return after.inRollout(nodes) > after.limit().getAsInt()
+                    ? ". That needs max-connections = " + after.inRollout(nodes) + ", with a rollout"
+                    : "";
+        }
+        long most = situation.config().maxReplicas();
+        return most > nodes
+                ? ". At max-replicas, the database could get " + most * after.ofNode() + " connections"
+                : "";
     }
 
     private static Diagnosis database(PoolLoad pool, Comparison times) {

@@ -1,5 +1,6 @@
 package io.swell.controller.cure;
 
+import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.load.Part;
 
 /**
@@ -11,4 +12,4 @@ import io.swell.shared.load.Part;
  * @param isLate whether more requests were late than the goal allows, or there is no goal
  * @param unit {@code request} or {@code job}
  */
-record Situation(Part cause, int nodes, int fewestNodes, boolean isLate, String unit) {}
+record Situation(Part cause, int nodes, int fewestNodes, boolean isLate, String unit, AutoscalingConfig config) {}

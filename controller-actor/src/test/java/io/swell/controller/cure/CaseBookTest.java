@@ -2,6 +2,8 @@ package io.swell.controller.cure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.shared.config.AutoscalingConfig;
+import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.Part;
@@ -30,7 +32,13 @@ class CaseBookTest {
     private int size = 10;
     private int threads = 200;
     private int leaked;
+    private AutoscalingConfig config = configWith("max-replicas", 10);
     private double cpuSeconds = 0.002;
+
+    private static AutoscalingConfig configWith(String key, int value) {
+        return DeploymentText.read(new DeploymentId("shop"), "{\"autoscaling\": {\"%s\": %d}}".formatted(key, value))
+                .autoscaling();
+    }
 
     private void play(int seconds, String route, double perSecond, double holdSeconds) {
         queued = 0;
@@ -65,7 +73,7 @@ class CaseBookTest {
     private void step(Part cause, boolean isLate, Optional<HostUse> host) {
         book.step(
                 new RecentPools.Counters(second * 1_000_000, (long) ended, (int) queued, (int) queued),
-                new Situation(cause, nodes, 1, isLate, "request"),
+                new Situation(cause, nodes, 1, isLate, "request", config),
                 host,
                 second * 1_000);
     }
@@ -88,7 +96,8 @@ class CaseBookTest {
         assertThat(advice().sentence())
                 .contains(
                         "3 of 4 nodes ran only for their connections. With size: 40, 1 node would do, with the same 40 connections",
-                        "GET /offers");
+                        "GET /offers",
+                        "could get 400 connections");
         assertThat(book.present()).as("nothing waits").isEmpty();
     }
 
@@ -98,6 +107,14 @@ class CaseBookTest {
         riseTo(50);
 
         assertThat(book.present().orElseThrow().settings()).isEqualTo(Map.of("size", "40", "threads", "40"));
+    }
+
+    @Test
+    void aSizeBeyondMaxConnectionsSaysSo() {
+        config = configWith("max-connections", 50);
+        riseTo(50);
+
+        assertThat(advice().sentence()).contains("needs max-connections = 80");
     }
 
     @Test
