@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -60,7 +61,9 @@ record FollowedAdvice(ShopBuild build, WayIn way, String database, Path logs) {
             }
         }
         System.err.println(name + ": "
-                + (cure.isMissingNode() ? seen : cure.path("sentence").asText()));
+                + (cure.isMissingNode()
+                        ? Set.copyOf(seen)
+                        : cure.path("sentence").asText()));
         String cause = cure.path("cause").asText();
         if (!cause.equals(ailment.cause)
                 || ailment.isCurable() != (cure.path("nodes").asInt() > 0)) {

@@ -2,7 +2,6 @@ package io.swell.spring.servers;
 
 import com.typesafe.config.Config;
 import io.swell.server.ServerLoad;
-import io.swell.spring.beans.DeploymentBeans;
 import io.swell.spring.settings.NodeNeed;
 import io.swell.spring.settings.NodeSettings;
 import io.swell.spring.settings.SpringSettings;
@@ -39,6 +38,7 @@ final class ApplicationServers implements ApplicationListener<ApplicationEvent>,
     private final ConfigurableListableBeanFactory beans;
     private final Optional<Supplier<ServerLoad>> web;
     private final Optional<Supplier<ServerLoad>> grpc;
+    private final boolean hasDeployments;
     private final Set<Adapter> failed = new HashSet<>();
     private volatile @Nullable ScheduledExecutorService timer;
     private volatile boolean hasStarted;
@@ -47,6 +47,7 @@ final class ApplicationServers implements ApplicationListener<ApplicationEvent>,
         this.beans = beans;
         Config config = node.get();
         this.settings = SpringSettings.serversOf(config);
+        this.hasDeployments = !config.getObject("swell.deployments").isEmpty();
         boolean isInPool = !config.getString("swell.replica-host.pool").isEmpty();
         this.web = loadOf(settings.web(), isInPool, loads);
         this.grpc = loadOf(settings.grpc(), isInPool, loads);
@@ -78,8 +79,9 @@ final class ApplicationServers implements ApplicationListener<ApplicationEvent>,
                 : grpc.filter(any -> settings.grpc().isPresent());
     }
 
-    boolean hasDeploymentBeans() {
-        return !beans.getBean(DeploymentBeans.class).all().isEmpty();
+    /** Services, listeners or workers, whose calls and jobs may use a connection pool. */
+    boolean hasDeployments() {
+        return hasDeployments;
     }
 
     /** The node may start before the servers listen, and before the application's runners have warmed it up. */
@@ -96,9 +98,7 @@ final class ApplicationServers implements ApplicationListener<ApplicationEvent>,
             hasStarted = true;
         } else if (event instanceof ContextRefreshedEvent refreshed
                 && beans.equals(refreshed.getApplicationContext().getAutowireCapableBeanFactory())
-                && (web.isPresent()
-                        || grpc.isPresent()
-                        || (hasDeploymentBeans() && beans.containsBean("swellHikariPools")))
+                && (web.isPresent() || grpc.isPresent() || (hasDeployments && beans.containsBean("swellHikariPools")))
                 && NodeNeed.exists(
                         refreshed.getApplicationContext(),
                         beans.getBean(NodeSettings.class).get())) {

@@ -45,7 +45,7 @@ final class HikariPools implements Adapter {
 
     @Override
     public void everySecond() {
-        if (servers.counted().isPresent() || servers.hasDeploymentBeans()) {
+        if (servers.counted().isPresent() || servers.hasDeployments()) {
             for (String name : names.get()) {
                 Object bean = beans.getSingleton(name);
                 examine(bean, name);
