@@ -314,6 +314,6 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
                         : "")
                 + (wanted >= maxReplicas ? ", at max-replicas" : "")
                 + (isIdle && seenArrivals > 0 ? ", as of the last request" : "")
-                + "; " + (countsLate ? its.background() : "waits are not measured");
+                + "; " + its.startTime() + "; " + (countsLate ? its.lateShare() : "waits are not measured");
     }
 }

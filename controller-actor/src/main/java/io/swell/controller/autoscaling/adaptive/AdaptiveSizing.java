@@ -233,9 +233,9 @@ public final class AdaptiveSizing {
                         : forHold);
     }
 
-    /** What the reserve depends on, in words. */
-    public String background() {
-        return start.words() + "; " + lateShare();
+    /** How long a start takes, in words. */
+    public String startTime() {
+        return start.words();
     }
 
     /** The share of late requests and the allowed one, in words. */

@@ -76,7 +76,7 @@ class AdaptiveSizingMemoryTest {
 
         assertThat(successor.restore(old)).isTrue();
 
-        assertThat(successor.background()).startsWith("a replica starts in 20 s");
+        assertThat(successor.startTime()).startsWith("a replica starts in 20 s");
         assertThat(successor.breach()).startsWith("misses its goal: 5.00 %");
     }
 
@@ -91,7 +91,8 @@ class AdaptiveSizingMemoryTest {
 
         assertThat(successor.restore(old)).isTrue();
 
-        assertThat(successor.background()).startsWith("a replica starts in 20 s; 5.00 %");
+        assertThat(successor.startTime()).isEqualTo("a replica starts in 20 s");
+        assertThat(successor.lateShare()).startsWith("5.00 %");
         assertThat(successor.burstRate()).isBetween(56.0, 57.0);
     }
 

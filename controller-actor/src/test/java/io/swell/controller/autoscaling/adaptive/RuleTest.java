@@ -173,7 +173,7 @@ class RuleTest {
 
         load(1, 1);
 
-        assertThat(sizing.background()).startsWith("a node starts in 85 s");
+        assertThat(sizing.startTime()).startsWith("a node starts in 85 s");
     }
 
     @Test
