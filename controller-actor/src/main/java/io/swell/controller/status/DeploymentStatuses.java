@@ -90,8 +90,12 @@ final class DeploymentStatuses {
                 .or(() -> lateness.filter(Lateness::missesGoal).map(Lateness::sentence))
                 .orElse("");
         Decision latest = autoscaler.explain(config.id(), nowMicros);
-        Explanation why =
-                withAdvisedNumber(DecisionText.present(latest, subject(config), view.limit()), config, server);
+        String doubt = isDatabaseFull(config)
+                        && server.filter(it -> it.wanted() > it.nodes()).isPresent()
+                ? "further nodes would only test whether the database is the limit"
+                : "";
+        Explanation why = withAdvisedNumber(
+                DecisionText.present(latest, subject(config), FleetView.joined(doubt, view.limit())), config, server);
         Optional<Performance> performance = performance(config, scaler.account(), nowMicros);
         Optional<Part> cause =
                 stuck.isEmpty() ? causeOfBottleneck(performance) : Optional.of(causeOfDelays(scaler.account(), late));
