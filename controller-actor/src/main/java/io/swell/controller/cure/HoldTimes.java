@@ -30,8 +30,9 @@ final class HoldTimes {
     /** The mean time of a hold, and what the same routes took at half the load or less. */
     record Comparison(double seconds, double calmSeconds) {
 
+        /** Far longer calm holds were an accident, and could hide any growth. */
         boolean isFlat() {
-            return seconds <= 1.3 * calmSeconds;
+            return seconds <= 1.3 * calmSeconds && seconds >= calmSeconds / 3;
         }
 
         /** At a limit, twice the load takes twice as long. */

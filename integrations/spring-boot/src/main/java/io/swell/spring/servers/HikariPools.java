@@ -35,7 +35,7 @@ final class HikariPools implements Adapter {
     private final IdentityHashMap<HikariDataSource, Timing> started = new IdentityHashMap<>();
 
     /** What takes the times of one pool. */
-    private record Timing(LongConsumer waits, NamedPool pool) {}
+    record Timing(LongConsumer waits, LongConsumer holds) {}
 
     HikariPools(ApplicationServers servers, ConfigurableListableBeanFactory beans) {
         this.servers = servers;
@@ -90,7 +90,7 @@ final class HikariPools implements Adapter {
                         () -> usageOf(pool, source.getMaximumPoolSize())));
         IMetricsTracker present = trackerOf(pool);
         if (!(present instanceof Waits)) {
-            pool.setMetricsTrackerFactory((name, statistics) -> new Waits(present, timing));
+            pool.setMetricsTrackerFactory((name, statistics) -> new Waits(present, timing, System.nanoTime()));
         }
     }
 
@@ -101,7 +101,7 @@ final class HikariPools implements Adapter {
                 servers.counted()
                         .map(load -> load.get().watchConnections(usage))
                         .orElse(CallWaits::gotConnectionAfter),
-                pool);
+                pool::returned);
     }
 
     /** A connection that is being handed to a waiting thread is not active, but is not free either. */
@@ -125,7 +125,7 @@ final class HikariPools implements Adapter {
     }
 
     /** Passes all on to the application's own tracker. */
-    private record Waits(IMetricsTracker own, Timing timing) implements IMetricsTracker {
+    record Waits(IMetricsTracker own, Timing timing, long sinceNanos) implements IMetricsTracker {
 
         @Override
         public void recordConnectionAcquiredNanos(long nanos) {
@@ -140,7 +140,10 @@ final class HikariPools implements Adapter {
 
         @Override
         public void recordConnectionUsageMillis(long millis) {
-            timing.pool().returned(1_000_000 * millis + 500_000); // HikariCP rounds down
+            // A connection that was borrowed without a tracker counts from the clock's origin.
+            if (millis >= 0 && millis <= (System.nanoTime() - sinceNanos) / 1_000_000) {
+                timing.holds().accept(1_000_000 * millis + 500_000); // HikariCP rounds down
+            }
             own.recordConnectionUsageMillis(millis);
         }
 
