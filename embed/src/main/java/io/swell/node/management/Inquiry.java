@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Sends a read-only query to the controller. A question is lost while no controller runs or it fails over, so it is repeated every
- * second until the time is over.
+ * second until the time is over. The answer to an earlier one still counts, or a slow controller would never be heard.
  */
 final class Inquiry {
 
@@ -37,19 +37,34 @@ final class Inquiry {
 
     /** Fails with a {@link TimeoutException} if there is no answer within the time, and at once if this node has stopped. */
     <T> CompletionStage<T> ask(Function<ActorRef<T>, ControllerCommand> question) {
-        if (system.getWhenTerminated().toCompletableFuture().isDone()) {
-            return CompletableFuture.failedFuture(new TimeoutException("this node has stopped"));
-        }
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        repeat(question, answer);
+        return answer;
+    }
+
+    private <T> void repeat(Function<ActorRef<T>, ControllerCommand> question, CompletableFuture<T> answer) {
         long askedNanos = System.nanoTime();
-        Duration left = Duration.ofNanos(deadlineNanos - askedNanos);
-        if (left.isNegative() || left.isZero()) {
-            return CompletableFuture.failedFuture(noAnswerWithin(timeout, system));
+        long leftNanos = deadlineNanos - askedNanos;
+        if (system.getWhenTerminated().toCompletableFuture().isDone()) {
+            answer.completeExceptionally(new TimeoutException("this node has stopped"));
+        } else if (leftNanos <= 0) {
+            answer.completeExceptionally(noAnswerWithin(timeout, system));
+        } else if (!answer.isDone()) {
+            AskPattern.ask(controller, question, Duration.ofNanos(leftNanos), system.scheduler())
+                    .whenComplete((value, failure) -> {
+                        if (failure == null) {
+                            answer.complete(value);
+                        } else if (!isTimeout(failure)) {
+                            answer.completeExceptionally(failure);
+                        }
+                    });
+            at(askedNanos + Math.min(leftNanos, REPEAT_AFTER.toNanos()))
+                    .thenRun(() -> repeat(question, answer))
+                    .exceptionally(failure -> {
+                        answer.completeExceptionally(failure);
+                        return null;
+                    });
         }
-        Duration wait = left.compareTo(REPEAT_AFTER) < 0 ? left : REPEAT_AFTER;
-        return AskPattern.ask(controller, question, wait, system.scheduler())
-                .exceptionallyCompose(failure -> isTimeout(failure)
-                        ? at(askedNanos + wait.toNanos()).thenCompose(now -> ask(question))
-                        : CompletableFuture.failedFuture(failure));
     }
 
     /**

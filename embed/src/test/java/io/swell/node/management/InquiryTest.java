@@ -1,5 +1,6 @@
 package io.swell.node.management;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -11,6 +12,7 @@ import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.GetDeployment;
 import io.swell.shared.protocol.DeploymentAnswer;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -18,6 +20,23 @@ import org.junit.jupiter.api.Test;
 
 /** Questions and orders to a controller that does not answer, as on a downed node: first its controller proxy has ended, then the actor system. */
 class InquiryTest {
+
+    @Test
+    void anAnswerCountsEvenAfterTheQuestionWasRepeated() {
+        ActorTestKit kit = ActorTestKit.create();
+        try {
+            TestProbe<ControllerCommand> slow = kit.createTestProbe();
+            var answer = ask(kit, slow.ref(), Duration.ofDays(1));
+            GetDeployment first = slow.expectMessageClass(GetDeployment.class);
+            slow.expectMessageClass(GetDeployment.class);
+
+            first.replyTo().tell(new DeploymentAnswer(List.of()));
+
+            assertThat(answer).succeedsWithin(Duration.ofSeconds(20));
+        } finally {
+            kit.shutdownTestKit();
+        }
+    }
 
     @Test
     void aQuestionFailsAfterItsTimeoutOrWhenTheNodeStops() {
