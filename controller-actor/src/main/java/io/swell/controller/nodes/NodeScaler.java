@@ -97,7 +97,7 @@ public final class NodeScaler {
         this.dueMicros = nowMicros;
         this.sampleMicros = nowMicros;
         this.nodesForLoad = new NodesForLoad(autoscaler, specs, planner, nowMicros);
-        this.servers = new ServingNodes(autoscaler, fleet, specs);
+        this.servers = new ServingNodes(autoscaler, fleet, specs, planner);
         this.cures = new CureFinder(autoscaler, fleet, specs);
         this.advice = new ServerAdvice(autoscaler, fleet, planner, cures, this::usefulBeforeBottleneck);
         fleet.setReservations(reservations::forTarget);

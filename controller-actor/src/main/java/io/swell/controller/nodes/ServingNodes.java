@@ -11,6 +11,7 @@ import io.swell.shared.id.DeploymentId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -22,7 +23,8 @@ import java.util.stream.Collectors;
  *
  * <ul>
  *   <li>With {@code recommend-only}, the target follows the nodes, the pools stay as they are, and the planner plans for the recommendation.
- *   <li>While the target is frozen, as by a pause, all of the server's nodes are needed.
+ *   <li>While the target is frozen, as by a pause, all of the server's nodes stay. Spare nodes serve too, so they must not count as
+ *       needed: the planner would add further ones without end.
  * </ul>
  */
 final class ServingNodes {
@@ -30,16 +32,18 @@ final class ServingNodes {
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
     private final DeployedSpecs specs;
+    private final NodePlanner planner;
     private final Map<DeploymentId, Integer> nodes = new HashMap<>();
 
     private List<DeploymentConfig> servers = List.of();
     private List<DeploymentConfig> recommending = List.of();
     private long revision = -1;
 
-    ServingNodes(Autoscaler autoscaler, ReplicaFleet fleet, DeployedSpecs specs) {
+    ServingNodes(Autoscaler autoscaler, ReplicaFleet fleet, DeployedSpecs specs, NodePlanner planner) {
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.specs = specs;
+        this.planner = planner;
     }
 
     /** Counts the nodes of the servers whose targets do not follow their load. */
@@ -89,8 +93,15 @@ final class ServingNodes {
             }
             DeploymentScaler scaler = autoscaler.of(id);
             int replicas = advised.contains(id) ? scaler.recommended() : needed.applyAsInt(id);
-            return scaler.isFrozen() ? Math.max(replicas, serving) : replicas;
+            return scaler.isFrozen() ? Math.max(replicas, serving - spareNodes(id)) : replicas;
         };
         return fleet.snapshot(corrected, hasOwnReserve).withoutSurplusOf(advised);
+    }
+
+    private int spareNodes(DeploymentId server) {
+        return Optional.ofNullable(specs.config(server))
+                .flatMap(config -> planner.poolFor(config.resources()))
+                .map(pool -> pool.config().spare().orElse((int) Math.ceil(pool.spare())))
+                .orElse(0);
     }
 }

@@ -109,6 +109,18 @@ class ServingNodesTest {
         assertThat(cluster.scale("shop", 1).run(300).hosts()).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aPausedServerGetsItsSpareNodesOnlyOnce(int spare) {
+        PooledCluster cluster = withThreeNodes("node-pools.general.spare = " + spare
+                + "\ndeployments.shop { server = true, autoscaling { slo.wait = 1s, max-replicas = 9 } }");
+        cluster.platform().startMicros = 0;
+        cluster.autoscaler.order(SHOP, new ScalingOrder(ScalingOrder.Kind.PAUSE, 1, ScalingOrder.UNLIMITED), 0);
+
+        assertThat(cluster.run(600).hosts()).hasSize(3);
+        assertThat(cluster.hostsSoFar()).isEqualTo(3);
+    }
+
     @Test
     void nodesStayWhileTheyServeAServerThatTheControllerKnowsByAnotherName() {
         PooledCluster cluster = besideAnHpa();
