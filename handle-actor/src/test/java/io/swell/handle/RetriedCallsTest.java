@@ -2,6 +2,8 @@ package io.swell.handle;
 
 import static io.swell.shared.load.LoadCounters.ARRIVALS;
 import static io.swell.shared.load.LoadCounters.FAILURES;
+import static io.swell.shared.load.LoadCounters.QUEUED;
+import static io.swell.shared.load.LoadCounters.RUNNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
@@ -18,6 +20,7 @@ import io.swell.shared.protocol.RequestOutcome.Completed;
 import io.swell.shared.protocol.RequestOutcome.Expired;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.RequestOutcome.ReplicaDied;
+import io.swell.shared.protocol.service.Declinable;
 import io.swell.shared.trace.CallChain;
 import java.time.Duration;
 import java.util.Optional;
@@ -121,6 +124,31 @@ class RetriedCallsTest {
         HandlerFailed failure = bench.caller.expectMessageClass(HandlerFailed.class);
         assertThat(failure.begun()).isFalse();
         assertThat(failure.message()).isEqualTo("deployment echo declined the request: loading");
+    }
+
+    @Test
+    void aDeclinedRequestIsAnsweredWhenItsLastUntriedReplicaGoes() {
+        Execute first = atFirstOfTwo(RoutingConfig.DEFAULT, CallChain.NONE);
+        bench.loadOf("r2").tryReserve(1);
+        decline(first);
+        bench.route(handle, "r1");
+
+        assertThat(bench.caller.expectMessageClass(HandlerFailed.class).message())
+                .endsWith("loading");
+    }
+
+    @Test
+    void soIsTheCallOfAnUnknownMethod() {
+        Declinable request = "no such method"::equals;
+        bench.route(handle, "r1", "r2");
+        bench.loadOf("r2").tryReserve(1);
+        bench.call(handle, request);
+        HandleBench.complete(bench.executed("r1", request), "no such method");
+        bench.route(handle, "r1");
+
+        bench.caller.expectMessage(new Completed("no such method"));
+        assertThat(bench.load(handle).get(QUEUED)).isZero();
+        assertThat(bench.load(handle).get(RUNNING)).isZero();
     }
 
     @Test

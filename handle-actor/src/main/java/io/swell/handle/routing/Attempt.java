@@ -58,6 +58,7 @@ public final class Attempt {
     private @Nullable ReplicaLoad replica;
     private RequestOutcome.@Nullable Failure failure;
     private @Nullable RequestOutcome outcome;
+    private @Nullable RequestOutcome decline;
 
     /** Takes the message to the replica back if it has not been sent; null if it was sent at once. */
     private @Nullable BooleanSupplier unsent;
@@ -177,6 +178,16 @@ public final class Attempt {
     @Nullable
     RequestOutcome outcome() {
         return outcome;
+    }
+
+    /** The answer with which its replica has declined it; null if it has not. */
+    @Nullable
+    RequestOutcome decline() {
+        return decline;
+    }
+
+    void declinedWith(RequestOutcome answer) {
+        decline = answer;
     }
 
     /** It moves behind the attempts that have more time left. */

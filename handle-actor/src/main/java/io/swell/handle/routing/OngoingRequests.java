@@ -207,6 +207,7 @@ public final class OngoingRequests {
 
     /** Another replica is tried. It counts against no replica, since the caller may have misspelt a name. */
     private void declined(Attempt attempt, RequestOutcome answer, long nowNanos) {
+        attempt.declinedWith(answer);
         repeat(attempt, CallEvent.RETRY_TRY_AGAIN, RetryPolicy.isFreeAfterDecline(attempt.call()), nowNanos);
         if (attempt.call().openBeside(attempt).isEmpty()) {
             finish(attempt, answer, nowNanos);
@@ -214,6 +215,20 @@ public final class OngoingRequests {
             attempt.failed(new HandlerFailed(deployment, HandlerFailed.TRY_AGAIN, "it has declined the call"));
             attempts.end(attempt, nowNanos);
         }
+    }
+
+    /** Answers a declined call whose retry waits, if the replicas that it has not tried are gone. Returns whether it did. */
+    boolean endIfAllDeclined(Attempt waiting, long nowNanos) {
+        Call call = waiting.call();
+        RequestOutcome decline =
+                waiting.earlier() == null ? null : waiting.earlier().decline();
+        if (decline == null
+                || !call.openBeside(waiting).isEmpty()
+                || !running.replicas().stream().allMatch(call::hasTried)) {
+            return false;
+        }
+        finish(waiting, decline, nowNanos);
+        return true;
     }
 
     /** The replica answered with streams: the attempt keeps its slot until the replica no longer has it. */
@@ -328,6 +343,9 @@ public final class OngoingRequests {
     private void retryOrFail(Attempt attempt, Failure failure, long nowNanos) {
         Call call = attempt.call();
         CallEvent reason = RetryPolicy.reasonFor(failure);
+        if (reason == CallEvent.RETRY_TRY_AGAIN) {
+            attempt.declinedWith(failure);
+        }
         if (reason != null) {
             repeat(attempt, reason, nowNanos);
         }

@@ -161,7 +161,7 @@ final class OpenAttempts {
     private void count(@Nullable RequestOutcome outcome, boolean hadSlot, long nowNanos) {
         if (outcome == null) {
             meter.superseded(nowNanos, hadSlot);
-        } else if (outcome instanceof RequestOutcome.Completed) {
+        } else if (hadSlot && outcome instanceof RequestOutcome.Completed) {
             meter.completed(nowNanos);
         } else if (hadSlot) {
             meter.failed(nowNanos);

@@ -27,7 +27,7 @@ public final class RequestDispatcher {
 
     /** What follows from one look at the front of the queue. */
     private enum Step {
-        /** An attempt was sent or parked, or the handle has only now joined the line and must look again. */
+        /** An attempt was sent, parked or ended, or the handle has only now joined the line and must look again. */
         GO_ON,
         /** The handle stays in the line, and is woken when it may send. */
         WAIT_IN_LINE,
@@ -209,6 +209,9 @@ public final class RequestDispatcher {
         }
         if (next == null) {
             return false;
+        }
+        if (ongoing.endIfAllDeclined(next, now)) {
+            return true;
         }
         Pick pick = pick(next.call(), now);
         if (pick instanceof Slot slot) {

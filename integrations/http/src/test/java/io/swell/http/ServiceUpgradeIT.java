@@ -232,6 +232,7 @@ class ServiceUpgradeIT {
         for (ForkedJvm caller : callers) {
             assertThat(callInAllWays(caller)).isEqualTo("old-host");
             assertValuesArrive(caller);
+            assertUnknownMethodIsRefused(caller);
         }
 
         assertThat(upload(callers.get(1)).body()).isEqualTo("raw");
@@ -245,16 +246,23 @@ class ServiceUpgradeIT {
             for (ForkedJvm caller : callers) {
                 callInAllWays(caller);
             }
+            // In 0.7, such a call waits for its timeout if a replica drains at that moment.
+            assertUnknownMethodIsRefused(callers.get(1));
         }
         assertThat(oldHost.isAlive()).as(oldHost::tail).isFalse();
         for (ForkedJvm caller : callers) {
             assertThat(callInAllWays(caller)).isEqualTo("new-host");
+            assertUnknownMethodIsRefused(caller);
         }
         assertThat(upload(callers.get(1)).body()).isEqualTo("raw");
         callers.forEach(ServiceUpgradeIT::assertValuesArrive);
         for (ForkedJvm node : nodes) {
             assertThat(node.output().all()).noneMatch(line -> line.contains("Failed to deserialize"));
         }
+    }
+
+    private void assertUnknownMethodIsRefused(ForkedJvm caller) throws Exception {
+        assertThat(post(caller, "sell", "1").statusCode()).isEqualTo(404);
     }
 
     /** Between two nodes of the released version, this shows that the values arrived whole before. */
@@ -284,7 +292,6 @@ class ServiceUpgradeIT {
         String base64 = '"' + "QUJD".repeat(1_000) + '"';
         assertThat(post(caller, "copy", base64).body().strip()).isEqualTo(base64);
         assertThat(post(caller, "twice", base64).body().lines()).containsExactly(base64, base64);
-        assertThat(post(caller, "sell", "1").statusCode()).isEqualTo(404);
         assertThat(post(caller, "buy", "{tea").body()).contains("\"status\":400", "not JSON");
         return java.substring(java.lastIndexOf(' ') + 1);
     }
