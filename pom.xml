@@ -303,6 +303,8 @@
         <configuration>
           <includesFile>${test.list}</includesFile>
           <excludes><exclude>**/*Test, **/*$*</exclude></excludes>
+          <!-- The same on every machine, and it keeps the two largest clusters, of CutNetworkIT and TwoCrashesIT, apart. -->
+          <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <tests.release>${tests.release}</tests.release>
