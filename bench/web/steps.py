@@ -110,7 +110,7 @@ async def fill(pod):
 
 
 async def steps():
-    """At most three pods work at a time, so that two CPUs are enough."""
+    """At most three pods work at a time, so that two CPUs are enough. Each round has a plain pod, since the machine's speed changes."""
     api = await serve_api()
     print("pod | ready after s | CPU s until then | until 2 minutes later | % late | resident MiB | live heap MiB | idle CPU ms/s, without the JIT")
     pods = {"without Swell": launch("plain"), "step 1": launch("web"), "steps 2 and 3, controller": launch("web", api)}
@@ -122,9 +122,9 @@ async def steps():
         controller.set_limit(1)
         await controller.start
         pods[f"other pod with the starter of {before}"] = launch("before", api)
-    pods["steps 2 and 3, other pod"] = launch("web", api)
-    *_, other = await asyncio.gather(*(measure(title, pod, filled) for title, pod in pods.items()))
-    if max(*late, other) > plain + MOST_POINTS_LATER:
+    pods |= {"without Swell, second round": launch("plain"), "steps 2 and 3, other pod": launch("web", api)}
+    *_, other_plain, other = await asyncio.gather(*(measure(title, pod, filled) for title, pod in pods.items()))
+    if max(max(late) - plain, other - other_plain) > MOST_POINTS_LATER:
         sys.exit(f"a pod was more than {MOST_POINTS_LATER} points later than without Swell")
 
 
