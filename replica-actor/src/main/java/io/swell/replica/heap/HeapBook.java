@@ -43,9 +43,12 @@ public final class HeapBook {
     /** A node that has not collected for so many seconds makes little garbage, so its latest reading may be far behind a leak. */
     private static final int QUIET_SECONDS = 5;
 
+    /** About the time that a pool needs to start another node. A collector stalls at nine tenths, which a fast leak reaches sooner. */
+    private static final int REPLACEMENT_SECONDS = 60;
+
     private final long max;
     private final long own;
-    private final Growth growth = new Growth();
+    private final Growth growth = new Growth(REPLACEMENT_SECONDS);
     private final Deque<Long> latest = new ArrayDeque<>();
     /** What all replicas of each deployment took to start. */
     private final Map<DeploymentId, Long> taken = new HashMap<>();
@@ -136,6 +139,7 @@ public final class HeapBook {
      * @param canBeComplete whether a complete collection is to be had without a long pause
      */
     public boolean isCollectionDue(boolean canBeComplete) {
+        growth.tick();
         if (isNotable(allocated)) {
             return true;
         }

@@ -22,7 +22,7 @@ public final class ThreadLeak {
 
     private final String ownPrefix;
     private final int limit;
-    private final Growth growth = new Growth();
+    private final Growth growth = new Growth(0);
 
     /** @param system name of the actor system, with which the names of its threads begin */
     public ThreadLeak(String system) {

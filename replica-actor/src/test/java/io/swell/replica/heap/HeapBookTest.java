@@ -7,8 +7,11 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.testsupport.Seeds;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The heap has 1,000 MiB, of which the node itself uses 30. */
@@ -95,6 +98,47 @@ class HeapBookTest {
             }
             assertThat(quiet.report(any -> 1, false, "").leak()).contains("heap keeps growing");
         });
+    }
+
+    /** The heap grows steadily, and the JVM collects every second. Returns the MiB at the first report of a leak. */
+    private OptionalInt grow(int fromMib, int toMib, double mibPerSecond) {
+        for (double mib = fromMib; mib <= toMib; mib += mibPerSecond) {
+            if (leaksAfterASecondAt((int) mib)) {
+                return OptionalInt.of((int) mib);
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    private boolean leaksAfterASecondAt(int mib) {
+        book.observe(new Collected(mib * MIB, false));
+        if (book.isCollectionDue(true)) {
+            book.measured(new Collected(mib * MIB, true));
+        }
+        return !report(1).leak().isEmpty();
+    }
+
+    /** A collector stalls at about nine tenths. */
+    @ParameterizedTest
+    @ValueSource(doubles = {0.1, 1, 2, 2.5})
+    void aLeakIsReportedAMinuteBeforeTheCollectorStalls(double mibPerSecond) {
+        int reportedAt = grow(30, 900, mibPerSecond).orElseThrow();
+
+        assertThat((900 - reportedAt) / mibPerSecond).isGreaterThan(60);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"715, 2", "790, 0.2", "790, 15"})
+    void aCacheIsNoLeakIfItIsSmallOrFillsSlowlyOrAtOnce(int mib, double mibPerSecond) {
+        assertThat(grow(30, mib, mibPerSecond)).isEmpty();
+    }
+
+    @Test
+    void anEarlyReportEndsWhenTheHeapHasStoppedGrowingForTenMinutes() {
+        int reportedAt = grow(30, 790, 2).orElseThrow();
+
+        assertThat(IntStream.range(0, 3_600).filter(second -> leaksAfterASecondAt(reportedAt)))
+                .hasSizeBetween(590, 600);
     }
 
     @Test
