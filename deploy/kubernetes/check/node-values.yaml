@@ -1,5 +1,5 @@
 # The example of docs/operate/helm.md.
-image: registry.example/swell:0.8.0-SNAPSHOT
+image: registry.example/swell:0.9.0-SNAPSHOT
 args: [node, --config, /etc/swell/application.conf]
 longestJobSeconds: 300
 config: |
