@@ -19,6 +19,12 @@ public final class OtherVersion {
         BenchFailure.unless(
                 Files.isRegularFile(libraries.resolve("complete")),
                 checkout + " has no built bench; run bench/run there first");
+        return withJars(libraries);
+    }
+
+    /** The JVM options for the version whose jars and libraries are in this folder. */
+    public static List<String> withJars(Path libraries) {
+        BenchFailure.unless(Files.isDirectory(libraries), libraries + " is no folder");
         String bench = OtherVersion.class
                 .getProtectionDomain()
                 .getCodeSource()

@@ -241,7 +241,7 @@ final class ShopPods implements AutoCloseable {
                 .sum();
     }
 
-    private static double valueOf(String metric) {
+    static double valueOf(String metric) {
         return Double.parseDouble(metric.substring(metric.lastIndexOf(' ')));
     }
 

@@ -26,14 +26,16 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /**
- * Loads real JVMs from outside, and compares the callers' clock with Swell's counts, health and named cause. It then follows Swell's advice. {@code --only} takes ways,
- * troubles and rows, as in {@code webflux,heap,mvc/lock}. {@code --beside} takes the jars of another version.
+ * Loads real JVMs from outside, and compares the callers' clock with Swell's counts, health and named cause. It then follows Swell's advice, and
+ * scales ordinary actors. {@code --only} takes ways, troubles, actors and rows, as in {@code webflux,heap,mvc/lock,stashes}.
+ * {@code --beside} takes the jars of another version.
  */
 public final class Truth implements Bench {
 
-    private static final int MOST_POINTS = 5;
+    static final int MOST_POINTS = 5;
 
-    private static final String UNEXPLAINED = "swell_requests_unexplained_total";
+    static final String LATE = "swell_requests_late_total";
+    static final String UNEXPLAINED = "swell_requests_unexplained_total";
 
     /**
      * The shares are in percent of the requests that were sent.
@@ -90,9 +92,20 @@ public final class Truth implements Bench {
 
     @Override
     public BenchReport run(BenchMain.Call call) {
+        List<WayIn> ways = Stream.of(WayIn.values())
+                .filter(way -> !chosen(way, call).isEmpty())
+                .toList();
+        List<Trial> trials = trials(call);
+        List<RouteeLoad> loads = routeeLoads(call);
+        boolean needsShop = !ways.isEmpty() || !trials.isEmpty();
+        BenchFailure.unless(
+                needsShop || !loads.isEmpty(),
+                "--only must name ways, troubles, actors or rows, as in webflux,heap,mvc/lock,stashes");
         Results results;
+        List<RouteeRow> routees;
         try {
-            results = runWays(call);
+            results = needsShop ? runWays(ways, trials, call) : new Results(List.of(), List.of());
+            routees = loads.isEmpty() ? List.of() : RouteeTrial.run(loads, call.file("--beside"));
         } catch (BenchFailure e) {
             throw e;
         } catch (Exception e) {
@@ -120,28 +133,26 @@ public final class Truth implements Bench {
                     .putAll(Map.of(
                             "clockPercent", each.percentLate(), "advice", each.advice(), "result", each.result()));
         }
-        Stream<String> mistakes = Stream.concat(
-                results.counts().stream().map(Result::mistake),
-                results.advice().stream().map(FollowedAdvice.Row::mistake));
+        Stream<String> mistakes = Stream.of(
+                        results.counts().stream().map(Result::mistake),
+                        results.advice().stream().map(FollowedAdvice.Row::mistake),
+                        routees.stream().map(RouteeRow::mistake))
+                .flatMap(each -> each);
         if (!results.counts().isEmpty()) {
             report.table(table);
         }
         if (!results.advice().isEmpty()) {
             report.table(advice);
         }
+        if (!routees.isEmpty()) {
+            RouteeTables.add(routees, report);
+        }
         return report.must(Must.never(
                 "rows in which Swell is wrong",
                 mistakes.filter(each -> !each.isEmpty()).count()));
     }
 
-    private static Results runWays(BenchMain.Call call) throws Exception {
-        List<WayIn> ways = Stream.of(WayIn.values())
-                .filter(way -> !chosen(way, call).isEmpty())
-                .toList();
-        List<Trial> trials = trials(call);
-        BenchFailure.unless(
-                !ways.isEmpty() || !trials.isEmpty(),
-                "--only must name ways, troubles or rows, as in webflux,heap,mvc/lock");
+    private static Results runWays(List<WayIn> ways, List<Trial> trials, BenchMain.Call call) throws Exception {
         ShopBuild build =
                 ShopBuild.of(Path.of(System.getProperty("bench.root"), "bench", "truth"), call.file("--beside"));
         Path logs = Files.createTempDirectory("swell-truth");
@@ -209,6 +220,13 @@ public final class Truth implements Bench {
                 .toList();
     }
 
+    private static List<RouteeLoad> routeeLoads(BenchMain.Call call) {
+        return RouteeLoad.all()
+                .filter(load -> Stream.of("routees", word(load.routee()), word(load.shape()), load.name())
+                        .anyMatch(call::includes))
+                .toList();
+    }
+
     private static List<Trouble> chosen(WayIn way, BenchMain.Call call) {
         return Stream.of(Trouble.values())
                 .filter(trouble -> trouble.appliesTo(way))
@@ -226,7 +244,7 @@ public final class Truth implements Bench {
         if (trouble == Trouble.HEAP) {
             shop.sendOne("cache", 0);
         }
-        String lateMetric = way.hasJobs() ? "swell_jobs_late_total" : "swell_requests_late_total";
+        String lateMetric = way.hasJobs() ? "swell_jobs_late_total" : LATE;
         double late = shop.count(lateMetric);
         double unexplained = shop.count(UNEXPLAINED);
         int wanted = wantedNodes(shop.status());
@@ -265,11 +283,11 @@ public final class Truth implements Bench {
         return word(way) + "/" + word(trouble);
     }
 
-    private static String word(Enum<?> constant) {
+    static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    private static String percent(double value) {
+    static String percent(double value) {
         return String.format(Locale.ROOT, "%.1f %%", value);
     }
 }

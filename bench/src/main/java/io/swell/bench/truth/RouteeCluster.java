@@ -1,0 +1,152 @@
+package io.swell.bench.truth;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.swell.bench.Rig;
+import io.swell.bench.jvm.BenchFailure;
+import io.swell.bench.jvm.BenchNode;
+import io.swell.bench.jvm.ChildJvm;
+import io.swell.bench.jvm.OtherVersion;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A JVM with the callers and the controller, and one with the replicas. */
+final class RouteeCluster implements AutoCloseable {
+
+    static final int GOAL_MILLIS = 500;
+
+    private static final int MAX_REPLICAS = 10;
+    private static final int HEAP_MIB = 384;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** @param setting its {@code max-ongoing-requests} */
+    record Deployment(String name, Routee routee, String setting) {}
+
+    private final int management = BenchNode.freePort();
+    private final Path logs;
+    private final ChildJvm callers;
+    private final ChildJvm replicas;
+
+    /** @param otherJars of another version of Swell */
+    RouteeCluster(List<Deployment> deployments, Optional<Path> otherJars, Path logs) {
+        this.logs = logs;
+        // The light compiler leaves the CPU to the load.
+        List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
+        otherJars.map(OtherVersion::withJars).ifPresent(options::addAll);
+        String config = configuration(deployments);
+        int seed = BenchNode.freePort();
+        String endpoint = "swell.management { enabled = true, port = " + management + " }";
+        callers = start("callers", options, seed, seed, "controller, handle", config + endpoint);
+        replicas = start("replicas", options, BenchNode.freePort(), seed, "replica", config);
+    }
+
+    private static ChildJvm start(String name, List<String> options, int port, int seed, String roles, String config) {
+        return ChildJvm.start(
+                name,
+                RouteeNode.class,
+                HEAP_MIB,
+                options,
+                Integer.toString(port),
+                Integer.toString(seed),
+                roles,
+                config);
+    }
+
+    /** The README's settings. The node offers room for all replicas, so that no deployment takes that of another. */
+    private static String configuration(List<Deployment> deployments) {
+        StringBuilder text = new StringBuilder(Routee.DISPATCHER + "\n");
+        text.append("swell.replica-host.resources.cpu = " + MAX_REPLICAS * deployments.size() + "\n");
+        for (Deployment each : deployments) {
+            text.append("routees." + each.name() + " = " + each.routee() + "\n");
+            text.append("swell.deployments." + each.name() + " { max-ongoing-requests = " + each.setting()
+                    + ", autoscaling { max-replicas = " + MAX_REPLICAS + ", slo.wait = " + GOAL_MILLIS + "ms } }\n");
+        }
+        return text.toString();
+    }
+
+    String page() {
+        return "http://127.0.0.1:" + management;
+    }
+
+    void awaitReplicas() {
+        Rig.await("a replica of each deployment", Duration.ofSeconds(1), () -> {
+            try {
+                Map<String, JsonNode> all = statuses();
+                return !all.isEmpty()
+                        && all.values().stream()
+                                .allMatch(each -> each.at("/observed/running").asInt() > 0);
+            } catch (UncheckedIOException e) {
+                return false; // no controller answers yet
+            }
+        });
+    }
+
+    /** @param arrivals in milliseconds from now */
+    void load(Deployment deployment, int workMillis, List<Integer> arrivals) {
+        callers.ask("load", Map.of("name", deployment.name(), "millis", workMillis, "arrivals", arrivals));
+    }
+
+    /** Of the calls that have ended, in that order, and in milliseconds. */
+    List<Integer> waits(Deployment deployment) {
+        List<Integer> waits = new ArrayList<>();
+        callers.ask("waits", Map.of("name", deployment.name())).path("millis").forEach(each -> waits.add(each.asInt()));
+        return waits;
+    }
+
+    /** By the deployment's name. */
+    Map<String, JsonNode> statuses() {
+        Map<String, JsonNode> statuses = new HashMap<>();
+        try {
+            JSON.readTree(get("/deployments"))
+                    .path("deployments")
+                    .forEach(each -> statuses.put(each.path("name").asText(), each));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return statuses;
+    }
+
+    /** The counters of the callers' node at one moment. */
+    record Counters(String text) {
+
+        double of(String metric, Deployment deployment) {
+            return text.lines()
+                    .filter(line ->
+                            line.startsWith(metric + "{") && line.contains("deployment=\"" + deployment.name() + "\""))
+                    .mapToDouble(ShopPods::valueOf)
+                    .sum();
+        }
+    }
+
+    Counters counters() throws IOException {
+        return new Counters(get("/metrics"));
+    }
+
+    private String get(String path) throws IOException {
+        try (InputStream body = URI.create(page() + path).toURL().openStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Override
+    public void close() {
+        try (callers;
+                replicas) {
+            Files.copy(callers.log(), logs.resolve("callers.log"));
+            Files.copy(replicas.log(), logs.resolve("replicas.log"));
+        } catch (IOException e) {
+            throw new BenchFailure("cannot keep the logs: " + e, e);
+        }
+    }
+}
