@@ -233,9 +233,8 @@ class ServiceUpgradeIT {
             assertThat(callInAllWays(caller)).isEqualTo("old-host");
             assertValuesArrive(caller);
             assertUnknownMethodIsRefused(caller);
+            assertThat(upload(caller).body()).isEqualTo("raw");
         }
-
-        assertThat(upload(callers.get(1)).body()).isEqualTo("raw");
 
         ForkedJvm newHost = start("new-host", "controller, handle, replica", present);
         callInAllWays(newHost);
@@ -245,16 +244,15 @@ class ServiceUpgradeIT {
         while (oldHost.isAlive() && System.nanoTime() - deadline < 0) {
             for (ForkedJvm caller : callers) {
                 callInAllWays(caller);
+                assertUnknownMethodIsRefused(caller);
             }
-            // In 0.7, such a call waits for its timeout if a replica drains at that moment.
-            assertUnknownMethodIsRefused(callers.get(1));
         }
         assertThat(oldHost.isAlive()).as(oldHost::tail).isFalse();
         for (ForkedJvm caller : callers) {
             assertThat(callInAllWays(caller)).isEqualTo("new-host");
             assertUnknownMethodIsRefused(caller);
+            assertThat(upload(caller).body()).isEqualTo("raw");
         }
-        assertThat(upload(callers.get(1)).body()).isEqualTo("raw");
         callers.forEach(ServiceUpgradeIT::assertValuesArrive);
         for (ForkedJvm node : nodes) {
             assertThat(node.output().all()).noneMatch(line -> line.contains("Failed to deserialize"));
