@@ -72,7 +72,8 @@ public final class HostBook {
                         .map(replica -> observed(replica, known))
                         .toList(),
                 report.removed(),
-                report.node());
+                report.node(),
+                report.handlers());
     }
 
     void remove(ProcessId process) {

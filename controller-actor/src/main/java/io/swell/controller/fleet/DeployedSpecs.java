@@ -119,7 +119,8 @@ public final class DeployedSpecs {
                         config.resources(),
                         config.gracefulShutdownTimeout(),
                         version(config, ""),
-                        config.dedicatedNodes()),
+                        config.dedicatedNodes(),
+                        !config.handler().isBlank()),
                 first -> first);
     }
 

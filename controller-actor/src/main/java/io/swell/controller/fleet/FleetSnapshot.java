@@ -7,6 +7,7 @@ import io.swell.controller.fleet.deployments.DeploymentState;
 import io.swell.controller.fleet.deployments.HostDoubt;
 import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.deployments.ReplicaTrial;
+import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.HostKind;
 import io.swell.controller.fleet.hosts.Hosts;
@@ -20,6 +21,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -45,6 +47,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
      * One host.
      *
      * @param refusedVersions by version, why its class cannot be used there
+     * @param handlers those that it has registered; any while it is so new that more may follow
      * @param doubts by version, if its replicas have failed there
      * @param use as measured
      */
@@ -57,6 +60,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             ResourceAmounts resources,
             List<Held> replicas,
             Map<String, String> refusedVersions,
+            RegisteredHandlers handlers,
             Map<String, HostDoubt> doubts,
             Optional<HostUse> use,
             Occupancy occupancy) {
@@ -64,7 +68,18 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         private HostState without(Predicate<Held> isGone) {
             List<Held> left = replicas.stream().filter(isGone.negate()).toList();
             return new HostState(
-                    process, node, kind, phase, reachable, resources, left, refusedVersions, doubts, use, occupancy);
+                    process,
+                    node,
+                    kind,
+                    phase,
+                    reachable,
+                    resources,
+                    left,
+                    refusedVersions,
+                    handlers,
+                    doubts,
+                    use,
+                    occupancy);
         }
 
         public boolean isUsedUp() {
@@ -81,25 +96,41 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             return false;
         }
 
-        /** Whether missing replicas of that version cannot count on its room. */
-        public boolean rejects(String version) {
+        /** Whether it lacks the handler or its class. */
+        public boolean lacks(Code code) {
+            return code.isMissingIn(handlers) || refusedVersions.containsKey(code.version());
+        }
+
+        /** Whether missing replicas cannot count on its room. */
+        public boolean rejects(Code code) {
+            return code.isMissingIn(handlers) || rejects(code.version());
+        }
+
+        /** Whether it rejects that code, or its replicas have failed there lately. */
+        public boolean doubts(Code code) {
+            return code.isMissingIn(handlers) || doubts(code.version());
+        }
+
+        private boolean rejects(String version) {
             return doubts(version)
                     && (refusedVersions.containsKey(version)
                             || requireNonNull(doubts.get(version)).isAcute());
         }
 
-        /** Whether it rejects that version, or its replicas have failed there lately. */
-        public boolean doubts(String version) {
+        private boolean doubts(String version) {
             return (!refusedVersions.isEmpty() && refusedVersions.containsKey(version))
                     || (!doubts.isEmpty() && doubts.containsKey(version));
         }
 
-        /** Only for a version that it doubts. */
-        public String whyRejects(String version) {
-            String refusal = refusedVersions.get(version);
+        /** Only for code that it doubts. */
+        public String whyRejects(Code code) {
+            if (code.isMissingIn(handlers)) {
+                return "it has not registered the handler";
+            }
+            String refusal = refusedVersions.get(code.version());
             return refusal != null
                     ? refusal
-                    : requireNonNull(doubts.get(version)).cause();
+                    : requireNonNull(doubts.get(code.version())).cause();
         }
 
         /** All versions that it rejects. */
@@ -161,7 +192,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
      */
     public record Demand(
             DeploymentId deployment,
-            String version,
+            Code code,
             ResourceAmounts resources,
             int needed,
             int placed,
@@ -225,7 +256,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         }
         return new FleetSnapshot(
                 hosts.all().stream()
-                        .map(host -> state(host, hosts.kindOf(host), doubts.getOrDefault(host, Map.of())))
+                        .map(host -> state(host, hosts.kindOf(host), doubts.getOrDefault(host, Map.of()), now))
                         .toList(),
                 demands,
                 hosts.haveAllReported());
@@ -268,7 +299,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 deployment.trackRecord().withHeap(deployment.template().resources());
         return new Demand(
                 deployment.id(),
-                deployment.template().version(),
+                deployment.code(),
                 deployment.reserved(deployment.template()),
                 StartLimit.replicasToBuyFor(new StartLimit.Purchase(deployment, needed, placed, starting, outdated)),
                 placed,
@@ -291,7 +322,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         int placed = deployment.count(replica -> replica.isServing() && deployment.isTried(replica));
         return new Demand(
                 deployment.id(),
-                tried.version(),
+                tried.codeOf(deployment.id()),
                 deployment.reserved(tried),
                 trial.trouble().isEmpty() ? trial.replicas() : 0,
                 placed,
@@ -306,7 +337,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 deployment.neighbours(tried));
     }
 
-    private static HostState state(Host host, HostKind kind, Map<String, HostDoubt> doubts) {
+    private static HostState state(Host host, HostKind kind, Map<String, HostDoubt> doubts, long now) {
         List<Held> held = new ArrayList<>(host.size());
         for (Replica replica : host.replicas()) {
             held.add(new Held(
@@ -323,6 +354,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 host.resources(),
                 held,
                 Hosts.refusedBy(host),
+                now - host.joinedMicros() < Host.REGISTERS_MICROS ? RegisteredHandlers.ANY : host.handlers(),
                 doubts,
                 Optional.ofNullable(host.use()),
                 Occupancy.of(host));

@@ -53,7 +53,7 @@ public record FleetView(
         OptionalLong arrival = RollingUpdate.awaitsNode(deployment, hosts)
                 ? hosts.supply().arrivalMicros(deployment.template().resources())
                 : OptionalLong.empty();
-        List<ProcessId> serving = isServer(deployment) ? serving(deployment, hosts) : List.of();
+        List<ProcessId> serving = deployment.isServer() ? serving(deployment, hosts) : List.of();
         int starting = deployment.count(Replica::isStarting);
         int running = deployment.count(Replica::isRunning);
         return new FleetView(
@@ -66,12 +66,13 @@ public record FleetView(
                 health(deployment, isAdvised || arrival.isPresent(), now),
                 joined(detail(deployment, permit, now), isAdvised ? "" : missing(deployment, arrival)),
                 limit(deployment),
-                isServer(deployment) ? unreachable(deployment, hosts) : 0);
+                deployment.isServer() ? unreachable(deployment, hosts) : 0);
     }
 
     static DeploymentHealth health(DeploymentState deployment, boolean mayLackNodes, long now) {
         boolean lacking = deployment.count(r -> r.isRunning() && deployment.isCurrent(r)) < deployment.target();
         if (!deployment.misfit().isEmpty()
+                || deployment.lacksHandler()
                 || deployment.restraint().standing().isUnhealthy()
                 || deployment.backoff().isUnhealthy(lacking)) {
             return DeploymentHealth.UNHEALTHY;
@@ -86,11 +87,6 @@ public record FleetView(
         return outdated(deployment) > 0 ? DeploymentHealth.UPDATING : DeploymentHealth.HEALTHY;
     }
 
-    private static boolean isServer(DeploymentState deployment) {
-        return deployment.isDeployed()
-                && deployment.template().resources().amounts().containsKey(ResourceAmounts.SERVER);
-    }
-
     private static int unreachable(DeploymentState server, Hosts hosts) {
         return (int) hosts.all().stream()
                 .filter(host -> !host.isReachable() && !host.isVacated())
@@ -103,8 +99,7 @@ public record FleetView(
     /** The hosts of a server, which get requests with or without a replica. */
     static List<ProcessId> serving(DeploymentState server, Hosts hosts) {
         return hosts.all().stream()
-                .filter(host -> server.isDeployed()
-                        && host.mayServe(server.id(), server.template().version()))
+                .filter(host -> server.isDeployed() && host.mayServe(server.id(), server.code()))
                 .map(Host::id)
                 .toList();
     }
@@ -130,7 +125,7 @@ public record FleetView(
     }
 
     private static String missing(DeploymentState deployment, OptionalLong arrival) {
-        if (isServer(deployment) && deployment.misfit().isEmpty()) {
+        if (deployment.isServer() && deployment.misfit().isEmpty()) {
             return missingNodes(deployment, arrival);
         }
         return joined(

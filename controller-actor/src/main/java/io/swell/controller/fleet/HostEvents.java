@@ -59,12 +59,15 @@ final class HostEvents {
 
     void reported(HostChanges changes, long now) {
         boolean hasJoined = !hosts.hasReported(changes.host());
-        if (hosts.wasComplete() && hasJoined) {
+        Host host = hosts.reported(changes.host());
+        boolean hasOtherHandlers = changes.handlers()
+                .map(handlers -> hosts.registered(host, handlers))
+                .orElse(false);
+        if (hosts.wasComplete() && (hasJoined || hasOtherHandlers)) {
             spreadAgain(now);
         }
-        Host host = hosts.reported(changes.host());
         Optional<HostHeap> heap = host.heap();
-        boolean isNews = host.accept(changes);
+        boolean isNews = host.accept(changes) || hasOtherHandlers;
         quarantine.reported(host, now);
         observations.fold(host, changes, now);
         observations.measure(host, changes, !heap.equals(host.heap()), now);

@@ -421,6 +421,7 @@ public final class ReplicaFleet {
         reconciler.drainAndTry(deployment, latestMicros);
         long next = orders.write(deployment, latestMicros);
         next = Math.min(next, deployment.inquiry().endsMicros(timing.orderTimeoutMicros()));
+        next = Math.min(next, deployment.lacksHandlerMicros());
         next = Math.min(next, RollingUpdate.nextStuckMicros(deployment, latestMicros));
         attention.schedule(deployment.id(), Math.min(next, deployment.hang().dueMicros()));
         if (spreading.isMoving(deployment.id()) && !deployment.isMoving() && deployment.isAtRest()) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.swell.controller.cure.ConnectionBudget;
 import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.NodeSupply;
 import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.accounting.NodeLedger;
@@ -335,12 +336,12 @@ public final class NodePlanner implements NodeSupply {
     }
 
     @Override
-    public boolean mayGrowFor(ResourceAmounts need, String version) {
+    public boolean mayGrowFor(ResourceAmounts need, Code code) {
         Plan plan = latest;
         if (isEnding || plan == null) {
             return !isEnding && fits(need);
         }
-        return plan.layout().mayGrowFor(need, version);
+        return plan.layout().mayGrowFor(need, code);
     }
 
     @Override

@@ -331,9 +331,14 @@ record Plan(
     }
 
     private static String misfit(Demand demand, Collection<Pool> pools) {
-        return "no node is requested for " + demand.deployment() + ": "
-                + (pools.stream().anyMatch(pool -> pool.fits(demand.declared()))
-                        ? "its replicas do not start on new nodes either; another is tried later"
-                        : "no pool has nodes with " + Packing.words(demand.declared()));
+        List<Pool> fitting =
+                pools.stream().filter(pool -> pool.fits(demand.declared())).toList();
+        String why = "its replicas do not start on new nodes either; another is tried later";
+        if (fitting.isEmpty()) {
+            why = "no pool has nodes with " + Packing.words(demand.declared());
+        } else if (fitting.stream().allMatch(pool -> pool.handlers.lacks(demand.code()))) {
+            why = "the newest node of each pool that fits has not registered its handler";
+        }
+        return "no node is requested for " + demand.deployment() + ": " + why;
     }
 }

@@ -168,7 +168,12 @@ final class PooledCluster implements Effects {
     ReplicaTemplate template(DeploymentId deployment, String version) {
         DeploymentConfig config = requireNonNull(specs.config(deployment));
         return new ReplicaTemplate(
-                version, config.resources(), config.gracefulShutdownTimeout(), version, config.dedicatedNodes());
+                version,
+                config.resources(),
+                config.gracefulShutdownTimeout(),
+                version,
+                config.dedicatedNodes(),
+                !config.handler().isBlank());
     }
 
     SimulatedHost addOutside(String name, double cpu) {

@@ -13,6 +13,7 @@ import io.swell.shared.protocol.HostCommand.SealHost;
 import io.swell.shared.protocol.hosts.AbruptEnd;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostNode;
+import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -77,6 +78,9 @@ final class SimulatedHost {
     Optional<HostHeap> heap = Optional.empty();
     Optional<AbruptEnd> predecessor = Optional.empty();
     Optional<ProcessId> rejoinedFrom = Optional.empty();
+
+    /** Empty for a node of version 0.8. */
+    Optional<RegisteredHandlers> handlers = Optional.empty();
 
     private final Set<ReplicaId> stopped = new HashSet<>();
     private long sequence;
@@ -179,7 +183,8 @@ final class SimulatedHost {
                 List.of(),
                 Optional.of((hasLease ? node.reopenable(lacksOwnWork) : node)
                         .with(heap, predecessor)
-                        .withRejoinedFrom(rejoinedFrom)));
+                        .withRejoinedFrom(rejoinedFrom)),
+                handlers);
     }
 
     int jobs(long now) {

@@ -86,6 +86,7 @@ public final class Servers {
     private final List<Consumer<LastingNode>> awaitingNode = new ArrayList<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private @Nullable LastingNode attached;
+    private Consumer<DeploymentId> offer = server -> {};
     private volatile @Nullable Links current;
 
     public Servers(Config config, SwellSettings settings, BeforeStart beforeStart) {
@@ -100,13 +101,20 @@ public final class Servers {
                 .forEach(server -> replicas.put(server.id(), new AtomicReference<>()));
     }
 
-    /** Registers the replicas of all servers that the configuration declares, since they may be ordered as soon as the host runs. */
+    /**
+     * Registers the replicas of all servers that the configuration declares, and offers each once the program has connected it. A pool has
+     * started its node in order to serve, so that offers them at once, and the wait counts as a part of the replica's start.
+     */
     public synchronized void attach(ActorSystem<?> system, HandlerFactories handlers) {
         if (attached == null) {
             LastingNode node = LastingNode.get(system);
             attached = node;
             replicas.forEach(
                     (id, gauge) -> handlers.registerServer(id, replica -> new ServerReplica(() -> has(id), gauge)));
+            offer = handlers::offer;
+            replicas.keySet().stream()
+                    .filter(id -> has(id) || !settings.replicaHost().pool().isEmpty())
+                    .forEach(offer);
             node.ended().thenRun(this::end);
             awaitingNode.forEach(step -> step.accept(node));
         }
@@ -171,6 +179,7 @@ public final class Servers {
                 // Not a controller's pod, whose rollout must wait for the cluster.
                 withNode(node -> NodeHealth.get(node.system()).servesAlone());
             }
+            offer.accept(deployment);
             followFile(deployment, server);
             inEachSystem(links -> register(deployment, server, links));
             Reports reports = new Reports(deployment, server, replica);

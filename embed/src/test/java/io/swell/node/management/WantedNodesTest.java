@@ -64,6 +64,24 @@ class WantedNodesTest {
         }
     }
 
+    /** Closing fails after 30 s, which is half of {@code replacement-timeout}. */
+    @Test
+    void aLeavingNodeWaitsForNoReplacementOnANodeThatHasNotConnectedItsServer() {
+        try (ManagedNode idle = ManagedNode.start(NODE)) {
+            try (ManagedNode leaving = serving(seed(idle) + "akka.cluster.roles = [handle, replica]")) {
+                patiently().until(() -> isUp(leaving) && running(idle) > 0);
+            }
+            patiently().until(() -> running(idle) == 0);
+
+            idle.swell().server("shop");
+            patiently().until(() -> running(idle) == 1);
+        }
+    }
+
+    private static int running(ManagedNode node) throws Exception {
+        return node.get("/deployments/shop").body().at("/observed/running").asInt(-1);
+    }
+
     private static ManagedNode serving(String settings) {
         ManagedNode node = ManagedNode.start(NODE, settings);
         node.swell().server("shop");

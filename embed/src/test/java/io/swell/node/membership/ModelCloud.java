@@ -16,6 +16,7 @@ import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.hosts.HostNode;
+import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -80,6 +81,7 @@ final class ModelCloud {
                         CONFIG.resources(),
                         List.of(),
                         Map.of(),
+                        RegisteredHandlers.ANY,
                         Map.of(),
                         Optional.empty(),
                         Occupancy.NONE))

@@ -7,6 +7,7 @@ import io.swell.replica.host.HostedEntry;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.ShortText;
 import io.swell.shared.protocol.HostCommand.NeededHandler;
+import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import java.lang.reflect.Type;
 import java.util.Collections;
@@ -27,8 +28,10 @@ public final class HandlerFactories {
     private final Set<DeploymentId> servers = ConcurrentHashMap.newKeySet();
     private final Map<DeploymentId, RequestHandlerFactory> registered = new ConcurrentHashMap<>();
     private final Map<DeploymentId, Set<HandlerTypes>> typesOfHandles = new ConcurrentHashMap<>();
+    private final Set<DeploymentId> offered = ConcurrentHashMap.newKeySet();
     private final ClassAdapter adapter;
     private final ClassLoader classLoader;
+    private volatile Runnable onOffer = () -> {};
 
     /** @param classLoader for the configured classes */
     public HandlerFactories(ClassLoader classLoader) {
@@ -73,13 +76,30 @@ public final class HandlerFactories {
     /** Registers a factory for new replicas of this deployment in this process. It overrides the configured class. */
     public HandlerFactories register(DeploymentId deployment, RequestHandlerFactory factory) {
         registered.put(deployment, factory);
+        offer(deployment);
         return this;
     }
 
-    /** The same for a server, whose replica runs no user code and gets no calls. */
+    /** The same for a server, whose replica runs no user code and gets no calls. The controller hears of it at {@link #offer}. */
     public void registerServer(DeploymentId deployment, RequestHandlerFactory factory) {
         servers.add(deployment);
-        register(deployment, factory);
+        registered.put(deployment, factory);
+    }
+
+    /** Lets the controller place replicas of this deployment here. */
+    public void offer(DeploymentId deployment) {
+        if (offered.add(deployment)) {
+            onOffer.run();
+        }
+    }
+
+    public RegisteredHandlers offered() {
+        return RegisteredHandlers.of(offered);
+    }
+
+    /** Sets who is told, on any thread, that {@link #offered} has changed. */
+    public void onOffer(Runnable listener) {
+        onOffer = listener;
     }
 
     public boolean isServer(DeploymentId deployment) {

@@ -9,6 +9,7 @@ import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostReportParts;
+import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import io.swell.shared.protocol.hosts.UnheardChanges;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,10 @@ final class HostReports {
     private final TimerScheduler<HostCommand> timers;
     private final ActorRef<HostCommand> host;
     private final UnheardChanges unheard = new UnheardChanges();
+    private RegisteredHandlers handlers = RegisteredHandlers.ANY;
+    /** Of the first report with these handlers. */
+    private long handlersSequence;
+
     private boolean isSendDue;
 
     HostReports(
@@ -64,6 +69,15 @@ final class HostReports {
     void changed() {
         unheard.changed();
         sendSoon();
+    }
+
+    /** The process has these handlers now. */
+    void offer(RegisteredHandlers registered) {
+        if (!registered.equals(handlers)) {
+            handlers = registered;
+            changed();
+            handlersSequence = unheard.sequence();
+        }
     }
 
     /** A new controller has no report. */
@@ -118,6 +132,7 @@ final class HostReports {
                 everything ? inventory.toReport() : inventory.toReport(changed),
                 inventory.absent(changed),
                 host,
-                Optional.of(node.get())));
+                Optional.of(node.get()),
+                base < handlersSequence ? Optional.of(handlers) : Optional.empty()));
     }
 }

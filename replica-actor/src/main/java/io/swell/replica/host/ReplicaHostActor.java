@@ -97,8 +97,13 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     /** For a load balancer to notice a failing readiness probe, and for the last calls that it sent to count as long. */
     public static final Duration UNTIL_CALLS_STOP = Duration.ofSeconds(15);
 
+    /** A report has all handlers, so those that are registered within this time share one. */
+    private static final Duration GATHER_HANDLERS = Duration.ofMillis(100);
+
     private enum Tick implements HostCommand.Local {
         COUNT_REQUESTS,
+        HANDLER_WAS_REGISTERED,
+        REPORT_HANDLERS,
         CALLS_HAVE_STOPPED,
         LEASE_HAS_ENDED,
         CONTROLLER_IS_SILENT,
@@ -163,6 +168,9 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         this.dispatchers = new UserDispatchers(context.getSystem(), settings.dispatcher());
         this.gauges = new HostGauges(context, timers, process, settings, inventory, dispatchers, link);
         context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(settings.dispatcher()));
+        ActorRef<HostCommand> self = context.getSelf();
+        factories.onOffer(() -> self.tell(Tick.HANDLER_WAS_REGISTERED));
+        reports.offer(factories.offered());
         context.spawn(LateRequests.create(context.getSelf().path()), "late-requests");
         context.getSystem().receptionist().tell(Receptionist.register(ServiceKeys.REPLICA_HOST, context.getSelf()));
         if (member.hasPool()) {
@@ -212,6 +220,8 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(Overdue.class, this::onOverdue)
                 .onMessage(HostReports.Due.class, due -> onReportDue())
                 .onMessageEquals(Tick.COUNT_REQUESTS, this::onCountDue)
+                .onMessageEquals(Tick.HANDLER_WAS_REGISTERED, this::onHandlerRegistered)
+                .onMessageEquals(Tick.REPORT_HANDLERS, this::onHandlersDue)
                 .onMessageEquals(Tick.CONTROLLER_IS_SILENT, () -> departure.hasAnswer() ? this : drainByItself())
                 .onMessageEquals(Tick.REPLACEMENT_TIME_PASSED, this::drainByItself)
                 .onMessageEquals(Tick.LIMIT_PASSED, this::onLimitPassed)
@@ -415,6 +425,18 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         return this;
     }
 
+    private Behavior<HostCommand> onHandlerRegistered() {
+        if (!timers.isTimerActive(Tick.REPORT_HANDLERS)) {
+            timers.startSingleTimer(Tick.REPORT_HANDLERS, GATHER_HANDLERS);
+        }
+        return this;
+    }
+
+    private Behavior<HostCommand> onHandlersDue() {
+        reports.offer(factories.offered());
+        return this;
+    }
+
     private Behavior<HostCommand> onReportReceived(ReportReceived order) {
         reports.heard(order.sequence());
         journal.previousIsReported();
@@ -521,6 +543,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> onStopped() {
+        factories.onOffer(() -> {});
         journal.close();
         return this;
     }

@@ -58,6 +58,7 @@ public final class HostFixture implements AutoCloseable {
     /** The replicas known to a controller that has received every report. */
     final Map<ReplicaId, HostedReplica> shown = new LinkedHashMap<>();
 
+    final HandlerFactories factories = new HandlerFactories(getClass().getClassLoader());
     public final ActorRef<HostCommand> host;
 
     public HostFixture() {
@@ -66,10 +67,7 @@ public final class HostFixture implements AutoCloseable {
 
     HostFixture(ReplicaHostSettings settings) {
         host = kit.spawn(ReplicaHostActor.create(
-                PROCESS,
-                settings,
-                new HandlerFactories(getClass().getClassLoader()).register(SUMMARIZER, this::nextHandler),
-                new ReplicaListener() {
+                PROCESS, settings, factories.register(SUMMARIZER, this::nextHandler), new ReplicaListener() {
                     @Override
                     public void changed(ReplicaId replica, Optional<ReplicaPhase> phase) {
                         heard.add(phase.map(ReplicaPhase::name).orElse("ended"));

@@ -23,10 +23,12 @@ import io.swell.shared.protocol.HostCommand.ReportReceived;
 import io.swell.shared.protocol.HostCommand.StopReplica;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -55,6 +57,31 @@ final class ReplicaHostReportsTest {
         HostReport report = fixture.nextReport();
         assertThat(report.sequence()).isEqualTo(1);
         assertThat(report.replicas()).isEmpty();
+    }
+
+    @Test
+    void reportsItsHandlersUntilTheyAreAcknowledgedAndToEachNewController() {
+        fixture.introduced();
+        List<DeploymentId> all = new ArrayList<>(List.of(TestSystems.SUMMARIZER));
+        for (int i = 0; i < 10_000; i++) {
+            DeploymentId later = new DeploymentId("later-" + i);
+            all.add(later);
+            fixture.factories.register(later, replica -> PromisedHandler.started());
+        }
+        fixture.letHostCatchUp();
+        fixture.time.timePasses(Duration.ofMillis(100));
+        assertThat(fixture.nextReport().handlers()).contains(RegisteredHandlers.of(all));
+
+        fixture.stop(A);
+        HostReport next = fixture.nextReport();
+        assertThat(next.handlers()).contains(RegisteredHandlers.of(all));
+
+        fixture.acknowledge(next);
+        fixture.stop(B);
+        assertThat(fixture.nextReport().handlers()).isEmpty();
+
+        fixture.host.tell(new IntroduceController(HIGHER, fixture.controller.getRef()));
+        assertThat(fixture.nextReport().handlers()).contains(RegisteredHandlers.of(all));
     }
 
     @Test

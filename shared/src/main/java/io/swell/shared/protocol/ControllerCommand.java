@@ -18,6 +18,7 @@ import io.swell.shared.load.ServerGauge;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import io.swell.shared.transport.ServiceKeys;
 import java.time.Duration;
 import java.util.List;
@@ -63,6 +64,7 @@ public sealed interface ControllerCommand {
      * @param leaving whether the host leaves, so that its replicas must be replaced
      * @param replicas present states of replicas that are new or changed since the base
      * @param removed replicas that ended since the base
+     * @param handlers only in the first part, and only if they have changed since the base; never from a node of version 0.8
      */
     record HostReport(
             ProcessId process,
@@ -75,7 +77,8 @@ public sealed interface ControllerCommand {
             List<HostedReplica> replicas,
             List<ReplicaId> removed,
             ActorRef<HostCommand> host,
-            Optional<HostNode> node)
+            Optional<HostNode> node,
+            Optional<RegisteredHandlers> handlers)
             implements ControllerCommand, WireMessage {
 
         /** Base of a report that needs none; also the sequence of a controller that has no report. */
@@ -95,6 +98,34 @@ public sealed interface ControllerCommand {
             }
         }
 
+        /** Says nothing of handlers. */
+        public HostReport(
+                ProcessId process,
+                long base,
+                long sequence,
+                int part,
+                int parts,
+                Map<String, Double> resources,
+                boolean leaving,
+                List<HostedReplica> replicas,
+                List<ReplicaId> removed,
+                ActorRef<HostCommand> host,
+                Optional<HostNode> node) {
+            this(
+                    process,
+                    base,
+                    sequence,
+                    part,
+                    parts,
+                    resources,
+                    leaving,
+                    replicas,
+                    removed,
+                    host,
+                    node,
+                    Optional.empty());
+        }
+
         /** The same message with other replicas. */
         public HostReport with(int newPart, int newParts, List<HostedReplica> newReplicas, List<ReplicaId> newRemoved) {
             return new HostReport(
@@ -108,7 +139,8 @@ public sealed interface ControllerCommand {
                     newReplicas,
                     newRemoved,
                     host,
-                    node);
+                    node,
+                    newPart == 0 ? handlers : Optional.empty());
         }
     }
 

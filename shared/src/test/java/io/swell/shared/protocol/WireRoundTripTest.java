@@ -96,7 +96,7 @@ class WireRoundTripTest {
                             "priority")),
             Map.entry(ReplicaCommand.Abandon.class, List.of("superseded")),
             Map.entry(NotableRequests.class, List.of("waits", "counts")),
-            Map.entry(ControllerCommand.HostReport.class, List.of("node")),
+            Map.entry(ControllerCommand.HostReport.class, List.of("node", "handlers")),
             Map.entry(HostCommand.DrainReplica.class, List.of("withoutDeadline", "awaitsCalls")),
             Map.entry(ChangeAnswer.class, List.of("storage", "warning")),
             Map.entry(OrderAnswer.class, List.of("warning")),
@@ -170,7 +170,7 @@ class WireRoundTripTest {
                         prefix + "ControllerCommand$TermRefused[highest]",
                         prefix
                                 + "ControllerCommand$HostReport[process, base, sequence, part, parts, resources,"
-                                + " leaving, replicas, removed, host, node]",
+                                + " leaving, replicas, removed, host, node, handlers]",
                         prefix + "ControllerCommand$HostMetrics[process, sequence, part, parts, metrics, use]",
                         prefix + "ControllerCommand$GetStatus[replyTo, from, decisions]",
                         prefix + "ControllerCommand$GetDeployment[deployment, replyTo]",

@@ -38,6 +38,7 @@ import io.swell.shared.protocol.hosts.AbruptEnd;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import io.swell.shared.protocol.routes.ReplicaPlace.Located;
@@ -189,7 +190,8 @@ final class WireSamples {
                                                 new ProcessId("a:1", 7),
                                                 "it crashed",
                                                 List.of(new AbruptEnd.CutOff(
-                                                        new DeploymentId("echo"), "v1", true, 900))))))),
+                                                        new DeploymentId("echo"), "v1", true, 900)))))),
+                        Optional.of(RegisteredHandlers.of(List.of(ECHO)))),
                 new ControllerCommand.HostMetrics(
                         PROCESS,
                         Long.MAX_VALUE,

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.crashes.Restraint;
+import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.Hosts;
 import io.swell.controller.fleet.hosts.Micros;
@@ -69,6 +70,8 @@ public final class DeploymentState {
     private int pending;
     private String shortage = "";
     private String misfit = "";
+    private long withoutHandlerMicros = Micros.NEVER;
+    private boolean lacksHandler;
     private int roomOwed;
 
     public DeploymentState(DeploymentId id, Attention attention, StartBackoff backoff) {
@@ -378,6 +381,37 @@ public final class DeploymentState {
             attention.routingChanged(id); // its routes say whether it can start
         }
         misfit = why;
+    }
+
+    /** What a node needs for a replica of the present version. */
+    public Code code() {
+        return template().codeOf(id);
+    }
+
+    /** Notes whether replicas wait for a handler that no node has, and no pool may bring. */
+    public void setWithoutHandler(boolean isWithout, long now) {
+        withoutHandlerMicros = isWithout ? Math.min(withoutHandlerMicros, now) : Micros.NEVER;
+        boolean lacks = isWithout && now - withoutHandlerMicros >= Host.REGISTERS_MICROS;
+        if (lacks != lacksHandler) {
+            lacksHandler = lacks;
+            attention.routingChanged(id); // its routes say whether it can start
+        }
+    }
+
+    /** Whether that has lasted longer than a program takes to register its handlers. */
+    public boolean lacksHandler() {
+        return lacksHandler;
+    }
+
+    /** When {@link #lacksHandler} becomes true. */
+    public long lacksHandlerMicros() {
+        return lacksHandler || withoutHandlerMicros == Micros.NEVER
+                ? Micros.NEVER
+                : withoutHandlerMicros + Host.REGISTERS_MICROS;
+    }
+
+    public boolean isServer() {
+        return isDeployed() && template().resources().amounts().containsKey(ResourceAmounts.SERVER);
     }
 
     public String misfit() {

@@ -1,6 +1,8 @@
 package io.swell.controller.fleet.deployments;
 
+import io.swell.controller.fleet.hosts.Code;
 import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.DeploymentId;
 import java.time.Duration;
 
 /**
@@ -11,9 +13,15 @@ import java.time.Duration;
  * @param gracefulShutdownTimeout how long a draining replica may take to finish its requests
  * @param code equal for versions that differ only in their {@code handler-config}
  * @param isDedicated whether its replicas share no node with other deployments
+ * @param namesClass whether its handler is a class; if not, a host must have registered one
  */
 public record ReplicaTemplate(
-        String version, ResourceAmounts resources, Duration gracefulShutdownTimeout, String code, boolean isDedicated) {
+        String version,
+        ResourceAmounts resources,
+        Duration gracefulShutdownTimeout,
+        String code,
+        boolean isDedicated,
+        boolean namesClass) {
 
     public ReplicaTemplate {
         if (version.isBlank()) {
@@ -23,6 +31,21 @@ public record ReplicaTemplate(
             throw new IllegalArgumentException(
                     "graceful-shutdown-timeout must not be negative, was: " + gracefulShutdownTimeout);
         }
+    }
+
+    /** A template that names a class. */
+    public ReplicaTemplate(
+            String version,
+            ResourceAmounts resources,
+            Duration gracefulShutdownTimeout,
+            String code,
+            boolean isDedicated) {
+        this(version, resources, gracefulShutdownTimeout, code, isDedicated, true);
+    }
+
+    /** What a node needs for such a replica of that deployment. */
+    public Code codeOf(DeploymentId deployment) {
+        return new Code(version, namesClass ? null : deployment);
     }
 
     /** A template that shares its code with no other version. */

@@ -11,6 +11,7 @@ import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Host implements NodeFilter.Node<HostNeed> {
 
+    /** A program may register handlers after its node has started. For so long, their lack is no fault. */
+    public static final long REGISTERS_MICROS = 10_000_000;
+
     private final ProcessId id;
     private final Map<ReplicaId, Replica> replicas = new LinkedHashMap<>();
     private final Holdings holdings = new Holdings();
@@ -37,6 +41,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
     /** Of its pool, if Swell may remove it. */
     private @Nullable NodeSupply supply;
 
+    private RegisteredHandlers handlers = RegisteredHandlers.ANY;
     private long joinedMicros;
     private boolean reachable;
     private boolean absent;
@@ -214,14 +219,22 @@ public final class Host implements NodeFilter.Node<HostNeed> {
     }
 
     @Override
-    public boolean rejects(String version) {
-        return unable.containsKey(version);
+    public boolean rejects(Code code) {
+        return unable.containsKey(code.version()) || code.isMissingIn(handlers);
+    }
+
+    public RegisteredHandlers handlers() {
+        return handlers;
+    }
+
+    void setHandlers(RegisteredHandlers registered) {
+        handlers = registered;
     }
 
     /** Whether it is open, can run this server, and is not reserved by another. */
-    public boolean mayServe(DeploymentId server, String version) {
+    public boolean mayServe(DeploymentId server, Code code) {
         return takesReplicas()
-                && !rejects(version)
+                && !rejects(code)
                 && (free(ResourceAmounts.SERVER) >= 1
                         || replicas().stream()
                                 .anyMatch(replica -> replica.id().deployment().equals(server)));

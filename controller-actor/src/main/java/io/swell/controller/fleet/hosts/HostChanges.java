@@ -5,6 +5,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.hosts.HostNode;
+import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param changed present states of replicas that are new or changed since the base
  * @param removed replicas that ended since the base; none in an inventory
  * @param node empty stands for a host outside pools
+ * @param handlers empty if they are as before, or the host does not report them
  */
 public record HostChanges(
         ProcessId host,
@@ -31,7 +33,8 @@ public record HostChanges(
         boolean leaving,
         List<ObservedReplica> changed,
         List<ReplicaId> removed,
-        Optional<HostNode> node) {
+        Optional<HostNode> node,
+        Optional<RegisteredHandlers> handlers) {
 
     /** The base of an inventory. */
     public static final long EVERYTHING = 0;
@@ -39,6 +42,19 @@ public record HostChanges(
     public HostChanges {
         changed = List.copyOf(changed);
         removed = List.copyOf(removed);
+    }
+
+    /** Says nothing of handlers. */
+    public HostChanges(
+            ProcessId host,
+            long base,
+            long sequence,
+            ResourceAmounts resources,
+            boolean leaving,
+            List<ObservedReplica> changed,
+            List<ReplicaId> removed,
+            Optional<HostNode> node) {
+        this(host, base, sequence, resources, leaving, changed, removed, node, Optional.empty());
     }
 
     /** Of a host outside pools. */

@@ -14,7 +14,7 @@ import java.util.Set;
  */
 public record HostNeed(
         DeploymentId deployment,
-        String version,
+        Code code,
         ResourceAmounts declared,
         ResourceAmounts reserved,
         Neighbours neighbours,
@@ -28,6 +28,6 @@ public record HostNeed(
     }
 
     public HostNeed relaxed(ResourceAmounts less, Sharing withWhom) {
-        return new HostNeed(deployment, version, declared, less, neighbours, withWhom, waived);
+        return new HostNeed(deployment, code, declared, less, neighbours, withWhom, waived);
     }
 }

@@ -4,6 +4,7 @@ import io.swell.controller.fleet.hosts.HostChanges.Reception;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -154,6 +155,31 @@ public final class Hosts {
         return host;
     }
 
+    /** Takes in what a host has registered, and returns whether that is new. Hosts with equal handlers share one object. */
+    public boolean registered(Host host, RegisteredHandlers handlers) {
+        if (handlers.equals(host.handlers())) {
+            return false;
+        }
+        host.setHandlers(hosts.values().stream()
+                .map(Host::handlers)
+                .filter(handlers::equals)
+                .findFirst()
+                .orElse(handlers));
+        return true;
+    }
+
+    /** How many hosts have not registered the handler. */
+    public int without(Code code) {
+        return (int) hosts.values().stream()
+                .filter(host -> code.isMissingIn(host.handlers()))
+                .count();
+    }
+
+    /** Whether there are hosts, and none of them has registered the handler. */
+    public boolean allLack(Code code) {
+        return !hosts.isEmpty() && hosts.values().stream().allMatch(host -> code.isMissingIn(host.handlers()));
+    }
+
     /** Takes in what a host has measured, and returns whether its processors have become used up or free. */
     public boolean used(ProcessId process, HostUse use) {
         if (isGone(process)) {
@@ -241,10 +267,10 @@ public final class Hosts {
                         .orElse("");
     }
 
-    /** Whether a host that takes replicas of that version, or a pool, has these resources in all. */
-    public boolean anyCouldHold(ResourceAmounts need, String version) {
+    /** Whether a host that takes replicas of that code, or a pool, has these resources in all. */
+    public boolean anyCouldHold(ResourceAmounts need, Code code) {
         return hosts.values().stream()
-                        .anyMatch(host -> host.takesReplicas() && !host.rejects(version) && host.couldHold(need))
+                        .anyMatch(host -> host.takesReplicas() && !host.rejects(code) && host.couldHold(need))
                 || supply.fits(need);
     }
 

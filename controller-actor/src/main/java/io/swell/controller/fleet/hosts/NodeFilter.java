@@ -9,7 +9,8 @@ import java.util.Optional;
 public enum NodeFilter {
     /** It leaves, is being emptied, or cannot be reached. */
     CLOSED,
-    LACKS_CLASS,
+    /** It has not registered the handler, or cannot load its class. */
+    LACKS_HANDLER,
     /** Even if it were empty, it could not hold the replica once that is busy. */
     TOO_SMALL,
     /** Dedicated nodes and suspects of a crash are kept apart. See {@link Neighbours}. */
@@ -25,7 +26,7 @@ public enum NodeFilter {
     /** What a replica asks of a node. Its size is left to the node, since the planner keeps sizes in a faster form. */
     public interface Need {
 
-        String version();
+        Code code();
 
         Neighbours neighbours();
 
@@ -37,7 +38,7 @@ public enum NodeFilter {
 
         boolean takesReplicas();
 
-        boolean rejects(String version);
+        boolean rejects(Code code);
 
         boolean couldHold(N need);
 
@@ -69,7 +70,7 @@ public enum NodeFilter {
     public <N extends Need> boolean objects(N need, Node<N> node) {
         return switch (this) {
             case CLOSED -> !node.takesReplicas();
-            case LACKS_CLASS -> node.rejects(need.version());
+            case LACKS_HANDLER -> node.rejects(need.code());
             case TOO_SMALL -> !node.couldHold(need);
             case OTHER_NEIGHBOURS ->
                 !node.isEmpty() && !node.neighbours().equals(need.neighbours()) && !node.mayMix(need);

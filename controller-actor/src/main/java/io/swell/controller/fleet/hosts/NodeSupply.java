@@ -33,7 +33,7 @@ public interface NodeSupply {
     }
 
     /** Whether such a replica gets a node if it finds no room, so that it is worth waiting for. */
-    default boolean mayGrowFor(ResourceAmounts need, String version) {
+    default boolean mayGrowFor(ResourceAmounts need, Code code) {
         return false;
     }
 

@@ -232,10 +232,19 @@ public final class DeploymentReconciler {
 
     public void drainAndTry(DeploymentState deployment, long now) {
         destinations.remove(deployment.id());
+        deployment.setWithoutHandler(isPlaced(deployment) && isWithoutHandler(deployment), now);
         if (isPlaced(deployment)) {
             drainUnneeded(deployment, now);
             deployment.trial().ifPresent(trial -> meetTrial(deployment, trial, now));
         }
+    }
+
+    /** A server gets its requests with or without replicas. */
+    private boolean isWithoutHandler(DeploymentState deployment) {
+        return deployment.pending() > 0
+                && !deployment.isServer()
+                && hosts.allLack(deployment.code())
+                && !RollingUpdate.awaitsNode(deployment, hosts);
     }
 
     private boolean isPlaced(DeploymentState deployment) {

@@ -6,6 +6,7 @@ import io.swell.controller.crashes.Restraint.Sharing;
 import io.swell.controller.fleet.deployments.DeploymentState;
 import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.deployments.Reservation;
+import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.HostNeed;
 import io.swell.controller.fleet.hosts.Hosts;
@@ -42,17 +43,17 @@ final class HostChoice {
 
     /** A quiet replica would also fit on a host that cannot hold it when it is busy; those count only if no host or pool is large enough. */
     static HostNeed need(DeploymentState deployment, ReplicaTemplate template, Hosts hosts) {
+        Code code = template.codeOf(deployment.id());
         Set<NodeFilter> waived = EnumSet.noneOf(NodeFilter.class);
-        if (!hosts.anyCouldHold(template.resources(), template.version())) {
+        if (!hosts.anyCouldHold(template.resources(), code)) {
             waived.add(NodeFilter.TOO_SMALL);
         }
-        if (!deployment.needsOtherProcessors(hosts)
-                || !hosts.supply().mayGrowFor(template.resources(), template.version())) {
+        if (!deployment.needsOtherProcessors(hosts) || !hosts.supply().mayGrowFor(template.resources(), code)) {
             waived.add(NodeFilter.CPU_SATURATED);
         }
         return new HostNeed(
                 deployment.id(),
-                template.version(),
+                code,
                 template.resources(),
                 deployment.reserved(template),
                 deployment.neighbours(template),
@@ -69,7 +70,9 @@ final class HostChoice {
      * not help, the first replica of a deployment that shares processors overbooks them.
      */
     Optional<Host> lastResort(DeploymentState deployment, ReplicaTemplate template, long now) {
-        if (hosts.supply().mayGrowFor(deployment.trackRecord().withHeap(template.resources()), template.version())) {
+        if (hosts.supply()
+                .mayGrowFor(
+                        deployment.trackRecord().withHeap(template.resources()), template.codeOf(deployment.id()))) {
             return Optional.empty();
         }
         HostNeed usual = need(deployment, template, hosts);
@@ -107,7 +110,9 @@ final class HostChoice {
     private int risk(DeploymentState deployment, HostNeed need, ProcessId process) {
         Neighbours group = need.neighbours();
         if (!group.areSuspects()) {
-            return deployment.trackRecord().hasRun(need.version()) || deployment.isFailing() ? 0 : hosts.stake(process);
+            return deployment.trackRecord().hasRun(need.code().version()) || deployment.isFailing()
+                    ? 0
+                    : hosts.stake(process);
         }
         Host host = requireNonNull(hosts.find(process));
         return host.groups().contains(group) ? 0 : 1 + 3 * host.otherSuspects(group) + hosts.stake(process);
@@ -120,6 +125,16 @@ final class HostChoice {
      */
     String shortage(DeploymentState deployment, Placement placement, Map<Size, String> full) {
         ReplicaTemplate template = deployment.template();
+        int without = hosts.without(deployment.code());
+        if (without > 0) {
+            return placement.shortage()
+                    + (without == hosts.all().size()
+                            ? ""
+                            : "; its handler is registered on %d of %d nodes"
+                                    .formatted(
+                                            hosts.all().size() - without,
+                                            hosts.all().size()));
+        }
         if (!placement.asksOnlyForSize()) {
             return placement.shortage();
         }

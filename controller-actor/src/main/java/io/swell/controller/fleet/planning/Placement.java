@@ -113,7 +113,8 @@ final class Placement {
 
     private String words(NodeFilter objection) {
         return switch (objection) {
-            case CLOSED, LACKS_CLASS -> "no node takes replicas now";
+            case CLOSED -> "no node takes replicas now";
+            case LACKS_HANDLER -> need.code().registered() == null ? words(NodeFilter.CLOSED) : missingHandler();
             case TOO_SMALL -> "each needs a node with " + Packing.words(need.declared());
             case OTHER_NEIGHBOURS ->
                 isOrdinary() ? "all nodes are kept for other deployments" : "it needs a node without other deployments";
@@ -121,6 +122,14 @@ final class Placement {
             case CPU_SATURATED -> "the CPU of its nodes is saturated, and no other node has capacity";
             case NO_CAPACITY -> missingResources();
         };
+    }
+
+    private String missingHandler() {
+        return hosts.stream().allMatch(host -> host.rejects(need.code()))
+                ? (need.declared().amounts().containsKey(ResourceAmounts.SERVER)
+                        ? "no node has connected its server"
+                        : "no node has registered its handler, and the key handler names no class")
+                : "no node with its handler takes replicas now";
     }
 
     private String missingResources() {

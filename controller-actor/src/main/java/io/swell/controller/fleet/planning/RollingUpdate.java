@@ -129,10 +129,7 @@ public final class RollingUpdate {
     /** Whether replicas have found no room, and a pool adds a node for them. */
     public static boolean awaitsNode(DeploymentState deployment, Hosts hosts) {
         return deployment.pending() > 0
-                && hosts.supply()
-                        .mayGrowFor(
-                                deployment.template().resources(),
-                                deployment.template().version());
+                && hosts.supply().mayGrowFor(deployment.template().resources(), deployment.code());
     }
 
     /** Whether some running replicas are removed while others stay, so that idle ones should be chosen. */

@@ -44,6 +44,7 @@ public final class Pool {
     public final Retirements retirements;
     public final OrderBackoff backoff = new OrderBackoff();
     public final Rejections rejections = new Rejections();
+    public final PoolHandlers handlers = new PoolHandlers();
     public final LostMachines lost = new LostMachines(this);
 
     final OperatorStop stop = new OperatorStop();
@@ -235,6 +236,7 @@ public final class Pool {
                 .filter(this::isCurrent)
                 .forEach(joined -> checkSize(joined, now));
         rejections.observe(roster.entries(), now);
+        handlers.observe(roster.entries());
         for (int i = hosts.size() - 1; i >= 0; i--) {
             if (isCurrent(hosts.get(i))) {
                 size = declaredOver(hosts.get(i).resources().amounts());
@@ -276,6 +278,7 @@ public final class Pool {
             size = declaredOver(UNKNOWN);
             backoff.forget();
             rejections.forget();
+            handlers.forget(now);
         }
         roll.checkReplicas(hosts, demands);
     }

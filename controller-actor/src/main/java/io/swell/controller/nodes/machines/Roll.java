@@ -105,20 +105,21 @@ public final class Roll {
                 .flatMap(host -> host.replicas().stream())
                 .filter(Held::serving)
                 .forEach(replica -> ranBefore.add(replica.deployment()));
+        List<Demand> wereRunning = demands.stream()
+                .filter(demand -> ranBefore.contains(demand.deployment()))
+                .toList();
         for (HostState host : renewed) {
-            for (Demand demand : host.rejected().isEmpty() ? List.<Demand>of() : demands) {
-                if (host.rejects(demand.version())
-                        && ranBefore.contains(demand.deployment())
-                        && renewed.stream().noneMatch(other -> runs(other, demand))) {
+            for (Demand demand : wereRunning) {
+                if (host.rejects(demand.code()) && renewed.stream().noneMatch(other -> runs(other, demand))) {
                     stop("replicas of " + demand.deployment() + " fail on the new node "
-                            + host.node().id() + ": " + Roster.shortened(host.whyRejects(demand.version())));
+                            + host.node().id() + ": " + Roster.shortened(host.whyRejects(demand.code())));
                 }
             }
         }
     }
 
     private static boolean runs(HostState host, Demand demand) {
-        return !host.rejects(demand.version())
+        return !host.rejects(demand.code())
                 && host.replicas().stream()
                         .anyMatch(replica ->
                                 replica.serving() && replica.deployment().equals(demand.deployment()));

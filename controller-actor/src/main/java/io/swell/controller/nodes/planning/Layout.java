@@ -6,6 +6,7 @@ import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.RetireReason.Trait;
@@ -19,16 +20,19 @@ import io.swell.controller.nodes.planning.Room.Shapes;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +49,7 @@ public final class Layout {
     static final class Missing {
 
         final Shape shape;
-        final String version;
+        final Code code;
         /** What a node stays for if it takes one of them. */
         final StayReason purpose;
 
@@ -54,9 +58,9 @@ public final class Layout {
         /** Whether nodes whose processors are used up are of no use to them. */
         private boolean isStarved;
 
-        Missing(Shape shape, String version, int count, StayReason purpose) {
+        Missing(Shape shape, Code code, int count, StayReason purpose) {
             this.shape = shape;
-            this.version = version;
+            this.code = code;
             this.count = count;
             this.purpose = purpose;
         }
@@ -116,6 +120,9 @@ public final class Layout {
         }
     }
 
+    /** What tells apart the nodes that reject some code. */
+    private record Rejecters(String version, List<RegisteredHandlers> lacking) {}
+
     /** Far above what any pool may have; ends the count for a target that is a typing mistake. */
     private static final int MOST_DENIED = 2_000;
 
@@ -137,6 +144,13 @@ public final class Layout {
     /** Asked once for each plan, since it counts the pool's nodes and thousands of deployments may lack room. */
     private final Map<Pool, Boolean> mayGrow = new HashMap<>();
 
+    /** Versions that a node or a pool rejects. */
+    private final Set<String> rejected = new HashSet<>();
+
+    /** What nodes have registered, or are expected to. Nodes of one role share an element. */
+    private final Set<RegisteredHandlers> registered = new LinkedHashSet<>();
+
+    private final Map<Rejecters, Code> kinds = new HashMap<>();
     private final long now;
     private @Nullable Spread spread;
 
@@ -148,6 +162,8 @@ public final class Layout {
             Room room = new Room(shapes, host.resources(), host, pool);
 
             all.add(room);
+            rejected.addAll(host.rejected());
+            registered.add(host.handlers());
             if (host.reachable() && (pool == null || !pool.isForeign(host))) {
                 if (host.phase() == Phase.OPEN && (pool == null || !pool.isGoing(host))) {
                     open.add(room);
@@ -165,7 +181,23 @@ public final class Layout {
                 growth.doubtful.add(emptyNode(pool));
             }
             growths.put(pool, growth);
+            rejected.addAll(pool.rejections.versions());
+            registered.addAll(pool.handlers.expected());
         }
+    }
+
+    /** The same answer for all code that the same nodes and pools reject. */
+    Code kindOf(Code code) {
+        List<RegisteredHandlers> lacking = new ArrayList<>(0);
+        for (RegisteredHandlers handlers : registered) {
+            if (code.isMissingIn(handlers)) {
+                lacking.add(handlers);
+            }
+        }
+        String version = rejected.contains(code.version()) ? code.version() : "";
+        return lacking.isEmpty() && version.isEmpty()
+                ? Code.ANY
+                : kinds.computeIfAbsent(new Rejecters(version, lacking), first -> code);
     }
 
     private static boolean mayReopen(Room room) {
@@ -253,16 +285,11 @@ public final class Layout {
                 .flatMap(room -> room.member().replicas().stream())
                 .filter(Held::serving)
                 .forEach(replica -> kept.merge(replica.deployment(), 1, Integer::sum));
-        Set<String> rejected = new HashSet<>();
-        all.forEach(room -> rejected.addAll(room.member().rejected()));
-        growths.keySet().forEach(pool -> rejected.addAll(pool.rejections.versions()));
+
         Map<Need, List<Demand>> groups = new LinkedHashMap<>();
         for (Demand demand : deployments) {
             if (demand.missing() > kept.getOrDefault(demand.deployment(), 0)) {
-                Need kind = new Need(
-                        shapes.of(demand),
-                        rejected.contains(demand.version()) ? demand.version() : "",
-                        demand.isStarved());
+                Need kind = new Need(shapes.of(demand), kindOf(demand.code()), demand.isStarved());
                 groups.computeIfAbsent(kind, first -> new ArrayList<>()).add(demand);
             }
         }
@@ -273,9 +300,8 @@ public final class Layout {
                     .sum();
             String names = group.get(0).deployment() + (group.size() > 1 ? " and others" : "");
             StayReason purpose = new StayReason(Cause.FOR_REPLICAS, names);
-            Missing missing =
-                    new Missing(kind.shape(), kind.version(), (int) Math.min(Integer.MAX_VALUE, count), purpose);
-            List<Pool> pools = poolsFor(kind.shape(), kind.version());
+            Missing missing = new Missing(kind.shape(), kind.code(), (int) Math.min(Integer.MAX_VALUE, count), purpose);
+            List<Pool> pools = poolsFor(kind.shape(), kind.code());
             missing.isStarved = kind.isStarved() && !pools.isEmpty();
             if (!place(missing, pools)) {
                 misfits.addAll(group);
@@ -334,7 +360,7 @@ public final class Layout {
             keepForAttempts(missing);
         }
         List<Pool> willing =
-                pools.stream().filter(pool -> !pauses(pool, missing.version)).toList();
+                pools.stream().filter(pool -> !pauses(pool, missing.code)).toList();
         for (Pool pool : missing.count > 0 ? pools : List.<Pool>of()) {
             fill(growth(pool).expected(), missing);
         }
@@ -362,8 +388,7 @@ public final class Layout {
     /** The cause of failed starts may pass, so until there is credible room the fleet needs one node on which to try again. */
     private void keepForAttempts(Missing missing) {
         open.stream()
-                .filter(room -> room.rejects(missing.version)
-                        && !room.member().refusedVersions().containsKey(missing.version))
+                .filter(room -> room.rejects(missing.code) && !room.member().lacks(missing.code))
                 .filter(room -> !room.member().serves() || room.roomFor(missing.shape) >= 1)
                 .max(Comparator.comparing(room -> room.member().serves()))
                 .ifPresent(room -> room.keepFor(new StayReason(Cause.FOR_ATTEMPTS, missing.purpose.subject())));
@@ -374,20 +399,20 @@ public final class Layout {
         if (missing.purpose.cause() == Cause.FOR_REPLICAS
                 && pool.isAtMaximum()
                 && !pool.isShrinking()
-                && pool.rejections.lastedMicros(missing.version, now) >= pool.startTimes.usualMicros() / 2) {
+                && pool.rejections.lastedMicros(missing.code.version(), now) >= pool.startTimes.usualMicros() / 2) {
             openRoomsOf(pool)
-                    .filter(room -> !room.serves() && room.rejects(missing.version))
+                    .filter(room -> !room.serves() && room.rejects(missing.code))
                     .findFirst()
                     .ifPresent(room -> useless.put(
                             room.process(),
                             "replicas of " + missing.purpose.subject() + " do not start here: "
-                                    + Roster.shortened(room.member().whyRejects(missing.version))));
+                                    + Roster.shortened(room.member().whyRejects(missing.code))));
         }
     }
 
     /** Whether the pool orders no node for that version now, since its replicas have failed on new nodes too. */
-    boolean pauses(Pool pool, String version) {
-        return pool.rejections.isPaused(version, now);
+    boolean pauses(Pool pool, Code code) {
+        return pool.rejections.isPaused(code.version(), now);
     }
 
     private void deny(Pool pool, Missing missing) {
@@ -431,14 +456,20 @@ public final class Layout {
         future.subList(0, lacking).forEach(room -> room.keepFor(new StayReason(Cause.FOR_MINIMUM)));
     }
 
-    /** The pools whose nodes fit the replica, may have its class, and have the fewest scarce resources that it would leave unused. */
-    List<Pool> poolsFor(Shape shape, String version) {
+    /** The pools whose nodes fit the replica, may have its handler, and have the fewest scarce resources that it would leave unused. */
+    List<Pool> poolsFor(Shape shape, Code code) {
+        Predicate<Pool> hasClass = pool -> !pool.rejections.lacksClass(code.version(), now);
+        List<Pool> likely = poolsFor(shape, hasClass.and(pool -> !pool.handlers.lacks(code)));
+        return likely.isEmpty() ? poolsFor(shape, hasClass.and(pool -> pool.handlers.mayHaveByNow(code, now))) : likely;
+    }
+
+    private List<Pool> poolsFor(Shape shape, Predicate<Pool> hasCode) {
         List<Pool> fitting = new ArrayList<>();
         int fewest = Integer.MAX_VALUE;
         for (Map.Entry<Pool, Growth> each : growths.entrySet()) {
             Room sample = each.getValue().sample;
             int unused = sample.unusedScarceKinds(shape);
-            if (sample.roomFor(shape) >= 1 && !each.getKey().rejections.lacksClass(version, now) && unused <= fewest) {
+            if (sample.roomFor(shape) >= 1 && hasCode.test(each.getKey()) && unused <= fewest) {
                 if (unused < fewest) {
                     fitting.clear();
                 }
@@ -449,9 +480,9 @@ public final class Layout {
         return fitting;
     }
 
-    public boolean mayGrowFor(ResourceAmounts need, String version) {
-        return poolsFor(shapes.of(need), version).stream()
-                .anyMatch(pool -> mayGrow.computeIfAbsent(pool, first -> pool.mayGrow(now)) && !pauses(pool, version));
+    public boolean mayGrowFor(ResourceAmounts need, Code code) {
+        return poolsFor(shapes.of(need), code).stream()
+                .anyMatch(pool -> mayGrow.computeIfAbsent(pool, first -> pool.mayGrow(now)) && !pauses(pool, code));
     }
 
     /** By the price for each of these replicas that one node takes; at equal prices, the node that they fill best. */
@@ -478,14 +509,14 @@ public final class Layout {
                 return;
             }
             int taken = Math.min(missing.count, (int) room.roomFor(missing.shape));
-            room.plan(new Room.Planned(missing.shape, missing.version, taken), missing.purpose);
+            room.plan(new Room.Planned(missing.shape, missing.code, taken), missing.purpose);
             missing.count -= taken;
         }
     }
 
     /** Replicas of many deployments are placed together, so their spread is left to the fleet. */
     private static @Nullable Room best(List<Room> rooms, Missing missing, boolean isStarved) {
-        return Room.best(rooms, new Need(missing.shape, missing.version, isStarved), Spread.Counts.NONE, any -> true);
+        return Room.best(rooms, new Need(missing.shape, missing.code, isStarved), Spread.Counts.NONE, any -> true);
     }
 
     /** The shapes of all replicas that could be asked for. */

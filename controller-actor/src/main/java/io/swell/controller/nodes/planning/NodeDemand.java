@@ -71,7 +71,13 @@ public record NodeDemand(int present, int wanted) {
         bySize.values().forEach(members -> pools.put(members.get(0).node().pool(), Pool.impliedBy(members, now)));
 
         Layout layout = new Layout(new FleetSnapshot(hosts, fleet.deployments(), true), pools, now);
-        layout.placeMissing(fleet.deployments());
+        // A further node would lack a handler that all present ones lack.
+        layout.placeMissing(fleet.deployments().stream()
+                .filter(demand -> demand.missing() > 0
+                        && (hosts.isEmpty()
+                                || !hosts.stream()
+                                        .allMatch(host -> demand.code().isMissingIn(host.handlers()))))
+                .toList());
         Consolidation consolidation = new Consolidation(layout);
         boolean isShort = pools.values().stream().anyMatch(layout::isShort);
         return pools.values().stream()
@@ -97,6 +103,7 @@ public record NodeDemand(int present, int wanted) {
                         .map(replica -> new Held(replica.deployment(), replica.resources(), true))
                         .toList(),
                 host.refusedVersions(),
+                host.handlers(),
                 Map.of(),
                 host.use(),
                 host.occupancy());

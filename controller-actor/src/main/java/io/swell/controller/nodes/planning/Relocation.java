@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.StayReason;
 import io.swell.controller.nodes.machines.StayReason.Cause;
@@ -43,7 +44,7 @@ final class Relocation {
      * @param deployment null for a part of the spare room
      * @param cpu processors that it really uses
      */
-    private record Mover(@Nullable DeploymentId deployment, Shape shape, String version, double cpu, Room from) {}
+    private record Mover(@Nullable DeploymentId deployment, Shape shape, Code code, double cpu, Room from) {}
 
     private record Move(Mover mover, Room to) {}
 
@@ -86,7 +87,7 @@ final class Relocation {
         if (shape.isNothing() && purpose == Purpose.SAVING) {
             obstacle = Optional.of(new StayReason(Cause.NO_RESOURCES, deployment));
         }
-        left.add(new Mover(deployment, shape, demand.version(), cpu, from));
+        left.add(new Mover(deployment, shape, demand.code(), cpu, from));
     }
 
     private static Map<DeploymentId, Double> cpuOfReplicas(HostState host) {
@@ -102,7 +103,7 @@ final class Relocation {
         for (Room room : from) {
             for (Room.Planned planned : room.planned) {
                 for (int i = 0; i < planned.count(); i++) {
-                    left.add(new Mover(null, planned.shape(), planned.version(), 0, room));
+                    left.add(new Mover(null, planned.shape(), planned.code(), 0, room));
                 }
             }
         }
@@ -184,8 +185,8 @@ final class Relocation {
     private boolean suits(Mover mover, Room room) {
         Pool pool = requireNonNull(room.pool);
         return pool == mover.from().pool
-                ? !layout.pauses(pool, mover.version())
-                : layout.poolsFor(mover.shape(), mover.version()).contains(pool);
+                ? !layout.pauses(pool, mover.code())
+                : layout.poolsFor(mover.shape(), mover.code()).contains(pool);
     }
 
     private boolean move(Mover mover, List<Room> rooms) {
@@ -194,7 +195,7 @@ final class Relocation {
         Spread.Counts others = spread.of(mover.deployment());
         Room to = Room.best(
                 rooms,
-                new Room.Need(mover.shape(), mover.version(), false),
+                new Room.Need(mover.shape(), mover.code(), false),
                 others,
                 room -> accepts(room, mover) && keepsSpread(room, mover, others));
         spread.add(mover.deployment(), to == null ? mover.from() : to, 1);
@@ -216,7 +217,7 @@ final class Relocation {
     private @Nullable Cause objection(Room room, Mover mover) {
         boolean saves = purpose == Purpose.SAVING;
         if (room == mover.from()
-                || room.doubts(mover.version())
+                || room.doubts(mover.code())
                 || (saves && !(room.isOwned() && hasHeapFor(room, mover)))) {
             return Cause.NO_ROOM;
         }

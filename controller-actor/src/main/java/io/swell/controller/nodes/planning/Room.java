@@ -6,6 +6,7 @@ import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.FleetSnapshot.Occupancy;
+import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.HostKind;
 import io.swell.controller.fleet.hosts.HostRank;
 import io.swell.controller.fleet.hosts.HostRank.Tenure;
@@ -119,10 +120,10 @@ public final class Room implements NodeFilter.Node<Room.Need> {
     /**
      * What one replica asks of a node.
      *
-     * @param version empty if no node rejects it, so that thousands of deployments are placed together
+     * @param code the same for all replicas that the same nodes reject, so that thousands of deployments are placed together
      * @param isStarved whether nodes whose processors are used up are of no use to it
      */
-    public record Need(Shape shape, String version, boolean isStarved) implements NodeFilter.Need {
+    public record Need(Shape shape, Code code, boolean isStarved) implements NodeFilter.Need {
 
         @Override
         public Neighbours neighbours() {
@@ -136,7 +137,7 @@ public final class Room implements NodeFilter.Node<Room.Need> {
     }
 
     /** Replicas or spare room that this plan has put on a node. */
-    record Planned(Shape shape, String version, int count) {}
+    record Planned(Shape shape, Code code, int count) {}
 
     /** Share of a node's processors up to which replicas are moved to it. */
     private static final double FULL = 0.85;
@@ -221,10 +222,14 @@ public final class Room implements NodeFilter.Node<Room.Need> {
         this.neighbours = occupancy.neighbours();
     }
 
-    /** How many such replicas fit, with a fraction, whatever their version. */
+    /** How many such replicas fit, with a fraction, whatever their code. */
     public double roomFor(Shape shape) {
         double room = capacityFor(shape);
-        return room >= 1 && NodeFilter.first(new Need(shape, "", false), this).isEmpty() ? room : 0;
+        return room >= 1
+                        && NodeFilter.first(new Need(shape, Code.ANY, false), this)
+                                .isEmpty()
+                ? room
+                : 0;
     }
 
     /** The {@link Layout} offers only nodes that are open, or that it would open. */
@@ -235,8 +240,8 @@ public final class Room implements NodeFilter.Node<Room.Need> {
 
     /** Also while its replicas are failing here. The fleet goes on trying them, but the planner does not count on that. */
     @Override
-    public boolean rejects(String version) {
-        return host != null && host.rejects(version);
+    public boolean rejects(Code code) {
+        return host != null && host.rejects(code);
     }
 
     @Override
@@ -317,8 +322,8 @@ public final class Room implements NodeFilter.Node<Room.Need> {
     }
 
     /** Also whether they have failed here lately. No replica that runs is moved to such a node. */
-    boolean doubts(String version) {
-        return host != null && host.doubts(version);
+    boolean doubts(Code code) {
+        return host == null ? pool != null && pool.handlers.lacks(code) : host.doubts(code);
     }
 
     /** Whether it doubts any version. */

@@ -1,6 +1,7 @@
 package io.swell.controller.nodes.planning;
 
 import io.swell.controller.fleet.FleetSnapshot.Demand;
+import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.StayReason;
@@ -50,28 +51,30 @@ public final class SpareRoom {
                     : layout.shapes.of(like.declared(), like.neighbours());
             int replicas = (int) Math.ceil(nodes * layout.fitting(pool, shape) - 1e-6);
             if (replicas > 0) {
-                layout.place(new Missing(shape, like == null ? "" : like.version(), replicas, PURPOSE), List.of(pool));
+                layout.place(
+                        new Missing(shape, like == null ? Code.ANY : like.code(), replicas, PURPOSE), List.of(pool));
             }
         }
     }
 
     /** The pool that would grow for one more replica; empty for none. */
-    private static Optional<Pool> homeOf(Layout layout, Demand demand) {
+    private static Optional<Pool> homeOf(Layout layout, Demand demand, Map<Room.Need, Optional<Pool>> known) {
         Shape shape = layout.shapes.of(demand.declared());
-        return layout.cheapest(
-                layout.poolsFor(shape, demand.version()).stream()
-                        .filter(pool -> pool.mostNodes() > 0)
-                        .toList(),
-                new Missing(shape, demand.version(), 1, PURPOSE));
+        return known.computeIfAbsent(
+                new Room.Need(shape, layout.kindOf(demand.code()), false),
+                first -> layout.cheapest(
+                        layout.poolsFor(shape, demand.code()).stream()
+                                .filter(pool -> pool.mostNodes() > 0)
+                                .toList(),
+                        new Missing(shape, demand.code(), 1, PURPOSE)));
     }
 
     private static Map<Pool, Tally> tally(Layout layout, List<Demand> deployments) {
         Map<Pool, Tally> tallies = new HashMap<>();
-        Map<Shape, Optional<Pool>> homes = new HashMap<>();
+        Map<Room.Need, Optional<Pool>> homes = new HashMap<>();
         for (Demand demand : deployments) {
             Shape shape = layout.shapes.of(demand.resources());
-            Pool home = homes.computeIfAbsent(layout.shapes.of(demand.declared()), first -> homeOf(layout, demand))
-                    .orElse(null);
+            Pool home = homeOf(layout, demand, homes).orElse(null);
             if (home != null && !shape.isNothing()) {
                 Tally tally = tallies.computeIfAbsent(home, first -> new Tally());
                 double share = 1.0 / layout.fitting(home, shape);
@@ -106,7 +109,7 @@ public final class SpareRoom {
      * the pools counts as one of them.
      */
     private static void keepRedundancy(Layout layout) {
-        Map<Shape, Optional<Pool>> homes = new HashMap<>();
+        Map<Room.Need, Optional<Pool>> homes = new HashMap<>();
         Map<Pool, Double> filled = new HashMap<>();
         List<Room> outside = layout.roomsOf(null)
                 .filter(room -> room.member().phase() == Phase.OPEN)
@@ -115,11 +118,10 @@ public final class SpareRoom {
             if (demand.redundant() > 0 && demand.needed() > 1) {
                 Shape shape = layout.shapes.of(demand.declared());
                 List<Room> able = outside.stream()
-                        .filter(room -> room.offers(shape))
+                        .filter(room -> room.offers(shape) && !room.member().lacks(demand.code()))
                         .limit(2)
                         .toList();
-                Pool home = homes.computeIfAbsent(shape, first -> homeOf(layout, demand))
-                        .orElse(null);
+                Pool home = homeOf(layout, demand, homes).orElse(null);
                 if (home != null && able.size() < 2) {
                     Room first = able.isEmpty() ? layout.growth(home).sample : able.get(0);
                     if (filled.merge(home, demand.redundant() * first.shareOf(shape), Double::sum) > 1 + 1e-9
@@ -145,7 +147,7 @@ public final class SpareRoom {
 
     /** The cheapest pool that has a node for the worker, or else can get one. */
     private static Optional<Pool> readerFor(Demand worker, Layout layout, long now) {
-        return layout.poolsFor(layout.shapes.of(worker.declared()), worker.version()).stream()
+        return layout.poolsFor(layout.shapes.of(worker.declared()), worker.code()).stream()
                 .filter(pool -> pool.mostNodes() > 0)
                 .min(Comparator.comparing((Pool pool) -> layout.open.stream().noneMatch(room -> room.pool == pool))
                         .thenComparing(pool -> pool.coming() == 0)

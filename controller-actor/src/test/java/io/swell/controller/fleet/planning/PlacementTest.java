@@ -4,6 +4,7 @@ import static io.swell.controller.fleet.Scene.cpu;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.crashes.Restraint.Sharing;
+import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.HostChanges;
 import io.swell.controller.fleet.hosts.HostNeed;
@@ -151,8 +152,8 @@ final class PlacementTest {
 
     private Placement placement(ResourceAmounts size, ToIntFunction<ProcessId> failures) {
         hosts.sort(Comparator.comparing(Host::id));
-        HostNeed need =
-                new HostNeed(ECHO, "v1", size, size, Neighbours.ORDINARY, Sharing.NOBODY, Set.of(NodeFilter.TOO_SMALL));
+        HostNeed need = new HostNeed(
+                ECHO, Code.ANY, size, size, Neighbours.ORDINARY, Sharing.NOBODY, Set.of(NodeFilter.TOO_SMALL));
         return new Placement(hosts, need, List.copyOf(placed), failures);
     }
 

@@ -6,6 +6,7 @@ import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.HostKind;
 import io.swell.controller.fleet.hosts.Neighbours;
 import io.swell.controller.fleet.hosts.Phase;
@@ -13,6 +14,7 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostNode;
+import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -125,6 +127,7 @@ class NodeDemandTest {
                 offered,
                 Collections.nCopies(replicas, new Held(deployment(each, replicas, replicas), each, true)),
                 Map.of(),
+                RegisteredHandlers.ANY,
                 Map.of(),
                 Optional.empty(),
                 FleetSnapshot.Occupancy.NONE));
@@ -134,7 +137,7 @@ class NodeDemandTest {
         DeploymentId id = new DeploymentId("d" + demands.size());
         demands.add(new Demand(
                 id,
-                "1",
+                new Code("1", id),
                 each,
                 needed,
                 placed,

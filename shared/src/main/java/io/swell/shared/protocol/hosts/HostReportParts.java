@@ -56,6 +56,7 @@ public final class HostReportParts {
     /** Splits a report; all messages but the last are full. */
     public static List<HostReport> split(HostReport report) {
         List<Share> shares = new ArrayList<>(List.of(new Share()));
+        shares.get(0).bytes = report.handlers().map(RegisteredHandlers::bytes).orElse(0);
         for (HostedReplica replica : report.replicas()) {
             shareFor(bytes(replica), shares).replicas.add(replica);
         }
@@ -96,7 +97,7 @@ public final class HostReportParts {
             removed.addAll(each.removed());
         }
         gathered.remove(part.process());
-        return Optional.of(part.with(0, 1, replicas, removed));
+        return Optional.of(known.parts()[0].with(0, 1, replicas, removed));
     }
 
     /** The process has ended: missing parts are not waited for. */

@@ -74,6 +74,11 @@ public final class UnheardChanges {
         return heard < sequence;
     }
 
+    /** The sequence of the report that has the latest change. */
+    public long sequence() {
+        return sequence;
+    }
+
     /** The sequence of a report that is sent now; the same as before if nothing has changed. */
     public long send() {
         sent = true;

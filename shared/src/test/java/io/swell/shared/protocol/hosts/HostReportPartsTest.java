@@ -99,6 +99,53 @@ final class HostReportPartsTest {
     }
 
     @Test
+    void theMostHandlersFitAFrameBesideManyReplicas() {
+        HostReport plain = report(0, 4, 1_000, 0);
+        RegisteredHandlers handlers = handlers(RegisteredHandlers.MOST);
+        HostReport report = new HostReport(
+                PROCESS,
+                0,
+                4,
+                0,
+                1,
+                plain.resources(),
+                false,
+                plain.replicas(),
+                List.of(),
+                HOST,
+                Optional.empty(),
+                Optional.of(handlers));
+
+        Optional<HostReport> whole = Optional.empty();
+        for (HostReport part : HostReportParts.split(report)) {
+            byte[] bytes = SERIALIZATION.serialize(part).get();
+            assertThat(bytes.length).isLessThan(FRAME * 3 / 4);
+            whole = parts.whole(part);
+        }
+
+        assertThat(whole.flatMap(HostReport::handlers)).contains(handlers);
+        assertThat(RegisteredHandlers.unpack(handlers.packed())).isEqualTo(handlers);
+        assertThat(handlers.has(new DeploymentId("d7"))).isTrue();
+        assertThat(handlers.has(new DeploymentId("other"))).isFalse();
+    }
+
+    @Test
+    void aHostWithMoreHandlersCountsAsHavingAny() {
+        assertThat(RegisteredHandlers.unpack(
+                                handlers(RegisteredHandlers.MOST + 1).packed())
+                        .has(new DeploymentId("other")))
+                .isTrue();
+        assertThat(RegisteredHandlers.unpack(handlers(0).packed()).has(new DeploymentId("other")))
+                .isFalse();
+    }
+
+    private static RegisteredHandlers handlers(int count) {
+        return RegisteredHandlers.of(IntStream.range(0, count)
+                .mapToObj(i -> new DeploymentId("d" + i))
+                .toList());
+    }
+
+    @Test
     void refusesABaseThatIsNoEarlierReport() {
         assertThatThrownBy(() -> report(4, 4, 0, 0))
                 .hasMessage("base must not be negative and be below sequence, was: 4 of 4");
