@@ -60,7 +60,8 @@ public interface RequestHandler<Q, A> {
     }
 
     /**
-     * Lets an actor with its own protocol and supervision answer the requests. Each replica spawns one, and is replaced if it stops.
+     * Lets an actor with its own protocol and supervision answer the requests. Each replica spawns one, and has started when its setup has
+     * returned. An exception that the actor does not handle fails that request, and restarts the actor. If it stops, the replica is replaced.
      *
      * <pre>{@code
      * record Quote(Order order, ActorRef<Price> replyTo) {}
@@ -72,11 +73,7 @@ public interface RequestHandler<Q, A> {
      */
     static <Q, A, M> RequestHandler<Q, A> ofBehavior(
             Class<Q> requestType, Class<A> responseType, Behavior<M> behavior, BiFunction<Q, ActorRef<A>, M> message) {
-        return new BehaviorHandler<Q, A, M, A>(
-                Optional.of(new HandlerTypes(requestType, responseType)),
-                behavior,
-                (request, context, replyTo) -> message.apply(request, replyTo),
-                reply -> reply);
+        return ofRoutee(requestType, responseType, Routee.of(behavior), message);
     }
 
     /** The same for an actor that replies with a {@link StatusReply}. An error fails the call. */
@@ -85,11 +82,7 @@ public interface RequestHandler<Q, A> {
             Class<A> responseType,
             Behavior<M> behavior,
             BiFunction<Q, ActorRef<StatusReply<A>>, M> message) {
-        return new BehaviorHandler<Q, A, M, StatusReply<A>>(
-                Optional.of(new HandlerTypes(requestType, responseType)),
-                behavior,
-                (request, context, replyTo) -> message.apply(request, replyTo),
-                BehaviorHandler::valueOf);
+        return ofRouteeWithStatus(requestType, responseType, Routee.of(behavior), message);
     }
 
     /** The same for an actor that takes {@link BehaviorRequest}s, which also have the {@link RequestContext}. */
@@ -97,7 +90,7 @@ public interface RequestHandler<Q, A> {
             Class<Q> requestType, Class<A> responseType, Behavior<BehaviorRequest<Q, A>> behavior) {
         return new BehaviorHandler<Q, A, BehaviorRequest<Q, A>, StatusReply<A>>(
                 Optional.of(new HandlerTypes(requestType, responseType)),
-                behavior,
+                Routee.of(behavior),
                 BehaviorRequest::new,
                 BehaviorHandler::valueOf);
     }
@@ -108,6 +101,29 @@ public interface RequestHandler<Q, A> {
      */
     static <Q, A> RequestHandler<Q, A> ofBehavior(Behavior<BehaviorRequest<Q, A>> behavior) {
         return new BehaviorHandler<Q, A, BehaviorRequest<Q, A>, StatusReply<A>>(
-                Optional.empty(), behavior, BehaviorRequest::new, BehaviorHandler::valueOf);
+                Optional.empty(), Routee.of(behavior), BehaviorRequest::new, BehaviorHandler::valueOf);
+    }
+
+    /** As {@link #ofBehavior(Class, Class, Behavior, BiFunction)}, for an actor that is ready later, or that has a stop message. */
+    static <Q, A, M> RequestHandler<Q, A> ofRoutee(
+            Class<Q> requestType, Class<A> responseType, Routee<M> routee, BiFunction<Q, ActorRef<A>, M> message) {
+        return new BehaviorHandler<Q, A, M, A>(
+                Optional.of(new HandlerTypes(requestType, responseType)),
+                routee,
+                (request, context, replyTo) -> message.apply(request, replyTo),
+                reply -> reply);
+    }
+
+    /** The same for an actor that replies with a {@link StatusReply}. An error fails the call. */
+    static <Q, A, M> RequestHandler<Q, A> ofRouteeWithStatus(
+            Class<Q> requestType,
+            Class<A> responseType,
+            Routee<M> routee,
+            BiFunction<Q, ActorRef<StatusReply<A>>, M> message) {
+        return new BehaviorHandler<Q, A, M, StatusReply<A>>(
+                Optional.of(new HandlerTypes(requestType, responseType)),
+                routee,
+                (request, context, replyTo) -> message.apply(request, replyTo),
+                BehaviorHandler::valueOf);
     }
 }

@@ -270,7 +270,7 @@ public final class LoadAccount {
 
     /** The replicas that so many calls would fill if all of them ran, without any headroom. */
     public double replicasFor(double offered) {
-        return Math.max(offered / capacity.reach(), calls.busyByCpu(offered, config.cpu()));
+        return Math.max(offered / calls.callsPerReplica(capacity.reach()), calls.busyByCpu(offered, config.cpu()));
     }
 
     /** Whether calls wait for slots that may be added within seconds. */

@@ -51,6 +51,7 @@ final class UsualCures {
 
     static Diagnosis of(Part cause, String addNodes) {
         return switch (cause) {
+            case ACTOR -> Diagnosis.of(cause, Relief.LIKELY, "if it lasts, raise max-replicas, or " + addNodes);
             case CPU -> Diagnosis.of(cause, Relief.LIKELY, addNodes + ", or give each node more CPU");
             case LIMIT ->
                 Diagnosis.of(

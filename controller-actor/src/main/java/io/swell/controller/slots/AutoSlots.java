@@ -24,6 +24,7 @@ public final class AutoSlots implements Capacity {
     private final MeasuredCalls calls;
     private final MeasuredSlots slots;
     private final CallHeap heap = new CallHeap();
+    private final ActorLimit actor = new ActorLimit();
 
     private double unmeasuredSeconds;
 
@@ -59,6 +60,13 @@ public final class AutoSlots implements Capacity {
         if (!calls.profile().isMeasured()) {
             unmeasuredSeconds += window.isSaturated() ? window.seconds() : 0;
             return;
+        }
+        if (use().calls() > 0) {
+            actor.observe(
+                    calls.actor(),
+                    window.seconds(),
+                    step.to().queued() > 0 || step.to().replicas() > 1);
+            slots.fitActor(actor.slots());
         }
         fitHosts(window);
         slots.watch(window, step.to().replicas(), mayTry ? step.drainSeconds() : 0, mayTry && !cause.misleadsTrials());
@@ -108,7 +116,7 @@ public final class AutoSlots implements Capacity {
     /** Calls beyond the slots have begun before a cut, or are an error of the means. */
     @Override
     public Fullness fullness(double running, int replicas) {
-        return calls.fullness(Math.min(running, (double) present() * replicas), reach(), config.cpu());
+        return calls.fullness(Math.min(running, (double) present() * replicas), replicas, reach(), config.cpu());
     }
 
     @Override
@@ -126,7 +134,7 @@ public final class AutoSlots implements Capacity {
         return switch (limit()) {
             case CONTENTION -> slots.areFittedToPool() ? Part.CONNECTIONS : Part.UNKNOWN;
             case CPU -> Part.CPU;
-            default -> Part.LIMIT;
+            default -> calls.isLimitedByActor(present()) ? Part.ACTOR : Part.LIMIT;
         };
     }
 

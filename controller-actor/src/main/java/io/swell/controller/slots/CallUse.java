@@ -1,6 +1,7 @@
 package io.swell.controller.slots;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.Collection;
 import java.util.HashMap;
@@ -15,9 +16,16 @@ import java.util.Map;
  * @param heap of the fullest host
  * @param measuredSlots most that a host gives a replica with {@code max-ongoing-requests = auto}; 0 for none
  * @param poolSlots the calls of a replica that a full connection pool lets run; 0 unless calls wait for one
+ * @param actor what limits the handler, if that is an actor
  */
 public record CallUse(
-        double cpu, double calls, double waitingForCpu, CallHeap.Reading heap, int measuredSlots, int poolSlots) {
+        double cpu,
+        double calls,
+        double waitingForCpu,
+        CallHeap.Reading heap,
+        int measuredSlots,
+        int poolSlots,
+        ActorUse actor) {
 
     public static final CallUse NONE = new CallUse(0, 0, 0, 0, 0);
 
@@ -26,13 +34,13 @@ public record CallUse(
 
     /** Of one host with one replica, whose calls wait for no pool. */
     public CallUse(double cpu, double calls, double waitingForCpu, double heapFill, int measuredSlots) {
-        this(cpu, calls, waitingForCpu, new CallHeap.Reading(heapFill, calls, 1), measuredSlots, 0);
+        this(cpu, calls, waitingForCpu, new CallHeap.Reading(heapFill, calls, 1), measuredSlots, 0, ActorUse.NONE);
     }
 
     /** For replicas that each have a heap of their own. */
     public CallUse withHeapOfReplica(double fill, double itsCalls) {
         return new CallUse(
-                cpu, calls, waitingForCpu, new CallHeap.Reading(fill, itsCalls, 1), measuredSlots, poolSlots);
+                cpu, calls, waitingForCpu, new CallHeap.Reading(fill, itsCalls, 1), measuredSlots, poolSlots, actor);
     }
 
     private static CallUse of(HostUse host, HostUse.Share share) {
@@ -45,7 +53,8 @@ public record CallUse(
                 share.measuredSlots(),
                 isPoolFull
                         ? (int) Math.max(1, Math.ceil((share.calls() - share.waitingForPool()) / share.replicas()))
-                        : 0);
+                        : 0,
+                share.actor().orElse(ActorUse.NONE));
     }
 
     /** By deployment; those that use next to nothing are missing. */
@@ -66,6 +75,7 @@ public record CallUse(
                 waitingForCpu + other.waitingForCpu,
                 heap.fill() >= other.heap.fill() ? heap : other.heap,
                 Math.max(measuredSlots, other.measuredSlots),
-                Math.max(poolSlots, other.poolSlots));
+                Math.max(poolSlots, other.poolSlots),
+                actor.with(other.actor));
     }
 }

@@ -12,12 +12,19 @@ record FixedSlots(SlotConfig config, MeasuredCalls calls) implements Capacity {
 
     @Override
     public Fullness fullness(double running, int replicas) {
-        return calls.fullness(running, present(), config.cpu());
+        return calls.fullness(running, replicas, present(), config.cpu());
     }
 
     @Override
     public Slowdown slowdown(int replicas) {
         return calls.slowdown(replicas, config.cpu());
+    }
+
+    @Override
+    public Part causeOfWaits() {
+        return awaited() == Part.UNKNOWN && calls.isLimitedByActor(present())
+                ? Part.ACTOR
+                : Capacity.super.causeOfWaits();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.swell.controller.throughput.Window;
 import io.swell.shared.load.Part;
 import io.swell.shared.load.ServerCpu;
 import io.swell.shared.load.ServerGauge;
+import io.swell.shared.protocol.hosts.ActorUse;
 
 /** What has been measured of one deployment's calls. It outlasts a change of the {@link Capacity}. One thread only. */
 public final class MeasuredCalls {
@@ -16,10 +17,18 @@ public final class MeasuredCalls {
     private final UsualTime usual = new UsualTime();
     private CallUse use = CallUse.NONE;
     private double coldShare;
+    /** Outlasts a time without calls, in which hosts report nothing. */
+    private ActorUse actor = ActorUse.NONE;
+
+    private double answerRate;
+    private double stepSeconds = 1;
 
     /** Takes in what the hosts have measured. */
     public void setUse(CallUse latest) {
         use = latest;
+        if (latest.calls() > 0) {
+            actor = latest.actor();
+        }
     }
 
     /** Sets the share of the calls' time that is due to a warm-up. Such calls say nothing about the slots or the CPU that are needed. */
@@ -28,6 +37,8 @@ public final class MeasuredCalls {
     }
 
     public void add(Window window) {
+        answerRate = window.rate();
+        stepSeconds = window.seconds();
         if (coldShare == 0 || !profile.isMeasured()) {
             profile.add(window, use);
         }
@@ -35,6 +46,10 @@ public final class MeasuredCalls {
 
     public CallUse use() {
         return use;
+    }
+
+    public ActorUse actor() {
+        return actor;
     }
 
     public CallProfile profile() {
@@ -63,11 +78,34 @@ public final class MeasuredCalls {
         return use.poolSlots() > 0 ? Slowdown.FULL_IN_JVM : Slowdown.NONE;
     }
 
-    /** A replica is as full as its slots or its CPU, whichever is fuller. */
-    Fullness fullness(double running, int slots, double cpuOfReplica) {
+    /** A replica is as full as its slots, its actor or its CPU, whichever is fullest. */
+    Fullness fullness(double running, int replicas, int slots, double cpuOfReplica) {
         double bySlots = running / slots;
+        double byActor = isActorFullBefore(slots) ? busyActors(replicas) : 0;
         double byCpu = headroom.factor() * busyByCpu(running, cpuOfReplica);
-        return new Fullness(Math.max(bySlots, byCpu), byCpu > bySlots ? Part.CPU : Part.LIMIT, slots, 1);
+        double busy = Math.max(byCpu, Math.max(bySlots, byActor));
+        Part fullest = busy == bySlots ? Part.LIMIT : busy == byActor ? Part.ACTOR : Part.CPU;
+        return new Fullness(busy, fullest, callsPerReplica(slots), 1);
+    }
+
+    /** Hosts report later than handles, so only the time of a call is taken from them. No actor ends more calls than that time allows. */
+    private double busyActors(int replicas) {
+        return actor.seconds() * Math.min(answerRate, replicas * (1 / actor.seconds() + 1 / stepSeconds));
+    }
+
+    /** Whether the actor is full while so many slots are not. Where both fill together, the slots are the more exact measure. */
+    private boolean isActorFullBefore(int slots) {
+        return actor.seconds() * slots > MeasuredSlots.MARGIN * usual.recentSeconds();
+    }
+
+    /** Whether more than so many slots would be of no use to the actor. */
+    boolean isLimitedByActor(int slots) {
+        return (actor.slots() > 0 && actor.slots() <= slots) || isActorFullBefore(slots);
+    }
+
+    /** The running calls that fill a replica with so many slots. */
+    public double callsPerReplica(int slots) {
+        return isActorFullBefore(slots) ? Math.max(1, usual.recentSeconds() / actor.seconds()) : slots;
     }
 
     /** The replicas whose CPU so many running calls fill. Use far beyond them is a replica's own work, which more replicas would only multiply. */

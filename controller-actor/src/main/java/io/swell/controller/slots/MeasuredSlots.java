@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>Calls wait in Swell's queue</b>, where the policy sees them. If hosts, a trial or the removal of replicas ({@link RemovalTrial})
  *       show that they wait for each other, the concurrency that gives the full throughput becomes a ceiling.
  *   <li><b>Nothing is cut while nothing is short.</b> Slow calls beside free slots or a short queue take no slot away.
- *   <li><b>A limit ends with its cause.</b> Those of the CPU and the heap follow their measurements, and a {@link Ceiling} fades.
+ *   <li><b>A limit ends with its cause.</b> Those of the CPU, the heap and an actor follow their measurements, and a {@link Ceiling} fades.
  * </ol>
  */
 final class MeasuredSlots {
 
-    /** The default of {@code max-ongoing-requests}. Only the CPU and the user's bound can leave fewer. */
+    /** The default of {@code max-ongoing-requests}. Only the CPU, an actor and the user's bound can leave fewer. */
     static final int FIRST = 5;
 
     static final int SAVED_BYTES = 2 * Integer.BYTES + Float.BYTES + 1;
@@ -44,6 +44,7 @@ final class MeasuredSlots {
     private final Ceiling byContention = new Ceiling(600);
 
     private int byCpu = Integer.MAX_VALUE;
+    private int byActor = Integer.MAX_VALUE;
     private int byPool;
     private int byHeap = Integer.MAX_VALUE;
 
@@ -83,7 +84,7 @@ final class MeasuredSlots {
     }
 
     private int room() {
-        return Math.min(bound, Math.min(byCpu, byHeap));
+        return Math.min(Math.min(bound, byActor), Math.min(byCpu, byHeap));
     }
 
     private int ceiling() {
@@ -93,6 +94,9 @@ final class MeasuredSlots {
     SlotLimit limit() {
         if (ceiling() < room()) {
             return ceiling() == byContention.slots() ? SlotLimit.CONTENTION : SlotLimit.FAILURES;
+        }
+        if (room() == byActor) {
+            return SlotLimit.ACTOR;
         }
         return room() == bound ? SlotLimit.BOUND : room() == byCpu ? SlotLimit.CPU : SlotLimit.HEAP;
     }
@@ -123,6 +127,11 @@ final class MeasuredSlots {
     void fit(int ofCpu, int ofHeap) {
         byCpu = ofCpu > MARGIN * byCpu || ofCpu < byCpu / MARGIN || ofCpu >= bound ? ofCpu : byCpu;
         byHeap = ofHeap > MARGIN * byHeap || ofHeap >= bound ? ofHeap : Math.min(byHeap, ofHeap);
+    }
+
+    /** Sets the slots that keep a replica's actor busy. */
+    void fitActor(int ofActor) {
+        byActor = ofActor > MARGIN * byActor || ofActor < byActor / MARGIN ? ofActor : byActor;
     }
 
     /** Calls have long waited for a connection while so many ran. A higher concurrency that seemed to work included such waits. */

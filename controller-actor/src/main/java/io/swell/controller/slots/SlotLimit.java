@@ -18,5 +18,7 @@ public enum SlotLimit {
     FAILURES,
 
     /** What the calls hold would fill the heap. */
-    HEAP
+    HEAP,
+    /** More calls would only wait in the handler's actor. */
+    ACTOR
 }

@@ -10,6 +10,7 @@ import io.swell.controller.slots.CallProfile;
 import io.swell.controller.slots.Capacity;
 import io.swell.controller.throughput.Window;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.protocol.hosts.ActorUse;
 
 /** Explains a replica's slots to operators, and says where a fixed number costs much. */
 final class SlotText {
@@ -58,6 +59,7 @@ final class SlotText {
                         "more " + unit + "s only wait for each other, as for a lock or a connection, so " + takes;
                     case FAILURES -> unit + "s failed or stalled at a higher concurrency, so " + takes;
                     case HEAP -> "more " + unit + "s would fill the heap, so " + takes;
+                    case ACTOR -> times() + ", and more calls would only wait in its actor, so " + takes;
                 };
         return slots.present() == limit
                 ? most
@@ -76,6 +78,9 @@ final class SlotText {
                 || !calls.hasTimes()
                 || recent.seconds() < LEAST_SECONDS) {
             return "";
+        }
+        if (account.calls().actor().isKnown()) {
+            return adviceForActor(account.calls().actor(), recent, running);
         }
         int fitting = Math.min(USUAL_BOUND, calls.slotsFor(account.config().cpu()));
         boolean isTooFew = fitting >= (long) FAR_OFF * slots.present();
@@ -103,6 +108,28 @@ final class SlotText {
                 : "each of its " + partitions + " partitions runs one job at a time";
         boolean allHaveSlots = partitions <= (long) slots.present() * running;
         return finding + (allHaveSlots && queues(recent, running) ? "add partitions, since " : cure + "; ") + limit;
+    }
+
+    /** Whether an actor overlaps its calls shows only once it has had more of them, so no saving is promised. */
+    private String adviceForActor(ActorUse actor, Window recent, int running) {
+        String cure = "set swell.deployments." + config.id() + ".max-ongoing-requests = auto";
+        if (actor.slots() == 0) {
+            boolean hasRoom = calls.slotsFor(account.config().cpu()) >= (long) FAR_OFF * slots.present()
+                    && account.calls().callsPerReplica(slots.present()) >= slots.present();
+            return hasRoom && queues(recent, running)
+                    ? "its actor replies later, and calls queue since a replica takes " + slots.present() + ": " + cure
+                            + ", which measures how many the actor can work on"
+                    : "";
+        }
+        double waited = recent.work() - actor.seconds() * actor.slots();
+        return actor.inferred() && slots.present() > actor.slots() && waited > promisedSeconds() / 2
+                ? "a replica takes " + slots.present() + " calls, but its actor needs only " + actor.slots()
+                        + ", so they wait where no other replica can take them: " + cure
+                : "";
+    }
+
+    private double promisedSeconds() {
+        return config.autoscaling().sloWait().map(wait -> wait.toNanos() / 1e9).orElse(Double.POSITIVE_INFINITY);
     }
 
     private boolean isListener() {
@@ -147,11 +174,9 @@ final class SlotText {
     }
 
     private String ofTooMany(Window recent, int fitting, int running) {
-        double promised =
-                config.autoscaling().sloWait().map(wait -> wait.toNanos() / 1e9).orElse(Double.POSITIVE_INFINITY);
         boolean hidesWait = slots.present() >= FAR_OFF * fitting
                 && recent.atOnce() > fitting * running
-                && calls.cpuWaitSeconds() > promised / 2;
+                && calls.cpuWaitSeconds() > promisedSeconds() / 2;
         return hidesWait ? ", so each also waits " + duration(calls.cpuWaitSeconds()) + " for a CPU" : "";
     }
 

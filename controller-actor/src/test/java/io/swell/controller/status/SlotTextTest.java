@@ -11,6 +11,9 @@ import io.swell.controller.throughput.Totals;
 import io.swell.controller.throughput.Window;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.protocol.hosts.ActorUse;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SlotTextTest {
 
     private WorkerTraits worker = WorkerTraits.NONE;
+    private ActorUse actor = ActorUse.NONE;
     private Window recent = Window.EMPTY;
 
     /** After 20 s with 100 calls a second. Times are in milliseconds. */
@@ -38,7 +42,10 @@ class SlotTextTest {
         Totals start = new Totals(0, 0, 0, 0, 0, 0, queued, (int) calls, 1);
         Totals end = new Totals(
                 20_000_000, 2_000, 2_000, 0, queued * 20_000_000L, (long) (calls * 20e6), queued, (int) calls, 1);
-        account.take(new CallUse(cpu / 10.0, calls, cpuWait / 10.0, 0, hostSlots));
+        var share = new HostUse.Share(config.id(), 1, cpu / 10.0, false, 0, calls, cpuWait / 10.0, hostSlots)
+                .withActor(actor);
+        account.take(CallUse.of(List.of(new HostUse(4, 1, false, 0, 0, List.of(share))))
+                .getOrDefault(config.id(), CallUse.NONE));
         account.watch(start, 0, null);
         account.watch(end, 0, null);
         recent = Window.between(start, end, false);
@@ -56,6 +63,36 @@ class SlotTextTest {
     void namesThePresentSlotsWhileTheyAreBelowTheLimit() {
         assertThat(text("max-ongoing-requests = auto", 1, 0, 49, 0, 10).reason())
                 .matches(".* so a replica takes up to 200 \\(max-auto-requests\\); it has \\d\\d? slots now");
+    }
+
+    @Test
+    void explainsTheSlotOfAnActorAndAdvisesNoFurtherOnes() {
+        actor = new ActorUse(1, 0.2, false);
+
+        assertThat(text("max-ongoing-requests = auto", 1, 0, 200, 0).reason())
+                .endsWith("and more calls would only wait in its actor, so a replica takes 1");
+        assertThat(text("max-ongoing-requests = 1, autoscaling.slo.wait = 1s", 1, 0, 200, 50)
+                        .advice(recent, 20, 20, 4, 20))
+                .isEmpty();
+    }
+
+    @Test
+    void promisesNoSavingForAnActorThatHasNeverHadTwoCalls() {
+        actor = new ActorUse(0, 0.00002, false);
+
+        assertThat(text("max-ongoing-requests = 1, autoscaling.slo.wait = 1s", 1, 0, 200, 50)
+                        .advice(recent, 20, 20, 4, 20))
+                .isEqualTo(
+                        "its actor replies later, and calls queue since a replica takes 1: set swell.deployments.it.max-ongoing-requests = auto, which measures how many the actor can work on");
+    }
+
+    @Test
+    void advisesAgainstWrittenSlotsWhoseCallsWaitInAStash() {
+        actor = new ActorUse(1, 0.2, true);
+
+        assertThat(text("autoscaling.slo.wait = 500ms", 1, 0, 900, 0).advice(recent, 20, 20, 4, 20))
+                .startsWith(
+                        "a replica takes 5 calls, but its actor needs only 1, so they wait where no other replica can take them");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.swell.replica.processors.ServiceThreads;
 import io.swell.replica.processors.ThreadGauge;
 import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,7 +110,7 @@ final class HostProcessors {
                 - (compiledMillis - compiledBefore) / 1e3 / seconds;
         application.accept(new ApplicationCpu(whole.processors(), Math.max(0, rest), ProcessorGuard.isBusy(whole)));
         load.observe(readings(tenants), Math.max(0, rest), whole.processors());
-        return withPoolWaits(use, replicas)
+        return withActors(withPoolWaits(use, replicas), replicas)
                 .plusCpu(children.read(seconds, !use.deployments().isEmpty()));
     }
 
@@ -143,6 +144,14 @@ final class HostProcessors {
         }
     }
 
+    private static HostUse withActors(HostUse use, Map<DeploymentId, List<HostedEntry>> replicas) {
+        return use.withDeployments(use.deployments().stream()
+                .map(share -> share.withActor(replicas.getOrDefault(share.deployment(), List.of()).stream()
+                        .map(entry -> entry.gauge().pace().use())
+                        .reduce(ActorUse.NONE, ActorUse::with)))
+                .toList());
+    }
+
     private HostUse withPoolWaits(HostUse use, Map<DeploymentId, List<HostedEntry>> replicas) {
         Map<DeploymentId, Double> earlier = poolWaits;
         poolWaits = new HashMap<>();
@@ -174,6 +183,7 @@ final class HostProcessors {
             double busySeconds = entry.gauge().takeBusySeconds();
             use.calls += busySeconds / seconds;
             use.borrowedCpu += entry.gauge().borrowed().takeSeconds(busySeconds) / seconds;
+            use.borrowedCpu += entry.gauge().takeSecondsOfChildren(busySeconds > 0) / seconds;
             use.add(entry.gauge().jobThreads().read(seconds, isBusy));
         }
         dispatchers.forEachGauge((deployment, gauge) ->

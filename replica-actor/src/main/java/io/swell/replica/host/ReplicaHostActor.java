@@ -265,6 +265,12 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 warmUp.served(nanos);
                 listener.served(replica.deployment(), nanos);
             });
+            gauge.expect(1_000 * order.usualCallMicros());
+            inventory.of(replica.deployment()).stream()
+                    .filter(sibling ->
+                            sibling.spec().version().equals(order.spec().version()))
+                    .findAny()
+                    .ifPresent(sibling -> gauge.learnWith(sibling.gauge()));
             gauge.setMeasuredSlots(order.measuredSlots());
             if (order.measuredSlots() > 0) { // the host reports one number for all
                 inventory.setMeasuredSlots(replica.deployment(), order.measuredSlots());

@@ -5,6 +5,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostedReplica;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,11 +24,15 @@ final class ReplicaInventory {
 
     private final Map<ReplicaId, HostedEntry> entries = new LinkedHashMap<>();
     private final Map<ActorRef<?>, HostedEntry> byRef = new HashMap<>();
+    private final Map<DeploymentId, List<HostedEntry>> byDeployment = new HashMap<>();
     private final Set<ReplicaId> stopped = new LinkedHashSet<>();
 
     void add(HostedEntry entry) {
         entries.put(entry.replica(), entry);
         byRef.put(entry.ref(), entry);
+        byDeployment
+                .computeIfAbsent(entry.replica().deployment(), first -> new ArrayList<>(1))
+                .add(entry);
     }
 
     Optional<HostedEntry> find(ReplicaId replica) {
@@ -39,9 +44,7 @@ final class ReplicaInventory {
     }
 
     List<HostedEntry> of(DeploymentId deployment) {
-        return entries.values().stream()
-                .filter(entry -> entry.replica().deployment().equals(deployment))
-                .toList();
+        return List.copyOf(byDeployment.getOrDefault(deployment, List.of()));
     }
 
     /** The running replicas by deployment. */
@@ -95,6 +98,10 @@ final class ReplicaInventory {
     void forget(HostedEntry entry) {
         entries.remove(entry.replica());
         byRef.remove(entry.ref());
+        byDeployment.computeIfPresent(entry.replica().deployment(), (deployment, its) -> {
+            its.remove(entry);
+            return its.isEmpty() ? null : its;
+        });
     }
 
     List<HostedReplica> toReport() {

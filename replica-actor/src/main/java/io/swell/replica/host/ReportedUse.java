@@ -1,6 +1,7 @@
 package io.swell.replica.host;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.HashMap;
 import java.util.List;
@@ -57,9 +58,16 @@ final class ReportedUse {
     private static boolean differs(HostUse.@Nullable Share before, HostUse.Share now) {
         return before == null
                 || before.measuredSlots() != now.measuredSlots()
+                || differs(before.actor().orElse(ActorUse.NONE), now.actor().orElse(ActorUse.NONE))
                 || Math.abs(now.cpu() - before.cpu()) > NOTABLE * Math.max(0.5, before.cpu())
                 || Math.abs(now.waitingForPool() - before.waitingForPool()) > 1
                 || Math.abs(now.calls() - before.calls()) > Math.max(1, before.calls() / 4);
+    }
+
+    /** Actors that take less than a millisecond scatter widely, and are limited by their CPU use. */
+    private static boolean differs(ActorUse before, ActorUse now) {
+        return Math.abs(now.slots() - before.slots()) > Math.min(now.slots(), before.slots()) / 2
+                || Math.abs(now.seconds() - before.seconds()) > Math.max(0.001, before.seconds() / 4);
     }
 
     private static List<String> troubled(HostUse use) {

@@ -48,8 +48,8 @@ final class WarmUps {
                 .toList();
         warming.stream()
                 .collect(Collectors.toMap(
-                        HostedEntry::warmUp, entry -> entry.gauge().ongoing(), Integer::sum))
-                .forEach((warmUp, ongoing) -> warmUp.check(now, ongoing > 0));
+                        HostedEntry::warmUp, entry -> Math.min(1, entry.gauge().ongoing()), Integer::sum))
+                .forEach((warmUp, busy) -> warmUp.check(now, busy));
         return warming.stream()
                 .filter(entry -> !entry.isWarming())
                 .map(HostedEntry::replica)

@@ -22,11 +22,15 @@ public final class BorrowedThreads {
 
     private static final class Account {
         final boolean isCharged;
+        /** Of the actor system, and not one of Swell's. */
+        final boolean isOfDispatcher;
+
         long cpuNanos;
 
         Account(String thread, String system) {
             isCharged = !thread.matches(Pattern.quote(system) + "-(swell|\\w+\\.).*")
                     && !WEB_SERVER.matcher(thread).lookingAt();
+            isOfDispatcher = thread.startsWith(system + "-") && !thread.startsWith(system + "-swell");
         }
     }
 
@@ -36,6 +40,12 @@ public final class BorrowedThreads {
     private static final ThreadLocal<Account> ACCOUNT = new ThreadLocal<>();
 
     private final AtomicLong cpuNanos = new AtomicLong();
+    private volatile boolean chargesDispatchers;
+
+    /** From now on the threads of Akka's dispatchers count too, for actors that {@link ChildActors} cannot measure. */
+    void chargeDispatchers() {
+        chargesDispatchers = true;
+    }
 
     /**
      * To be called on the thread that completes a call.
@@ -51,7 +61,7 @@ public final class BorrowedThreads {
             account = ACCOUNTS.computeIfAbsent(Thread.currentThread(), thread -> new Account(thread.getName(), system));
             ACCOUNT.set(account);
         }
-        if (account.isCharged) {
+        if (account.isCharged || (chargesDispatchers && account.isOfDispatcher)) {
             long before = account.cpuNanos;
             account.cpuNanos = Math.max(before, THREADS.getCurrentThreadCpuTime());
             cpuNanos.addAndGet(Math.min(account.cpuNanos - before, System.nanoTime() - begunNanos));

@@ -143,6 +143,7 @@ public final class AbandonedRequests {
         long now = nanoTime.getAsLong();
         int overdue = 0;
         int overdueInSlots = 0;
+        boolean holdsThread = gauge.thread().isInside();
         long longest = 0;
         long next = Long.MAX_VALUE;
         for (WorkContext request : running) {
@@ -150,12 +151,12 @@ public final class AbandonedRequests {
             long untilOverdue = overdueNanos(request) - now;
             overdue += untilOverdue <= 0 ? 1 : 0;
             overdueInSlots += untilOverdue <= 0 && request.hasSlot() ? 1 : 0;
+            holdsThread |= request.awaitsActor();
             longest = Math.max(longest, overtime);
             long untilDue = untilOverdue > 0 ? untilOverdue : limitNanos - overtime;
             next = untilDue > 0 ? Math.min(next, untilDue) : next;
         }
-        boolean isBlocked =
-                overdue > 0 && overdue == running.size() && gauge.thread().isInside();
+        boolean isBlocked = overdue > 0 && overdue == running.size() && holdsThread;
         boolean needed = overdueInSlots >= gauge.slotsWithin(mostSlots)
                 || overdue >= mostSlots
                 || isBlocked

@@ -30,10 +30,13 @@ final class LostReplies {
 
     private int credit;
     private boolean hasSucceeded;
-    private boolean mayProbe;
+    private int probes;
 
-    /** @param slots of the replica: one restart can lose the requests of all */
-    void succeeded(long begunNanos, long nowNanos, int slots) {
+    /**
+     * @param slots of the replica: one restart can lose the requests of all
+     * @param allowedProbes until the next success
+     */
+    void succeeded(long begunNanos, long nowNanos, int slots, int allowedProbes) {
         long took = nowNanos - begunNanos;
         if (took > SHORTEST_NANOS / TIMES_THE_LONGEST && took > recentLongest(nowNanos)) {
             longestNanos = took;
@@ -44,7 +47,7 @@ final class LostReplies {
         }
         credit = (int) Math.min(credit + 1, (long) SUCCESSES_PER_LOSS * slots);
         hasSucceeded = true;
-        mayProbe = true;
+        probes = allowedProbes;
     }
 
     /** Whether the request has run much longer than any that succeeded lately. */
@@ -64,11 +67,11 @@ final class LostReplies {
         return isEnough;
     }
 
-    /** If overdue requests have all slots, none can be overtaken. One slot is then freed without evidence, once after each success. */
+    /** If overdue requests have all slots, none can be overtaken. A slot is then freed without evidence, as often as the latest success allows. */
     boolean takeProbe() {
-        boolean isFirst = mayProbe;
-        mayProbe = false;
-        return isFirst;
+        boolean isAllowed = probes > 0;
+        probes -= isAllowed ? 1 : 0;
+        return isAllowed;
     }
 
     private long recentLongest(long nowNanos) {

@@ -98,7 +98,7 @@ public final class ReplicaActor {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             ReplicaLog log = new ReplicaLog(replica.toString());
             try {
-                SpawningContext userContext = SpawningContext.of(replica, spec, context, host);
+                SpawningContext userContext = SpawningContext.of(replica, spec, context, host, gauge);
                 GuardedHandler handler = GuardedHandler.create(
                         spec.handler(), factories, userContext, context.getSelf(), gauge.thread());
                 return new ReplicaActor(context, timers, replica, spec, handler, host, gauge, failedStarts, log)

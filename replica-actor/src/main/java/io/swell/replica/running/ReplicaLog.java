@@ -50,6 +50,10 @@ public final class ReplicaLog {
         LOGGER.warn("Replica failed: {}. replica={}", LogText.oneLine(detail), source);
     }
 
+    void actorRestarted(Throwable cause) {
+        withTrace("The handler's actor failed, and is restarted. replica=" + source, cause);
+    }
+
     void duplicateIgnored(long requestId) {
         LOGGER.debug("Ignored a repeated request that is running. replica={} requestId={}", source, requestId);
     }

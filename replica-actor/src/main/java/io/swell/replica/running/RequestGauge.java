@@ -1,6 +1,9 @@
 package io.swell.replica.running;
 
+import io.swell.replica.pace.ActorGauge;
+import io.swell.replica.pace.ActorPace;
 import io.swell.replica.processors.BorrowedThreads;
+import io.swell.replica.processors.ChildActors;
 import io.swell.replica.processors.ThreadGauge;
 import io.swell.replica.processors.WaitGauge;
 import io.swell.shared.balancing.NodeLoads;
@@ -9,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how busy a replica is. The replica writes; its host reads at any time, even while user code blocks the
@@ -34,6 +38,12 @@ public final class RequestGauge {
     private final BorrowedThreads borrowed = new BorrowedThreads();
     private final WaitGauge waits = new WaitGauge();
     private final ThreadGauge jobThreads = new ThreadGauge();
+    private volatile ActorPace pace = new ActorPace();
+    /** Both are null unless the handler is an actor. */
+    private volatile @Nullable ActorGauge actor;
+
+    private volatile @Nullable ChildActors children;
+    private volatile long expectedNanos;
     private volatile int ongoing;
     private volatile int setAside;
     private volatile int allowed = Integer.MAX_VALUE;
@@ -97,7 +107,53 @@ public final class RequestGauge {
         addBusyTime();
         double seconds = busyNanos / 1e9;
         busyNanos = 0;
-        return seconds;
+        ActorGauge its = actor;
+        return its == null ? seconds : seconds + its.takeSecondsAfterReplies();
+    }
+
+    /** The CPU time that the children of its actor have used since the last call. */
+    public double takeSecondsOfChildren(boolean hadRequests) {
+        ChildActors its = children;
+        return its == null ? 0 : its.takeSeconds(hadRequests, nanoTime.getAsLong());
+    }
+
+    /** For the host, before the replica starts: another replica of this JVM runs the same code. */
+    public void learnWith(RequestGauge sibling) {
+        pace = sibling.pace;
+    }
+
+    /** For the host, before the replica starts: how long the deployment's calls usually take; 0 if that is not known. */
+    public void expect(long callNanos) {
+        expectedNanos = callNanos;
+    }
+
+    long expectedNanos() {
+        return expectedNanos;
+    }
+
+    /** The handler is an actor, which limits the requests from now on. */
+    ActorGauge hostActor(ChildActors itsChildren) {
+        ActorGauge its = new ActorGauge(pace);
+        its.whenRoom(() -> whenAllowedMore.run());
+        children = itsChildren;
+        actor = its;
+        return its;
+    }
+
+    public ActorPace pace() {
+        return pace;
+    }
+
+    /** The further requests that its actor takes now. */
+    int roomAtActor() {
+        ActorGauge its = actor;
+        return its == null ? Integer.MAX_VALUE : its.room(nanoTime.getAsLong());
+    }
+
+    /** Whether it has an actor that would refuse most of so many requests. */
+    boolean takesFarFewerThan(int slots) {
+        ActorGauge its = actor;
+        return its != null && its.takesFarFewerThan(slots);
     }
 
     public WaitGauge waits() {
@@ -157,7 +213,7 @@ public final class RequestGauge {
         }
     }
 
-    /** The action runs on the host's thread. */
+    /** The action runs on the thread of the host, or of the replica's actor. */
     void whenAllowedMore(Runnable action) {
         whenAllowedMore = action;
     }

@@ -59,9 +59,10 @@ final class RunningRequests {
         return !givenUp.isEmpty() && givenUp.remove(keyOf(execute));
     }
 
-    /** Within the limit that protects the host's processors. */
+    /** Within the limit that protects the host's processors, and what the handler's actor can begin soon. */
     int freeSlots() {
-        return Math.min(freeOwnSlots(), gauge.allowed() - withSlots() - unsentAnswers);
+        int allowed = Math.min(gauge.allowed() - withSlots() - unsentAnswers, gauge.roomAtActor());
+        return Math.min(freeOwnSlots(), allowed);
     }
 
     /** Without that limit, for calls in a cycle: the requests that have the slots wait for them. */
@@ -130,7 +131,7 @@ final class RunningRequests {
         if (wasRunning) {
             abandoned.ended(request);
             if (request.hasSlot()) {
-                gauge.ended(request.begunNanos());
+                gauge.ended(request.workBegunNanos());
             } else {
                 gauge.hasSetAside(--setAside);
             }

@@ -39,7 +39,7 @@ final class ServedCalls implements Work {
         ANSWER_SENT,
         HOLD_IS_OVER,
         RECOVER_SLOTS,
-        /** The host has raised its limit. */
+        /** The host has raised its limit, or the handler's actor has room again. */
         MORE_ALLOWED,
         /** Follows the messages that had arrived when a long call of the handler returned. */
         AFTER_LONG_CALL
@@ -148,6 +148,7 @@ final class ServedCalls implements Work {
     @Override
     public void begin() {
         context.getSelf().tell(mailbox);
+        recovery.begin(System.nanoTime());
         site.gauge().whenAllowedMore(() -> context.getSelf().tell(Signal.MORE_ALLOWED));
     }
 
@@ -357,6 +358,7 @@ final class ServedCalls implements Work {
     }
 
     private void offerSlots(long nowNanos) {
+        line.offerOneByOne(site.gauge().takesFarFewerThan(requests.slots()));
         for (SlotLine.Offer offer : line.offers(requests.freeSlots(), nowNanos)) {
             answers.offerSlot(offer.handle(), offer.othersWait());
         }

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>A request to an actor ends at its timeout, like an ask. Other handlers may hold a thread or connection for it, which only
  *       {@linkplain AbandonedRequests a replacement} frees.
  * </ul>
+ *
+ * A request that an actor still has in its mailbox or its {@code receive} is not lost. One that has left the {@code receive} of an actor
+ * which usually answers there is set aside without any further evidence.
  */
 final class SlotRecovery {
 
@@ -21,6 +24,9 @@ final class SlotRecovery {
 
     /** Callers also count the requests that are on their way, so they find the slots full before the replica does. */
     private static final double SHORT_FROM_SHARE = 0.75;
+
+    /** An actor that is measured to need a single slot must not be stopped by fewer lost requests than a handler with its first slots. */
+    private static final int LOSSES_IN_A_ROW = 5;
 
     private final RunningRequests requests;
     private final RequestGauge gauge;
@@ -40,8 +46,24 @@ final class SlotRecovery {
         this.wasSetAside = wasSetAside;
     }
 
+    /** An actor may lose its very first request, and with it its only slot. The calls of other replicas then show that it is overdue. */
+    void begin(long nowNanos) {
+        if (isMeasuredActor() && gauge.expectedNanos() > 0) {
+            succeeded(nowNanos - gauge.expectedNanos(), nowNanos);
+        }
+    }
+
     void succeeded(ActiveRequest request, long nowNanos) {
-        replies.succeeded(request.begunNanos(), nowNanos, requests.slots());
+        succeeded(request.begunNanos(), nowNanos);
+    }
+
+    private void succeeded(long begunNanos, long nowNanos) {
+        int slots = requests.slots();
+        replies.succeeded(begunNanos, nowNanos, slots, isMeasuredActor() ? Math.max(1, LOSSES_IN_A_ROW / slots) : 1);
+    }
+
+    private boolean isMeasuredActor() {
+        return actor != null && gauge.measuredSlots() > 0;
     }
 
     /** Whether {@link #check} is due after {@link #INTERVAL}. */
@@ -54,8 +76,12 @@ final class SlotRecovery {
     }
 
     void check(boolean isDraining, long nowNanos) {
+        if (!isDraining && areMeasuredSlotsShort() && gauge.pace().answersInItsTurn()) {
+            requests.unanswered().filter(request -> !request.awaitsActor()).forEach(this::setAside);
+        }
         List<ActiveRequest> overdue = requests.unanswered()
                 .takeWhile(request -> replies.isOverdue(request.begunNanos(), nowNanos))
+                .filter(request -> !request.awaitsActor())
                 .toList();
         boolean isStuck = overdue.stream().filter(WorkContext::hasSlot).count() >= requests.slots();
         boolean maySetAside = !isDraining && areMeasuredSlotsShort() && (actor != null || !gauge.areCallsComputing());

@@ -32,11 +32,13 @@ record SpawningContext(
         Executor executor,
         SpareThreads spareThreads,
         ReplicaMetrics metrics,
+        RequestGauge gauge,
         ActorContext<?> actor)
         implements ReplicaContext, SpareThreads.Owner {
 
     /** @param host receives a message when user code records its first metric */
-    static SpawningContext of(ReplicaId replica, ReplicaSpec spec, ActorContext<?> actor, ActorRef<HostCommand> host)
+    static SpawningContext of(
+            ReplicaId replica, ReplicaSpec spec, ActorContext<?> actor, ActorRef<HostCommand> host, RequestGauge gauge)
             throws HandlerUnusableException {
         Config config;
         try {
@@ -54,6 +56,7 @@ record SpawningContext(
                 actor.getExecutionContext(),
                 SpareThreads.ofThisThread(),
                 new ReplicaMetrics(metrics -> host.tell(new ReplicaNews.Records(replica, metrics))),
+                gauge,
                 actor);
     }
 

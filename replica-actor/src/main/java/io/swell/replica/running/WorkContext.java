@@ -40,6 +40,8 @@ public abstract class WorkContext extends ParentRequest implements RequestContex
     private volatile boolean answered;
     private volatile boolean isStreaming;
     private volatile boolean isSetAside;
+    private volatile boolean awaitsActor;
+    private volatile long waitedInActorNanos;
 
     /** Cancels each call of the handler that has not ended; null until the first. */
     private @Nullable Set<Runnable> calls;
@@ -111,6 +113,29 @@ public abstract class WorkContext extends ParentRequest implements RequestContex
 
     final void setHasSlot(boolean hasSlot) {
         isSetAside = !hasSlot;
+    }
+
+    /** Whether its message is in the mailbox of the handler's actor, or inside its {@code receive}. */
+    final boolean awaitsActor() {
+        return awaitsActor;
+    }
+
+    final void setAwaitsActor(boolean awaits) {
+        awaitsActor = awaits;
+    }
+
+    /** It has waited so long for the handler's actor to work on it. */
+    final void waitedInActor(long nanos) {
+        waitedInActorNanos = nanos;
+        CallWaits waits = waits();
+        if (waits != null) {
+            waits.waitedForSlot(nanos);
+        }
+    }
+
+    /** When user code began to work on it. */
+    final long workBegunNanos() {
+        return begunNanos + waitedInActorNanos;
     }
 
     /** User code has ended. */

@@ -36,6 +36,24 @@ final class WarmUpTest {
                 .isEqualTo(35);
     }
 
+    /** Five slots wait for one lock, so a hundred calls of 10 ms end in a second. */
+    @Test
+    void takesNoQueueAtALockForColdCode() {
+        assertThat(secondsUntilWarm(100, second -> 50, second -> 0)).isEqualTo(8);
+    }
+
+    @Test
+    void waitsForCallsAtThatPaceThatStillGetQuicker() {
+        assertThat(secondsUntilWarm(100, second -> Math.max(10, 100 - 4 * second), second -> 0))
+                .isEqualTo(24);
+    }
+
+    @Test
+    void waitsForManySlowCallsSideBySide() {
+        assertThat(secondsUntilWarm(1_000, second -> second <= 20 ? 50 : 10, second -> 0))
+                .isEqualTo(24);
+    }
+
     @Test
     void endsAtTheLimit() {
         assertThat(secondsUntilWarm(50, second -> 80, second -> 900)).isEqualTo(60);
@@ -49,8 +67,8 @@ final class WarmUpTest {
     @Test
     void aLongFirstCallIsNoIdleness() {
         WarmUp warmUp = new WarmUp(USUAL, LIMIT);
-        warmUp.check(new WarmUp.Reading(0, 0), true);
-        warmUp.check(new WarmUp.Reading(30_000 * MILLI, 0), true);
+        warmUp.check(new WarmUp.Reading(0, 0), 1);
+        warmUp.check(new WarmUp.Reading(30_000 * MILLI, 0), 1);
         assertThat(warmUp.isOver()).isFalse();
     }
 
@@ -97,7 +115,7 @@ final class WarmUpTest {
     /** Both functions give milliseconds for each second. */
     private static int secondsUntilWarm(int callsPerSecond, IntUnaryOperator call, IntUnaryOperator compiling) {
         WarmUp warmUp = new WarmUp(USUAL, LIMIT);
-        warmUp.check(new WarmUp.Reading(0, 0), false);
+        warmUp.check(new WarmUp.Reading(0, 0), 0);
         long compiled = 0;
         int second = 0;
         while (!warmUp.isOver() && second++ < 100) {
@@ -105,7 +123,7 @@ final class WarmUpTest {
                 warmUp.served(call.applyAsInt(second) * MILLI);
             }
             compiled += compiling.applyAsInt(second) * MILLI;
-            warmUp.check(new WarmUp.Reading(1_000 * MILLI * second, compiled), false);
+            warmUp.check(new WarmUp.Reading(1_000 * MILLI * second, compiled), callsPerSecond > 1 ? 1 : 0);
         }
         return second;
     }

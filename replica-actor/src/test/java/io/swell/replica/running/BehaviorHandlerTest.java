@@ -10,6 +10,7 @@ import akka.pattern.StatusReply;
 import io.swell.replica.BehaviorRequest;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
+import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.Promise;
@@ -52,8 +54,8 @@ final class BehaviorHandlerTest {
         replica.tell(fixture.request(1, "four"));
         assertThat(fixture.expectResponse(1)).isEqualTo("4 at summarizer#a1");
 
-        replica.tell(fixture.request(2, "more"));
-        assertThat(fixture.expectResponse(2)).isEqualTo("8 at summarizer#a1");
+        assertThat(fixture.responseOf(fixture.callUntilTaken(replica, 2, "more")))
+                .isEqualTo("8 at summarizer#a1");
     }
 
     @Test
@@ -66,19 +68,50 @@ final class BehaviorHandlerTest {
     }
 
     @Test
-    void aFatalErrorOfTheActorEndsOnlyItsReplica() {
-        ActorRef<ReplicaCommand> other =
-                fixture.running(RequestHandler.<String, String>ofBehavior(Behaviors.receiveMessage(message -> {
-                    throw new StackOverflowError();
-                })));
+    void aBusyActorLeavesFurtherRequestsAtTheirHandleUntilItHasRoom() throws Exception {
+        Semaphore turns = new Semaphore(0);
+        ActorRef<ReplicaCommand> busy = fixture.start(context -> blocking(turns), 100);
+        fixture.host.expectMessage(new ReplicaNews.Started(ReplicaFixture.REPLICA));
+        busy.tell(fixture.request(1, "first"));
+        busy.tell(fixture.request(2, "second"));
+        fixture.handle.expectMessage(new HandleCommand.RequestRefused(2, ReplicaFixture.REPLICA, false, true));
 
-        other.tell(fixture.request(1));
+        turns.release();
 
-        assertThat(fixture.expectFailure(1).errorType()).isEqualTo("ReplicaStopped");
-        fixture.host.expectMessage(new ReplicaNews.Failed(
-                ReplicaFixture.REPLICA, "the handler's actor handler failed: StackOverflowError: no message"));
-        replica.tell(fixture.request(2, ""));
-        fixture.expectFailure(2);
+        assertThat(fixture.handle.receiveSeveralMessages(2))
+                .hasAtLeastOneElementOfType(HandleCommand.RequestCompleted.class)
+                .hasAtLeastOneElementOfType(HandleCommand.SlotOffered.class);
+    }
+
+    @Test
+    void aReplicaWhoseActorIsBlockedIsReplacedThoughItHasFreeSlots() {
+        Semaphore turns = new Semaphore(0);
+        ActorRef<ReplicaCommand> blocked = fixture.hosted(blocking(turns), Duration.ofSeconds(1), 5);
+        blocked.tell(new ReplicaCommand.Execute(
+                1,
+                Payload.of("text"),
+                Duration.ofMillis(10),
+                fixture.handle.getRef(),
+                0,
+                0,
+                CallContext.NONE,
+                CallChain.NONE));
+
+        ReplicaNews.NeedsReplacing news = fixture.host.awaitAssert(Duration.ofSeconds(20), () -> {
+            fixture.time.timePasses(Duration.ofMillis(100));
+            return fixture.host.expectMessageClass(ReplicaNews.NeedsReplacing.class, Duration.ofMillis(20));
+        });
+
+        turns.release();
+        assertThat(news.why()).startsWith("its thread is blocked");
+    }
+
+    private static RequestHandler<String, String> blocking(Semaphore turns) {
+        return RequestHandler.ofBehavior(Behaviors.receiveMessage(message -> {
+            turns.acquire();
+            message.replyTo().tell(StatusReply.success(message.request()));
+            return Behaviors.same();
+        }));
     }
 
     @Test

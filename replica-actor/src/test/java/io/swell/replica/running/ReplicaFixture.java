@@ -46,10 +46,15 @@ final class ReplicaFixture implements AutoCloseable {
 
     /** Starts a replica with one slot and the mailbox that a host gives it. Abandoned requests may run this long. */
     ActorRef<ReplicaCommand> hosted(RequestHandler<?, ?> handler, Duration abandonedRequestTimeout) {
+        return hosted(handler, abandonedRequestTimeout, 1);
+    }
+
+    ActorRef<ReplicaCommand> hosted(RequestHandler<?, ?> handler, Duration abandonedRequestTimeout, int slots) {
         ActorRef<ReplicaCommand> replica = kit.spawn(
                 ReplicaActor.create(
                         REPLICA,
-                        Messages.replicaSpec("v1", "", "", 1, TestSystems.GRACE, abandonedRequestTimeout.toMillis()),
+                        Messages.replicaSpec(
+                                "v1", "", "", slots, TestSystems.GRACE, abandonedRequestTimeout.toMillis()),
                         TestSystems.factories(context -> handler),
                         host.getRef(),
                         TestSystems.gauge(),
@@ -90,7 +95,24 @@ final class ReplicaFixture implements AutoCloseable {
     Object expectResponse(long id) throws java.io.NotSerializableException {
         HandleCommand.RequestCompleted completed = handle.expectMessageClass(HandleCommand.RequestCompleted.class);
         org.assertj.core.api.Assertions.assertThat(completed.requestId()).isEqualTo(id);
-        return completed.response().decode(akka.serialization.SerializationExtension.get(kit.system()));
+        return responseOf(completed);
+    }
+
+    /** Returns the answer. As a handle does, it repeats a request that a busy actor's replica refuses. */
+    HandleCommand callUntilTaken(ActorRef<ReplicaCommand> replica, long id, Object request) {
+        replica.tell(request(id, request));
+        HandleCommand answer = handle.receiveMessage();
+        if (answer instanceof HandleCommand.RequestRefused) {
+            handle.expectMessageClass(HandleCommand.SlotOffered.class);
+            return callUntilTaken(replica, id, request);
+        }
+        return answer;
+    }
+
+    Object responseOf(HandleCommand answer) throws java.io.NotSerializableException {
+        return ((HandleCommand.RequestCompleted) answer)
+                .response()
+                .decode(akka.serialization.SerializationExtension.get(kit.system()));
     }
 
     /** Waits until the replica has processed all messages so far, and fails if the handle got any other message. */

@@ -107,6 +107,32 @@ final class SlotRecoveryTest {
     }
 
     @Test
+    void anActorWithOneMeasuredSlotOutlastsFiveLostRequestsInARow() {
+        Replica serial = Replica.auto(Code.ACTOR);
+        serial.gauge.setMeasuredSlots(1);
+        serial.answer(1, 10);
+
+        for (int i = 0; i < 6; i++) {
+            serial.lose(1);
+            serial.pass(1_000);
+        }
+
+        assertThat(serial.setAside).hasSize(5);
+    }
+
+    @Test
+    void aRequestThatAnActorStillHasInItsTurnKeepsItsSlot() {
+        Replica serial = Replica.auto(Code.ACTOR);
+        serial.gauge.setMeasuredSlots(1);
+
+        serial.begin().setAwaitsActor(true);
+        serial.pass(120_000);
+
+        assertThat(serial.setAside).isEmpty();
+        assertThat(serial.endedAsks).isEmpty();
+    }
+
+    @Test
     void aStalledDependencyGetsOnlyOneMoreRequest() {
         auto.lose(SLOTS);
         auto.pass(1_000);

@@ -14,6 +14,8 @@ public enum Part {
     EXECUTOR("its task executor"),
     /** The slots of a replica, or the limit of a server. */
     LIMIT("max-ongoing-requests"),
+    /** The actor of a replica is busy with earlier requests. Further ones wait in it, or at their handles. */
+    ACTOR("its actor"),
     /** Requests are late although nothing else is full: an event loop blocks, or other processes take the CPU. */
     QUEUE("the server's queue or a busy machine"),
     /** Connections are held for longer as the load rises. The controller concludes this cause and the next; no node reports them. */
@@ -40,6 +42,7 @@ public enum Part {
             case CPU -> "a CPU";
             case HEAP -> "the garbage collector to free the heap";
             case LIMIT -> "a free slot (max-ongoing-requests)";
+            case ACTOR -> "their turn at an actor that is busy with earlier ones";
             case THREADS -> "a thread of the server";
             case CONNECTIONS -> "a database connection or another pool";
             case DATABASE -> "a connection, probably since the database is full";

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
  * compiler had little to do. Neither is enough alone. Times stay level for long while the compiler takes half of a CPU, and the
  * compiler knows nothing of empty caches.
  *
+ * <p>Calls that queue inside a replica, as for a lock, never take their usual time. They end at the pace of one usual call after the other
+ * instead, and get no quicker.
+ *
  * <p>Replicas count their calls from any thread.
  */
 public final class WarmUp {
@@ -26,6 +29,12 @@ public final class WarmUp {
     /** Leaves room for a slower machine, and for chance. */
     private static final int TIMES_THE_USUAL = 2;
 
+    /** By this factor, calls that queue may end more or less often than usual calls in a row would. */
+    private static final double PACE_MARGIN = 1.5;
+
+    /** Calls have become quicker if their time has fallen to this share within a period. */
+    private static final double QUICKER = 0.9;
+
     /** The usual time may be that of calls within one JVM, which need no decoding. */
     private static final long DECODING_NANOS = Duration.ofMillis(1).toNanos();
 
@@ -39,6 +48,7 @@ public final class WarmUp {
     private long beganNanos;
     private int calls;
     private long callNanos;
+    private double earlierCallNanos = Double.POSITIVE_INFINITY;
 
     /** There is no warm-up if either time is zero. */
     public WarmUp(Duration usualCall, Duration limit) {
@@ -60,8 +70,12 @@ public final class WarmUp {
         }
     }
 
-    /** To be called about once a second while a replica runs. */
-    public synchronized void check(Reading now, boolean hasOngoingCalls) {
+    /**
+     * To be called about once a second while a replica runs.
+     *
+     * @param busyReplicas those of this JVM that have ongoing calls
+     */
+    public synchronized void check(Reading now, int busyReplicas) {
         if (periodStart == null) {
             periodStart = now;
             beganNanos = now.nowNanos();
@@ -69,13 +83,23 @@ public final class WarmUp {
         long period = now.nowNanos() - periodStart.nowNanos();
         if (now.nowNanos() - beganNanos >= limitNanos) {
             isOver = true;
-        } else if (calls >= FEWEST_CALLS ? period >= PERIOD_NANOS : period >= IDLE_NANOS && !hasOngoingCalls) {
+        } else if (calls >= FEWEST_CALLS ? period >= PERIOD_NANOS : period >= IDLE_NANOS && busyReplicas == 0) {
             isOver |= calls == 0
-                    || (callNanos / calls <= TIMES_THE_USUAL * usualNanos + DECODING_NANOS
+                    || ((callNanos / calls <= TIMES_THE_USUAL * usualNanos + DECODING_NANOS
+                                    || areQueued(period, busyReplicas))
                             && (double) (now.compiledNanos() - periodStart.compiledNanos()) / period <= QUIET_COMPILER);
+            earlierCallNanos = (double) callNanos / calls;
             periodStart = now;
             calls = 0;
             callNanos = 0;
         }
+    }
+
+    /** The queue may be one for the JVM, or one for each replica. */
+    private boolean areQueued(long periodNanos, int busyReplicas) {
+        double queues = (double) calls * (double) usualNanos / (double) periodNanos;
+        return queues >= 1 / PACE_MARGIN
+                && queues <= PACE_MARGIN * busyReplicas
+                && (double) callNanos / calls > QUICKER * earlierCallNanos;
     }
 }

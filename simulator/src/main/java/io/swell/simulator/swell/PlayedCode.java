@@ -16,12 +16,12 @@ final class PlayedCode {
     }
 
     /** To be called while one of its replicas runs; it measures once a second, as a host does. Times are in seconds. */
-    void check(double now, double warmAt, boolean hasOngoingCalls) {
+    void check(double now, double warmAt, int busyReplicas) {
         if (now >= checkAt) {
             checkAt = now + 0.999;
             warmUp.check(
                     new WarmUp.Reading(SimulatedPusher.nanos(now), SimulatedPusher.nanos(Math.min(now, warmAt))),
-                    hasOngoingCalls);
+                    busyReplicas);
         }
     }
 }

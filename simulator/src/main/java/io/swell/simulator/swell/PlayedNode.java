@@ -262,10 +262,9 @@ final class PlayedNode {
     private boolean isWarming(PlayedDeployment deployment) {
         PlayedCode code = code(deployment);
         if (!code.warmUp.isOver()) {
-            code.check(
-                    deployment.requests.now(),
-                    warmAt(deployment),
-                    replicas.values().stream().anyMatch(each -> each.deployment == deployment && each.busy() > 0));
+            code.check(deployment.requests.now(), warmAt(deployment), (int) replicas.values().stream()
+                    .filter(each -> each.deployment == deployment && each.busy() > 0)
+                    .count());
         }
         return !code.warmUp.isOver();
     }

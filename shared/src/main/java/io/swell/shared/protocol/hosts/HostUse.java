@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swell.shared.id.DeploymentId;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a host's process has really used in the last seconds, whatever its replicas declare.
@@ -106,6 +107,7 @@ public record HostUse(
      * @param waitingForCpu of those
      * @param measuredSlots what each replica takes with {@code max-ongoing-requests = auto}; 0 with a fixed number
      * @param waitingForPool of the calls, those that wait for a connection
+     * @param actor empty unless the handler is an actor
      */
     public record Share(
             DeploymentId deployment,
@@ -116,10 +118,35 @@ public record HostUse(
             double calls,
             double waitingForCpu,
             int measuredSlots,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) double waitingForPool) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) double waitingForPool,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ActorUse> actor) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Share {}
+
+        /** Of a handler that is no actor. */
+        public Share(
+                DeploymentId deployment,
+                int replicas,
+                double cpu,
+                boolean starved,
+                int slotLimit,
+                double calls,
+                double waitingForCpu,
+                int measuredSlots,
+                double waitingForPool) {
+            this(
+                    deployment,
+                    replicas,
+                    cpu,
+                    starved,
+                    slotLimit,
+                    calls,
+                    waitingForCpu,
+                    measuredSlots,
+                    waitingForPool,
+                    Optional.empty());
+        }
 
         /** Before waits for a pool are counted. */
         public Share(
@@ -136,7 +163,21 @@ public record HostUse(
 
         public Share withWaitingForPool(double waiting) {
             return new Share(
-                    deployment, replicas, cpu, starved, slotLimit, calls, waitingForCpu, measuredSlots, waiting);
+                    deployment, replicas, cpu, starved, slotLimit, calls, waitingForCpu, measuredSlots, waiting, actor);
+        }
+
+        public Share withActor(ActorUse use) {
+            return new Share(
+                    deployment,
+                    replicas,
+                    cpu,
+                    starved,
+                    slotLimit,
+                    calls,
+                    waitingForCpu,
+                    measuredSlots,
+                    waitingForPool,
+                    Optional.of(use).filter(ActorUse::isKnown));
         }
 
         /** Without calls. */

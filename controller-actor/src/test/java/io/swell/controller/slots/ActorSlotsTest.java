@@ -1,0 +1,123 @@
+package io.swell.controller.slots;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.swell.controller.account.LoadAccount;
+import io.swell.controller.throughput.Totals;
+import io.swell.shared.load.Part;
+import io.swell.shared.protocol.hosts.ActorUse;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Ten replicas whose handler is an actor get 25 calls a second. */
+class ActorSlotsTest {
+
+    private static final int REPLICAS = 10;
+    private static final int RATE = 25;
+    private static final ActorUse BLOCKS = new ActorUse(1, 0.2, false);
+    private static final ActorUse STASHES = new ActorUse(1, 0.2, true);
+    private static final ActorUse REPLIES_LATER = new ActorUse(0, 0.00002, false);
+
+    private LoadAccount account = new LoadAccount(new SlotConfig(200, SlotConfig.Kind.AUTO, 1));
+    private Totals totals = new Totals(0, 0, 0, 0, 0, 0, 0, 0, REPLICAS);
+    private double running = 5;
+
+    /** Returns the slots of each second. */
+    private List<Integer> run(ActorUse actor, int seconds) {
+        List<Integer> each = new ArrayList<>();
+        for (int i = 0; i < seconds; i++) {
+            totals = new Totals(
+                    totals.atMicros() + 1_000_000,
+                    totals.arrivals() + RATE,
+                    totals.answers() + RATE,
+                    0,
+                    0,
+                    totals.workedMicros() + (long) (1e6 * running),
+                    0,
+                    (int) running,
+                    REPLICAS);
+            account.take(new CallUse(0.01, 5, 0, new CallHeap.Reading(0.1, 5, REPLICAS), 0, 0, actor));
+            account.watch(totals, 0, null);
+            each.add(account.capacity().present());
+        }
+        return each;
+    }
+
+    private double busyReplicas() {
+        return account.fullness(running).busyReplicas();
+    }
+
+    @Test
+    void anActorThatBlocksGetsOneSlotAndIsFullWithOneCall() {
+        assertThat(run(BLOCKS, 600).subList(2, 600)).containsOnly(1);
+        assertThat(busyReplicas()).isCloseTo(5, within(0.01));
+        assertThat(account.capacity().limit()).isEqualTo(SlotLimit.ACTOR);
+        assertThat(account.capacity().causeOfWaits()).isEqualTo(Part.ACTOR);
+    }
+
+    @Test
+    void anActorThatRepliesLaterIsPlannedWithAllSlots() {
+        run(REPLIES_LATER, 30);
+
+        assertThat(account.capacity().reach()).isEqualTo(200);
+        assertThat(busyReplicas()).isCloseTo(5.0 / 200, within(0.001));
+        assertThat(account.capacity().causeOfWaits()).isEqualTo(Part.LIMIT);
+    }
+
+    @Test
+    void anActorIsFullBeforeItsWrittenSlotsAre() {
+        account = new LoadAccount(SlotConfig.fixed(5));
+        run(BLOCKS, 30);
+
+        assertThat(busyReplicas()).isCloseTo(5, within(0.01));
+        assertThat(account.replicasFor(8)).isCloseTo(8, within(0.01));
+        assertThat(account.capacity().causeOfWaits()).isEqualTo(Part.ACTOR);
+    }
+
+    @Test
+    void anActorThatRepliesBeforeItWorksIsFullWithoutOpenCalls() {
+        running = 0.025;
+        run(BLOCKS, 30);
+
+        assertThat(busyReplicas()).isCloseTo(5, within(0.01));
+    }
+
+    @Test
+    void anInferredLimitIsTestedEverMoreRarelyWithoutChangingThePlan() {
+        List<Integer> slots = run(STASHES, 62);
+        assertThat(slots.get(61)).isEqualTo(2);
+        assertThat(busyReplicas()).isCloseTo(5, within(0.01));
+
+        assertThat(run(STASHES, 1_000)).filteredOn(each -> each == 2).hasSizeBetween(5, 10);
+    }
+
+    @Test
+    void theLimitEndsWhenNoHostReportsIt() {
+        run(BLOCKS, 10);
+
+        assertThat(run(REPLIES_LATER, 8)).startsWith(1, 1).endsWith(MeasuredSlots.FIRST);
+    }
+
+    @Test
+    void theLimitOutlastsATimeWithoutReports() {
+        run(BLOCKS, 10);
+        for (int i = 0; i < 60; i++) {
+            totals = new Totals(
+                    totals.atMicros() + 3_000_000,
+                    totals.arrivals(),
+                    totals.answers(),
+                    0,
+                    0,
+                    totals.workedMicros(),
+                    0,
+                    0,
+                    1);
+            account.take(CallUse.NONE);
+            account.watch(totals, 0, null);
+        }
+
+        assertThat(account.capacity().present()).isOne();
+    }
+}

@@ -1,0 +1,187 @@
+package io.swell.replica.pace;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a queue behind an actor's {@code receive}, such as its stash or the mailboxes of its children, from the times of its replies.
+ *
+ * <p>If the actor has <i>n</i> lanes, a request waits for the one that came <i>n</i> places before it. So each request is compared with
+ * that one, if both were open together:
+ *
+ * <pre>
+ *               one lane                      no queue                a batch
+ * earlier   ├──work──┤                    ├──work──┤               ├────────┤
+ * later       ├─wait─┼──work──┤             ├──work──┤               ├──────┤
+ *             held back                     keeps its distance       not behind
+ * </pre>
+ *
+ * Without a queue, chance lets a request overtake as often as it is held back. With one, it never overtakes. A dependency that becomes
+ * slower holds back only the requests around that moment, so it is not taken for a queue. One thread only; times are in nanoseconds.
+ */
+final class InnerQueue {
+
+    /** With more, calls seldom wait before the slots are full. The controller's trials of slots then find the limit. */
+    static final int MOST_LANES = 8;
+
+    /** Requests that are held back count 1. So a queue is still found if a tenth of the replies come out of turn. */
+    private static final int NOT_BEHIND = -4;
+
+    private static final int LOWEST_SCORE = 2 * NOT_BEHIND;
+
+    /** Replies come together if they are closer than this part of a request's time. */
+    private static final int TOGETHER_DIVISOR = 100;
+
+    /** Of the means. */
+    private static final int SAMPLES = 16;
+
+    /** One request that was still open after its turn. */
+    static final class Request {
+        private final long begunNanos;
+        /** At index n - 1, the request n places before it, if that was open. Null once it is answered, so that no chain stays in memory. */
+        private @Nullable Request @Nullable [] ahead;
+        /** Bit n - 1 is set if that request still had an open one n places before itself. */
+        private int thirdInLane;
+
+        private long repliedNanos;
+        private boolean isOpen = true;
+        private boolean isLost;
+
+        private Request(long begunNanos) {
+            this.begunNanos = begunNanos;
+        }
+
+        private boolean isBehindOpenOne(int index) {
+            Request earlier = ahead == null ? null : ahead[index];
+            return earlier != null && earlier.isOpen;
+        }
+    }
+
+    /** The latest requests of one actor, newest first. */
+    static final class Line {
+        private final @Nullable Request[] latest = new Request[MOST_LANES];
+
+        Request begin(long nowNanos) {
+            Request request = new Request(nowNanos);
+            @Nullable Request[] ahead = new Request[MOST_LANES];
+            for (int i = 0; i < MOST_LANES; i++) {
+                Request earlier = latest[i];
+                if (earlier != null && earlier.isOpen) {
+                    ahead[i] = earlier;
+                    request.thirdInLane |= earlier.isBehindOpenOne(i) ? 1 << i : 0;
+                }
+            }
+            request.ahead = ahead;
+            System.arraycopy(latest, 0, latest, 1, MOST_LANES - 1);
+            latest[0] = request;
+            return request;
+        }
+    }
+
+    /** The evidence that the actor has so many lanes. */
+    private static final class Lanes {
+        final int count;
+        /** The time of requests that would have found their lane free. */
+        final Mean unhindered = new Mean(SAMPLES);
+        /** The time from the reply ahead to the request's own, as a multiple of that. It is 1 for the true number of lanes. */
+        final Mean spacing = new Mean(SAMPLES);
+
+        int score;
+        /** Requests that were held back by one that still waited itself. An actor that writes one batch after the other has none. */
+        int twiceHeld;
+
+        Lanes(int count) {
+            this.count = count;
+        }
+
+        void add(Request request, @Nullable Request ahead) {
+            if (ahead == null) {
+                unhindered.add((double) (request.repliedNanos - request.begunNanos));
+                return;
+            }
+            double usual = unhindered.value();
+            if (usual == 0 || ahead.isLost) {
+                return;
+            }
+            long gap = ahead.isOpen ? 0 : request.repliedNanos - ahead.repliedNanos;
+            spacing.add(Math.min(2, gap / usual));
+            if (gap < usual / TOGETHER_DIVISOR) {
+                score = Math.max(LOWEST_SCORE, score + NOT_BEHIND);
+                twiceHeld = score > 0 ? twiceHeld : 0;
+            } else if (gap > 2 * (request.begunNanos - ahead.begunNanos) && gap > usual / 4) {
+                score = Math.min(3 * enoughScore(), score + 1);
+                twiceHeld = Math.min(2, twiceHeld + ((request.thirdInLane >> (count - 1)) & 1));
+            }
+        }
+
+        /** More than a slowdown gives, which is one for each lane. Five slots show one lane at their first burst. */
+        private int enoughScore() {
+            return 2 * count + 2;
+        }
+
+        /** The spacing must be nearer to 1 than what one lane more would give. */
+        boolean isProven() {
+            return score >= enoughScore() && twiceHeld == 2 && spacing.value() >= 1 - 0.5 / (count + 1);
+        }
+
+        void doubt() {
+            score = Math.min(0, score);
+            twiceHeld = 0;
+        }
+
+        boolean isRefuted() {
+            return score <= 0 || spacing.value() < 0.6;
+        }
+    }
+
+    private final Lanes[] candidates = new Lanes[MOST_LANES];
+    private @Nullable Lanes found;
+
+    InnerQueue() {
+        Arrays.setAll(candidates, index -> new Lanes(index + 1));
+    }
+
+    /** Takes in a reply, and returns how long its request has waited in the queue. */
+    long replied(Request request, long nowNanos) {
+        @Nullable Request[] ahead = request.ahead;
+        if (ahead == null) {
+            return 0;
+        }
+        forget(request);
+        request.repliedNanos = nowNanos;
+        Lanes proven = null;
+        for (Lanes each : candidates) {
+            each.add(request, ahead[each.count - 1]);
+            proven = proven == null && each.isProven() ? each : proven;
+        }
+        if (found != null && found.isRefuted()) {
+            found = null;
+            Arrays.stream(candidates).forEach(Lanes::doubt); // the same replies have spoken for multiples of it
+        } else if (found == null || (proven != null && proven.count < found.count)) {
+            found = proven;
+        }
+        Request awaited = found == null ? null : ahead[found.count - 1];
+        return awaited == null || awaited.isOpen || awaited.isLost ? 0 : awaited.repliedNanos - request.begunNanos;
+    }
+
+    /** A request has ended without a reply. Those behind it are not compared with it. */
+    static void lost(Request request) {
+        forget(request);
+        request.isLost = true;
+    }
+
+    private static void forget(Request request) {
+        request.ahead = null;
+        request.isOpen = false;
+    }
+
+    /** The requests that the actor works on at a time; 0 if no queue is known. */
+    int lanes() {
+        return found == null ? 0 : found.count;
+    }
+
+    /** The time of a request in its lane; 0 if no queue is known. */
+    double requestNanos() {
+        return found == null ? 0 : found.unhindered.value();
+    }
+}

@@ -1,0 +1,28 @@
+package io.swell.replica.pace;
+
+/** The mean of about the latest samples. The first one counts only until there is another, since it includes the loading of classes. */
+final class Mean {
+
+    private final int memory;
+    private int samples;
+    private double value;
+
+    /** @param memory in samples */
+    Mean(int memory) {
+        this.memory = memory;
+    }
+
+    void add(double sample) {
+        value += (sample - value) / Math.max(1, samples);
+        samples = Math.min(memory, samples + 1);
+    }
+
+    /** 0 without a sample. */
+    double value() {
+        return value;
+    }
+
+    boolean isEmpty() {
+        return samples == 0;
+    }
+}

@@ -1,0 +1,130 @@
+package io.swell.replica.pace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.shared.protocol.hosts.ActorUse;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+final class ActorGaugeTest {
+
+    private static final long MILLI = 1_000_000;
+
+    private final ActorPace pace = new ActorPace();
+    private final ActorGauge gauge = new ActorGauge(pace);
+    private long now = -7_000 * MILLI;
+
+    private ActorGauge.Visit begin() {
+        ActorGauge.Visit visit = gauge.deliver(now);
+        visit.turnBegins(now);
+        return visit;
+    }
+
+    private void answerInTurn(int requests, long nanosOfEach) {
+        for (int i = 0; i < requests; i++) {
+            ActorGauge.Visit visit = begin();
+            now += nanosOfEach;
+            visit.ends(true, now);
+            visit.turnEnds(now);
+        }
+    }
+
+    @Test
+    void anActorThatBlocksTakesOneRequestAndSaysWhenItHasRoom() {
+        AtomicInteger wakeUps = new AtomicInteger();
+        gauge.whenRoom(wakeUps::incrementAndGet);
+        answerInTurn(3, 200 * MILLI);
+        assertThat(pace.use()).isEqualTo(new ActorUse(1, 0.2, false));
+
+        ActorGauge.Visit visit = begin();
+        assertThat(gauge.room(now)).isZero();
+        visit.turnEnds(now + 200 * MILLI);
+
+        assertThat(wakeUps).hasValue(1);
+        assertThat(gauge.room(now + 200 * MILLI)).isOne();
+    }
+
+    @Test
+    void anActorWithShortTurnsGetsEnoughToStayBusy() {
+        answerInTurn(3, 4 * MILLI);
+
+        assertThat(gauge.room(now)).isEqualTo(6);
+        assertThat(pace.use().slots()).isEqualTo(6);
+    }
+
+    @Test
+    void aSlowFirstTurnIsForgottenWithTheSecond() {
+        answerInTurn(1, 300 * MILLI);
+        answerInTurn(1, 10_000);
+
+        assertThat(gauge.room(now)).isGreaterThan(1_000);
+        assertThat(pace.use().slots()).isZero();
+    }
+
+    @Test
+    void aQuickActorIsFullOnlyWhileOneTurnTakesLong() {
+        answerInTurn(100, 10_000);
+        ActorGauge.Visit slow = begin();
+
+        assertThat(gauge.room(now + 10 * MILLI)).isGreaterThan(1_000);
+        assertThat(gauge.room(now + 30 * MILLI)).isZero();
+        slow.turnEnds(now + 500 * MILLI);
+        assertThat(gauge.room(now + 500 * MILLI)).isGreaterThan(1_000);
+    }
+
+    @Test
+    void theTimeBeforeItsTurnIsARequestsWait() {
+        ActorGauge.Visit visit = gauge.deliver(now);
+        visit.turnBegins(now + 700 * MILLI);
+
+        assertThat(visit.ends(true, now + 900 * MILLI)).isEqualTo(700 * MILLI);
+    }
+
+    @Test
+    void anActorThatRepliesFirstIsFullWhileItWorks() {
+        ActorGauge.Visit visit = begin();
+        visit.ends(true, now);
+        assertThat(gauge.room(now + 200 * MILLI)).isZero();
+        visit.turnEnds(now + 200 * MILLI);
+
+        assertThat(gauge.takeSecondsAfterReplies()).isEqualTo(0.2);
+        assertThat(pace.use()).isEqualTo(new ActorUse(1, 0.2, false));
+        now += 200 * MILLI;
+        begin().ends(true, now);
+        assertThat(gauge.room(now)).as("it is known to go on").isZero();
+    }
+
+    @Test
+    void theNextRequestMayArriveBetweenAReplyAndTheEndOfItsTurn() {
+        answerInTurn(3, 200 * MILLI);
+        begin().ends(true, now + 200 * MILLI);
+
+        assertThat(gauge.room(now + 201 * MILLI)).isOne();
+    }
+
+    @Test
+    void anActorThatHangsAfterItsReplyGetsOneRequestThatShowsIt() {
+        answerInTurn(3, 200 * MILLI);
+        begin().ends(true, now);
+        now += 2_000 * MILLI;
+
+        assertThat(gauge.room(now)).isOne();
+        gauge.deliver(now);
+        assertThat(gauge.room(now)).isZero();
+    }
+
+    @Test
+    void anActorThatWritesFullBatchesInItsTurnGetsNoLimit() {
+        for (int i = 1; i <= 200; i++) {
+            ActorGauge.Visit visit = begin();
+            now += i % 20 == 0 ? 100 * MILLI : 10_000;
+            if (i % 20 == 0) {
+                visit.ends(true, now);
+            }
+            visit.turnEnds(now);
+        }
+
+        assertThat(pace.use().slots()).isZero();
+        assertThat(gauge.room(now)).isGreaterThan(1_000);
+    }
+}
