@@ -4,6 +4,8 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.cli.text.TextTable;
 import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.diagnosis.Diagnoses;
+import io.swell.controller.diagnosis.Examination;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.hosts.HostChanges;
@@ -108,7 +110,13 @@ final class NodePlanning implements Bench {
         Autoscaler autoscaler = new Autoscaler(settings.controller(), () -> 0);
         ReplicaFleet fleet =
                 new ReplicaFleet(settings.controller(), Duration.ZERO, () -> "unused", new SplittableRandom(1), 0);
-        NodeScaler scaler = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, 0);
+        NodeScaler scaler = new NodeScaler(
+                settings.nodePools(),
+                autoscaler,
+                fleet,
+                specs,
+                new Diagnoses(new Examination(autoscaler, fleet, specs, 0)),
+                0);
         List<ObservedReplica> replicas = new ArrayList<>();
         for (DeploymentConfig config : settings.deployments()) {
             autoscaler.deploy(config.id(), config.autoscaling(), config.maxOngoingRequests(), 0);

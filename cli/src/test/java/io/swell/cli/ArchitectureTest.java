@@ -11,12 +11,22 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
+import io.swell.controller.account.LoadAccount;
+import io.swell.controller.bottleneck.BottleneckWatch;
+import io.swell.controller.bottleneck.Finding;
+import io.swell.controller.bottleneck.ProcessorUse;
+import io.swell.controller.cure.CureFinder;
 import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.diagnosis.Diagnoses;
+import io.swell.controller.diagnosis.Diagnosis;
+import io.swell.controller.diagnosis.Examination;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.nodes.NodePlanner;
 import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.planning.Removals;
+import io.swell.controller.slots.ServerNodes;
+import io.swell.controller.slots.Slowdown;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.testsupport.PurePackages;
 import java.util.HashMap;
@@ -46,6 +56,7 @@ class ArchitectureTest {
                 "io.swell.controller.crashes",
                 "io.swell.controller.cure",
                 "io.swell.controller.deploy.applied",
+                "io.swell.controller.diagnosis",
                 "io.swell.controller.fleet",
                 "io.swell.controller.load",
                 "io.swell.controller.bottleneck",
@@ -178,6 +189,32 @@ class ArchitectureTest {
                 .containsOnly("Turn");
         assertThat(callersOf(NodeScaler.class, "<init>", "plan")).containsOnly("Turn");
         assertThat(callersOf(NodePlanner.class, "<init>", "plan")).containsOnly("NodeScaler");
+    }
+
+    @Test
+    void noReaderOfTheDiagnosisAsksADetector() {
+        check(noClasses()
+                .that(JavaClass.Predicates.resideInAnyPackage(
+                        "io.swell.controller.status",
+                        "io.swell.controller.verdict",
+                        "io.swell.controller.nodes..",
+                        "io.swell.node..",
+                        "io.swell.cli.."))
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(
+                        Finding.class,
+                        Slowdown.class,
+                        ServerNodes.class,
+                        BottleneckWatch.class,
+                        CureFinder.class,
+                        Examination.class));
+        assertThat(callersOf(ProcessorUse.class, "isLimitedByHeap", "hasBusyHosts"))
+                .containsOnly("Cause", "Symptoms");
+        assertThat(callersOf(LoadAccount.class, "misses", "finding"))
+                .doesNotContain("DeploymentStatuses", "StatusBoard", "SlotText", "ServerAdvice", "NodeScaler");
+        assertThat(callersOf(Diagnosis.class, "<init>", "of")).containsOnly("Diagnosis", "Diagnoses");
+        assertThat(callersOf(Diagnoses.class, "<init>", "renew")).containsOnly("Turn");
     }
 
     /** A method reference counts as a call. */

@@ -229,8 +229,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
             readings.servers().forEach(use -> state.autoscaler().observeServer(use, nowMicros));
             readings.unexplained().forEach(found -> state.autoscaler().observeUnexplained(found, nowMicros));
             readings.pools()
-                    .forEach(
-                            pools -> state.nodes().cures().take(message.report().process(), pools, nowMicros));
+                    .forEach(pools -> state.turn().cures().take(message.report().process(), pools, nowMicros));
             readings.host().forEach(hostIntake::take);
             readings.canaries().forEach(operators::count);
         }

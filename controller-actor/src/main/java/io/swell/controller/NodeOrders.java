@@ -71,7 +71,7 @@ final class NodeOrders {
             log.warn(
                     "Cannot read the saved verdict, which is damaged or of a later version of Swell; counting begins again.");
         }
-        if (!saved.cures().map(scaler.cures()::restore).orElse(true)) {
+        if (!saved.cures().map(state.turn().cures()::restore).orElse(true)) {
             log.warn(
                     "Cannot read the saved advice, which is damaged or of a later version of Swell; it returns with the next peak.");
         }
@@ -120,7 +120,7 @@ final class NodeOrders {
     /** Saves start times, node-seconds, verdicts and cures for the next controller. */
     void save() {
         scaler.advice().verdicts().takeChanged().ifPresent(saved::saveVerdicts);
-        scaler.cures().takeChanged().ifPresent(saved::saveCures);
+        state.turn().cures().takeChanged().ifPresent(saved::saveCures);
         if (scaler.planner().hasPools()) {
             saved.saveNodePools(PoolMemory.write(scaler.planner().memory()));
         }

@@ -28,7 +28,7 @@ final class SlotAdviceLog {
         }
         dueMicros = nowMicros + INTERVAL_MICROS;
         for (DeploymentId deployment : CallUse.of(state.fleet().uses().values()).keySet()) {
-            String advice = logged.contains(deployment) ? "" : state.status().slotAdvice(deployment, nowMicros);
+            String advice = logged.contains(deployment) ? "" : state.status().slotAdvice(deployment);
             if (!advice.isEmpty()) {
                 logged.add(deployment);
                 log.warn(

@@ -2,7 +2,6 @@ package io.swell.controller.account;
 
 import io.swell.controller.bottleneck.BottleneckWatch;
 import io.swell.controller.bottleneck.Finding;
-import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.slots.AutoSlots;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.slots.Capacity;
@@ -17,18 +16,17 @@ import io.swell.controller.slots.Slowdown;
 import io.swell.controller.slots.Step;
 import io.swell.controller.throughput.KeptTotals;
 import io.swell.controller.throughput.Totals;
-import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The account of what fills one deployment, be it a service, a worker or a server. Policy, pools and status all read it. One thread only.
+ * The account of what fills one deployment, be it a service, a worker or a server. The policy reads it, and it is evidence for the diagnosis. One thread only.
  *
  * <pre>
  * how full is it?                 {@link #fullness}, from its {@link Capacity}
  * how long does a call take?      {@link UsualTime}
- * why is it slow, and what helps? {@link #slowdown}
+ * do more slots help?             {@link #slowdown}
  * which load is demand?           {@link #countedMicros}: neither a warm-up nor a stall
  * </pre>
  */
@@ -205,7 +203,7 @@ public final class LoadAccount {
                 : bottleneck.dueMicros(nowMicros);
     }
 
-    /** Why calls are slow now. */
+    /** What the calls themselves show. */
     public Slowdown slowdown() {
         Slowdown inReplicas = capacity.slowdown(replicas);
         if (stall.isOn()) {
@@ -220,18 +218,6 @@ public final class LoadAccount {
         return inReplicas == Slowdown.NONE && bottleneck.finding().isPresent()
                 ? Slowdown.SLOWER_DEPENDENCY
                 : inReplicas;
-    }
-
-    /** What its calls wait for, or would wait for under more load. */
-    public Part causeOfWaits(ProcessorUse use, double lateShare) {
-        if (use.isLimitedByHeap() || (lateShare > 0 && use.paused() > lateShare / 2)) {
-            return Part.HEAP;
-        }
-        if (capacity instanceof ServerNodes nodes
-                && nodes.summary().overloaded().isPresent()) {
-            return Part.BALANCER;
-        }
-        return slowdown() == Slowdown.CPU || use.isStarved() ? Part.CPU : capacity.causeOfWaits();
     }
 
     /** The part of an integral of the ongoing requests that is demand. */

@@ -26,6 +26,14 @@ public final class RecentMisses {
             boolean isLasting,
             Optional<Unexplained> latest) {
 
+        public long missed() {
+            return late + unexplained;
+        }
+
+        public double missedShare() {
+            return (double) missed() / (double) requests;
+        }
+
         public double lateShare() {
             return (double) late / (double) requests;
         }

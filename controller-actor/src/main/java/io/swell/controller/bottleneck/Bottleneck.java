@@ -1,7 +1,5 @@
 package io.swell.controller.bottleneck;
 
-import java.util.Optional;
-
 /** The kinds of bottleneck that keep a deployment's throughput from rising with more replicas. */
 public enum Bottleneck {
     /** The processors of its nodes. Replicas on other nodes help. */
@@ -13,17 +11,6 @@ public enum Bottleneck {
 
     Bottleneck(String code) {
         this.code = code;
-    }
-
-    /** Hosts measure used-up processors directly, so these need no finding. A full heap only looks like either kind. */
-    public static Optional<Bottleneck> of(Optional<Finding> finding, ProcessorUse use) {
-        if (use.isLimitedByHeap()) {
-            return Optional.empty();
-        }
-        if (use.isStarved()) {
-            return Optional.of(PROCESSORS);
-        }
-        return finding.map(found -> use.hasBusyHosts() ? PROCESSORS : BEHIND_HANDLER);
     }
 
     /** Its name in the status and in metrics. */

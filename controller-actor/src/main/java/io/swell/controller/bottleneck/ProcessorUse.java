@@ -94,7 +94,7 @@ public final class ProcessorUse {
     }
 
     /** Whether threads that Swell cannot assign, such as a handler's own pool, use up the hosts of most replicas. */
-    boolean hasBusyHosts() {
+    public boolean hasBusyHosts() {
         return onBusyHosts > 0 && 2 * onBusyHosts >= replicas;
     }
 

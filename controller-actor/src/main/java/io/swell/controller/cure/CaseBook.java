@@ -1,69 +1,70 @@
 package io.swell.controller.cure;
 
+import io.swell.controller.cure.Remedy.UnprovenPool;
 import io.swell.shared.load.Part;
-import io.swell.shared.protocol.hosts.HostUse;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
 /** What the pools and heaps of one deployment show: now, and at the last day's peak. */
 final class CaseBook {
 
+    /** What the next controller gets. */
+    record Saved(int connectionsOfNode, List<Peak> peaks) {}
+
     final RecentPools pools = new RecentPools();
+
     private final DayPeaks peaks = new DayPeaks();
-    private Optional<Diagnosis> present = Optional.empty();
+    private Optional<Peak> present = Optional.empty();
     private int connectionsOfNode;
 
-    /** @param mostPaused of its hosts */
-    void step(RecentPools.Counters counters, Situation situation, Optional<HostUse> mostPaused, long nowMillis) {
-        pools.step(counters);
+    void step(Situation now, long nowMillis) {
+        pools.step(now.counters());
         int reported = pools.connectionsOfNode();
         connectionsOfNode = reported > 0 ? reported : connectionsOfNode;
-        Optional<PoolCure> ofPools = pools.means().map(means -> new PoolCure(pools, means, situation));
+        Optional<PoolCure> ofPools = pools.means().map(means -> new PoolCure(pools, means, now, nowMillis));
         peaks.expire(
-                peak -> switch (peak.diagnosis().cause()) {
+                peak -> switch (peak.remedy().part()) {
                     case HEAP ->
-                        mostPaused
+                        now.mostPaused()
                                 .filter(host -> host.maxHeapMib() > 1.1 * peak.size())
                                 .isPresent();
-                    case DATABASE -> ofPools.filter(now -> now.refutes(peak)).isPresent();
+                    case DATABASE -> ofPools.filter(cure -> cure.refutes(peak)).isPresent();
                     default -> pools.isResized(peak.key(), peak.size());
                 },
                 nowMillis);
-        if (situation.cause() == Part.HEAP) {
-            present = mostPaused
-                    .filter(any -> situation.isLate())
-                    .flatMap(host -> HeapCure.find(host, situation.nodes()))
-                    .map(found -> keep(found, nowMillis));
+        if (now.limit() == Part.HEAP) {
+            present = HeapCure.find(now, nowMillis).map(this::keep);
         } else {
             present = ofPools.flatMap(PoolCure::find)
                     .filter(found -> !pools.isResized(found.key(), found.size()))
-                    .map(found -> keep(found, nowMillis))
-                    .filter(found -> found.cause() == Part.DATABASE
+                    .map(this::keep)
+                    .filter(found -> found.remedy().part() == Part.DATABASE
                             || ofPools.orElseThrow().hasWaiters());
         }
     }
 
-    /** Returns the diagnosis to show for the present waits: a size must suffice for the peak. */
-    private Diagnosis keep(Peak found, long nowMillis) {
+    /** Returns what to show for the present waits. An earlier peak may raise a size or withhold it, but never names their cause. */
+    private Peak keep(Peak found) {
         if (found.load() == 0) {
             // A leak that begins looks like a small pool.
-            boolean leaks = found.diagnosis().byNodes() == Diagnosis.Relief.UNLIKELY;
-            peaks.expire(peak -> leaks && peak.key().equals(found.key()), nowMillis);
-            return found.diagnosis();
+            peaks.expire(
+                    peak -> found.remedy() instanceof Remedy.Leak && peak.key().equals(found.key()), found.atMillis());
+            return found;
         }
-        Diagnosis highest = peaks.add(found, nowMillis).diagnosis();
-        return ofLastDay().contains(highest) ? highest : ofLastDay().get(0);
+        Peak highest = peaks.add(found);
+        if (peaks.isWithheld(highest) && found.remedy() instanceof Remedy.LargerPools larger) {
+            return found.withPassing(
+                    new UnprovenPool(larger.part(), found.key(), UnprovenPool.Doubt.DATABASE_WAS_FULL, larger.held()));
+        }
+        return highest.remedy().settings().isEmpty() ? found : highest;
     }
 
-    Optional<Diagnosis> present() {
+    Optional<Peak> present() {
         return present;
     }
 
-    List<Diagnosis> ofLastDay() {
-        return peaks.diagnoses();
+    List<Peak> ofLastDay() {
+        return peaks.highest().stream().filter(peak -> !peaks.isWithheld(peak)).toList();
     }
 
     /** It stays known while no node runs. */
@@ -71,15 +72,14 @@ final class CaseBook {
         return connectionsOfNode;
     }
 
-    void write(DataOutputStream out) throws IOException {
-        out.writeInt(connectionsOfNode);
-        peaks.write(out);
+    Saved saved() {
+        return new Saved(connectionsOfNode, peaks.highest());
     }
 
-    static CaseBook read(DataInputStream in) throws IOException {
+    static CaseBook of(Saved saved) {
         CaseBook book = new CaseBook();
-        book.connectionsOfNode = in.readInt();
-        book.peaks.read(in);
+        book.connectionsOfNode = saved.connectionsOfNode();
+        saved.peaks().forEach(book.peaks::add);
         return book;
     }
 }

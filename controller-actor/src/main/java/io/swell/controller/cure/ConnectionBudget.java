@@ -27,20 +27,7 @@ public record ConnectionBudget(int ofNode, OptionalInt limit) {
         return limitsNodes() ? Math.max(1, (int) (mostInRollout() / WITH_ROLLOUT)) : Integer.MAX_VALUE;
     }
 
-    long inRollout(int nodes) {
+    public long inRollout(int nodes) {
         return (long) Math.ceil(WITH_ROLLOUT * nodes) * ofNode;
-    }
-
-    String sentence(int maxReplicas) {
-        if (ofNode == 0) {
-            return limit.isEmpty()
-                    ? ""
-                    : "max-connections has no effect until a node reports a pool of HikariCP or R2DBC";
-        }
-        return limit.isEmpty()
-                ? "at max-replicas, %s would open %d database connections, and %d in a rollout; autoscaling.max-connections limits that"
-                        .formatted(nodes(maxReplicas), (long) maxReplicas * ofNode, inRollout(maxReplicas))
-                : "max-connections = %d allows %s with %d connections each, and a rollout then opens up to %d"
-                        .formatted(limit.getAsInt(), nodes(mostNodes()), ofNode, inRollout(mostNodes()));
     }
 }

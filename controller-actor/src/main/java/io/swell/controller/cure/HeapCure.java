@@ -1,10 +1,7 @@
 package io.swell.controller.cure;
 
 import static io.swell.controller.throughput.MeasuredText.nodes;
-import static io.swell.controller.throughput.MeasuredText.percent;
 
-import io.swell.controller.cure.Diagnosis.Relief;
-import io.swell.shared.load.Part;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.Map;
 import java.util.Optional;
@@ -27,26 +24,21 @@ final class HeapCure {
 
     private HeapCure() {}
 
-    static Optional<Peak> find(HostUse host, int nodes) {
-        if (host.collectedHeap() < FULL || host.paused() < NOTABLE_PAUSES) {
-            return Optional.empty();
-        }
+    static Optional<Peak> find(Situation now, long nowMillis) {
+        return now.mostPaused()
+                .filter(host -> now.isLate() && host.collectedHeap() >= FULL && host.paused() >= NOTABLE_PAUSES)
+                .map(host -> peak(host, now.nodes(), nowMillis));
+    }
+
+    private static Peak peak(HostUse host, int nodes, long nowMillis) {
         double liveMib = host.collectedHeap() * host.maxHeapMib();
-        String size = STEP_MIB * (int) Math.ceil(ROOM * liveMib / STEP_MIB) + "m";
-        String sentence =
-                ("live data filled %s of a heap of %d MiB, and the garbage collector stopped the JVM for %s of the time."
-                                + " With %s%s and a memory limit to match, %s would do. If that heap fills too, look for a leak in a heap dump")
-                        .formatted(
-                                percent(host.collectedHeap()),
-                                host.maxHeapMib(),
-                                percent(host.paused()),
-                                KEY,
-                                size,
-                                nodes(nodes));
-        return Optional.of(new Peak(
+        int heapMib = STEP_MIB * (int) Math.ceil(ROOM * liveMib / STEP_MIB);
+        return new Peak(
                 KEY,
                 host.maxHeapMib(),
                 liveMib,
-                new Diagnosis(Part.HEAP, Relief.UNLIKELY, Map.of(KEY, size), nodes, sentence)));
+                nowMillis,
+                new Remedy.LargerHeap(
+                        Map.of(KEY, heapMib + "m"), nodes, host.maxHeapMib(), host.collectedHeap(), host.paused()));
     }
 }

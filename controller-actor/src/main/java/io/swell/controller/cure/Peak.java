@@ -1,10 +1,22 @@
 package io.swell.controller.cure;
 
 /**
- * A diagnosis, and what it rests on.
+ * A remedy, and the measurement that it rests on. The components are saved by their names.
  *
  * @param key of the pool or heap
  * @param size that it had
- * @param load how much of it was needed; 0 if the diagnosis holds only for the present
+ * @param load how much of it was needed; 0 if the remedy holds only for the present
+ * @param atMillis since 1970
  */
-record Peak(String key, int size, double load, Diagnosis diagnosis) {}
+public record Peak(String key, int size, double load, long atMillis, Remedy remedy) {
+
+    /** Whether both say the same about the same pool or heap. */
+    public boolean isLike(Peak other) {
+        return key.equals(other.key) && remedy.part() == other.remedy.part();
+    }
+
+    /** The same pool with a remedy that holds only for the present. */
+    Peak withPassing(Remedy other) {
+        return new Peak(key, size, 0, atMillis, other);
+    }
+}

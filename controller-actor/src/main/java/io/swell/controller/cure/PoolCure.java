@@ -1,25 +1,24 @@
 package io.swell.controller.cure;
 
 import static io.swell.controller.throughput.MeasuredText.nodes;
-import static io.swell.controller.throughput.MeasuredText.number;
-import static io.swell.controller.throughput.MeasuredText.time;
 
-import io.swell.controller.cure.Diagnosis.Relief;
 import io.swell.controller.cure.HoldTimes.Comparison;
+import io.swell.controller.cure.Remedy.Burden;
+import io.swell.controller.cure.Remedy.UnprovenPool.Doubt;
+import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.load.Part;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Judges a pool for which requests wait, or nodes run. By Little's law, the load needs its rate times the time of a hold. That time can
  * be counted on only if it stayed flat while the pool filled. The reserve follows the square-root staffing rule.
  */
-record PoolCure(RecentPools recent, RecentPools.Means means, Situation situation) {
+record PoolCure(RecentPools recent, RecentPools.Means means, Situation situation, long nowMillis) {
 
     /** How full a pool or a CPU is planned to be. A fuller pool has waiters. */
     private static final double PLANNED_USE = 0.7;
@@ -32,14 +31,14 @@ record PoolCure(RecentPools recent, RecentPools.Means means, Situation situation
     /** Empty unless a pool is the limit. */
     Optional<Peak> find() {
         return means.pools().stream()
-                .filter(pool -> pool.part() == situation.cause())
+                .filter(pool -> pool.part() == situation.limit())
                 .max(Comparator.comparingDouble(pool -> (pool.busy() + pool.waiting()) / pool.total()))
                 .flatMap(this::judge);
     }
 
     /** Whether requests wait for a pool now. */
     boolean hasWaiters() {
-        return means.pools().stream().anyMatch(pool -> pool.part() == situation.cause() && isFull(pool));
+        return means.pools().stream().anyMatch(pool -> pool.part() == situation.limit() && isFull(pool));
     }
 
     /** Idle nodes report nothing, but their pools count too. */
@@ -50,7 +49,8 @@ record PoolCure(RecentPools recent, RecentPools.Means means, Situation situation
     private Optional<Peak> judge(PoolLoad pool) {
         boolean areConnections = pool.part() == Part.CONNECTIONS;
         if (areConnections && isFull(pool) && recent.leaks(pool)) {
-            return Optional.of(peak(pool, 0, leak(pool)));
+            return Optional.of(peak(
+                    pool, 0, new Remedy.Leak(Math.round(pool.busy() - pool.explained()), Math.round(pool.total()))));
         }
         boolean delays = isFull(pool) && situation.isLate();
         if (pool.hasUnexplainedUse() || !(delays || savedNodes(pool) > 0)) {
@@ -58,8 +58,10 @@ record PoolCure(RecentPools recent, RecentPools.Means means, Situation situation
         }
         Optional<Comparison> times = compare(pool);
         if (pool.setting().ofDatabase() && times.filter(Comparison::hasGrown).isPresent()) {
-            return times.map(
-                    grown -> peak(pool, pool.working() * grown.calmSeconds() / grown.seconds(), database(pool, grown)));
+            return times.map(grown -> peak(
+                    pool,
+                    pool.working() * grown.calmSeconds() / grown.seconds(),
+                    new Remedy.FullDatabase(Math.round(pool.working()), held(pool))));
         }
         List<PoolLoad> tooSmall = Stream.concat(
                         Stream.of(pool),
@@ -68,9 +70,17 @@ record PoolCure(RecentPools recent, RecentPools.Means means, Situation situation
                                         && need(other) > PLANNED_USE * other.size() * nodesAfter(pool)))
                 .toList();
         if (!tooSmall.stream().allMatch(this::isFlat)) {
-            return Optional.of(peak(pool, 0, unproven(pool, times))).filter(any -> delays);
+            return Optional.of(peak(
+                            pool,
+                            0,
+                            unproven(
+                                    pool,
+                                    times.filter(known -> !known.isFlat()).isPresent()
+                                            ? Doubt.CHANGED_HOLDS
+                                            : Doubt.NO_CALM_TIME)))
+                    .filter(any -> delays);
         }
-        return Optional.of(peak(pool, need(pool), larger(tooSmall, times.orElseThrow())))
+        return Optional.of(peak(pool, need(pool), larger(tooSmall)))
                 .filter(any -> sizeFor(pool, nodesAfter(pool)) > pool.size());
     }
 
@@ -90,8 +100,8 @@ record PoolCure(RecentPools recent, RecentPools.Means means, Situation situation
         return compare(pool).filter(Comparison::isFlat).isPresent();
     }
 
-    private static Peak peak(PoolLoad pool, double load, Diagnosis diagnosis) {
-        return new Peak(pool.key(), pool.size(), load, diagnosis);
+    private Peak peak(PoolLoad pool, double load, Remedy remedy) {
+        return new Peak(pool.key(), pool.size(), load, nowMillis, remedy);
     }
 
     private double need(PoolLoad pool) {
@@ -116,97 +126,48 @@ record PoolCure(RecentPools recent, RecentPools.Means means, Situation situation
     }
 
     /** @param pools the limit, and those that would be the next */
-    private Diagnosis larger(List<PoolLoad> pools, Comparison times) {
+    private Remedy larger(List<PoolLoad> pools) {
         PoolLoad pool = pools.get(0);
         int nodes = nodesAfter(pool);
         Map<String, String> settings = new LinkedHashMap<>();
         pools.forEach(each -> settings.put(each.key(), Integer.toString(sizeFor(each, nodes))));
-        int before = pool.size() * situation.nodes();
-        int after = sizeFor(pool, nodes) * nodes;
-        String cost = savedNodes(pool) > 0
-                ? "%d of %d nodes ran only for their %ss".formatted(savedNodes(pool), situation.nodes(), noun(pool))
-                : "they waited for %d %ss".formatted(before, noun(pool));
-        String sentence =
-                "at the last day's peak of %s %ss a second, %s. With %s, %s would do, with %s. A %s was held for %s, and for %s under low load%s"
-                        .formatted(
-                                number(means.perSecond()),
-                                situation.unit(),
-                                cost,
-                                settings.entrySet().stream()
-                                        .map(each -> each.getKey() + ": " + each.getValue())
-                                        .collect(Collectors.joining(" and ")),
-                                nodes(nodes),
-                                (after == before ? "the same %d %ss" : "%d %ss in all").formatted(after, noun(pool)),
-                                noun(pool),
-                                time(times.seconds()),
-                                time(times.calmSeconds()),
-                                holders(pool));
-        return new Diagnosis(pool.part(), Relief.LIKELY, settings, nodes, sentence + burden(pool, nodes));
+        Remedy.Totals totals = new Remedy.Totals(
+                situation.nodes(), savedNodes(pool), pool.size() * situation.nodes(), sizeFor(pool, nodes) * nodes);
+        return new Remedy.LargerPools(
+                pool.part(), settings, nodes, means.perSecond(), totals, held(pool), burden(pool, nodes));
     }
 
     /** Further nodes would open the larger pool too. */
-    private String burden(PoolLoad pool, int nodes) {
+    private Burden burden(PoolLoad pool, int nodes) {
         if (!pool.setting().ofDatabase()) {
-            return "";
+            return Burden.NONE;
         }
+        AutoscalingConfig scaling = situation.config().autoscaling();
         ConnectionBudget after = new ConnectionBudget(
                 recent.connectionsOfNode() - pool.size() + sizeFor(pool, nodes),
-                situation.config().more().maxConnections());
+                scaling.more().maxConnections());
         if (after.limitsNodes()) {
             return after.inRollout(nodes) > after.limit().getAsInt()
-                    ? ". That needs max-connections = " + after.inRollout(nodes) + ", with a rollout"
-                    : "";
+                    ? new Burden(after.inRollout(nodes), 0)
+                    : Burden.NONE;
         }
-        long most = situation.config().maxReplicas();
-        return most > nodes
-                ? ". At max-replicas, the database could get " + most * after.ofNode() + " connections"
-                : "";
+        return scaling.maxReplicas() > nodes
+                ? new Burden(0, (long) scaling.maxReplicas() * after.ofNode())
+                : Burden.NONE;
     }
 
-    private static Diagnosis database(PoolLoad pool, Comparison times) {
-        return Diagnosis.of(
-                Part.DATABASE,
-                Relief.UNLIKELY,
-                ("the database is probably the limit: with %d connections busy, each was held for %s instead of %s%s."
-                                + " More connections or nodes would then only wait there: look for a hot row, a slow query, or a slow call inside a transaction")
-                        .formatted(
-                                Math.round(pool.working()),
-                                time(times.seconds()),
-                                time(times.calmSeconds()),
-                                holders(pool)));
+    private Remedy unproven(PoolLoad pool, Doubt doubt) {
+        return new Remedy.UnprovenPool(pool.part(), pool.key(), doubt, held(pool));
     }
 
-    private static Diagnosis leak(PoolLoad pool) {
-        return Diagnosis.of(
-                Part.CONNECTIONS,
-                Relief.UNLIKELY,
-                ("%d of %d connections are in use and do not come back, which would fill any pool on any node:"
-                                + " look for queries that hang, and for a leak, as with HikariCP's leak-detection-threshold")
-                        .formatted(Math.round(pool.busy() - pool.explained()), Math.round(pool.total())));
-    }
-
-    private static Diagnosis unproven(PoolLoad pool, Optional<Comparison> times) {
-        String why = times.filter(known -> !known.isFlat())
-                .map(known -> "one is held for %s instead of %s%s"
-                        .formatted(time(known.seconds()), time(known.calmSeconds()), holders(pool)))
-                .orElse("Swell has not seen the same routes at half this load" + holders(pool));
-        return Diagnosis.of(
-                pool.part(),
-                Relief.UNPROVEN,
-                "it is not known whether more %ss would help, since %s. Check what they wait for before you raise %s or add nodes"
-                        .formatted(noun(pool), why, pool.key()));
-    }
-
-    private static String holders(PoolLoad pool) {
-        String named = pool.routes().stream()
-                .filter(holds -> holds.busy() >= pool.working() / 20)
-                .limit(NAMED_ROUTES)
-                .map(holds -> "%s (%s each)".formatted(holds.route(), time(holds.seconds())))
-                .collect(Collectors.joining(", "));
-        return named.isEmpty() ? "" : "; most were held by " + named;
-    }
-
-    private static String noun(PoolLoad pool) {
-        return pool.part() == Part.CONNECTIONS ? "connection" : "thread";
+    private Remedy.Held held(PoolLoad pool) {
+        Comparison times = compare(pool).orElse(new Comparison(0, 0));
+        return new Remedy.Held(
+                times.seconds(),
+                times.calmSeconds(),
+                pool.routes().stream()
+                        .filter(holds -> holds.busy() >= pool.working() / 20)
+                        .limit(NAMED_ROUTES)
+                        .toList());
     }
 }

@@ -23,9 +23,6 @@ final class RecentPools {
     /** A larger backlog has come at once, and is no lasting load. */
     private static final double MOST_OVERLOAD = 4;
 
-    /** The deployment's counters. */
-    record Counters(long atMicros, long ended, int ongoing, int queued) {}
-
     /**
      * The means of all steps.
      *
@@ -37,7 +34,7 @@ final class RecentPools {
 
     private record Latest(PoolReading reading, long atMicros) {}
 
-    private record Moment(Counters counters, double cpu, List<PoolLoad> pools) {}
+    private record Moment(RequestCounters counters, double cpu, List<PoolLoad> pools) {}
 
     private final Map<ProcessId, Latest> nodes = new HashMap<>();
     private final Deque<Moment> steps = new ArrayDeque<>();
@@ -47,7 +44,7 @@ final class RecentPools {
         nodes.put(node, new Latest(reading, nowMicros));
     }
 
-    void step(Counters now) {
+    void step(RequestCounters now) {
         nodes.values().removeIf(node -> now.atMicros() - node.atMicros() > GONE_MICROS);
         List<PoolReading> fresh = nodes.values().stream()
                 .filter(node -> now.atMicros() - node.atMicros() <= IDLE_MICROS)
@@ -79,8 +76,8 @@ final class RecentPools {
         if (steps.size() < STEPS) {
             return Optional.empty();
         }
-        Counters first = steps.getFirst().counters();
-        Counters last = steps.getLast().counters();
+        RequestCounters first = steps.getFirst().counters();
+        RequestCounters last = steps.getLast().counters();
         double seconds = (last.atMicros() - first.atMicros()) / 1e6;
         double ended = Math.max(1, last.ended() - first.ended());
         double overload = Math.max(0, Math.min(MOST_OVERLOAD, 1 + (last.ongoing() - first.ongoing()) / ended));

@@ -1,15 +1,28 @@
 package io.swell.controller.cure;
 
-import io.swell.shared.config.AutoscalingConfig;
+import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.load.Part;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.util.Optional;
 
 /**
  * A deployment at one instant.
  *
- * @param cause of its waits, by its account
+ * @param limit the part that its requests wait for, or would wait for under more load
  * @param nodes that run it
- * @param fewestNodes that would run it without any load. For a service or worker, those that run it now
  * @param isLate whether more requests were late than the goal allows, or there is no goal
- * @param unit {@code request} or {@code job}
+ * @param mostPaused of its hosts
  */
-record Situation(Part cause, int nodes, int fewestNodes, boolean isLate, String unit, AutoscalingConfig config) {}
+public record Situation(
+        DeploymentConfig config,
+        Part limit,
+        int nodes,
+        boolean isLate,
+        RequestCounters counters,
+        Optional<HostUse> mostPaused) {
+
+    /** That would run it without any load. For a service or worker, those that run it now. */
+    int fewestNodes() {
+        return config.isServer() ? Math.max(1, config.autoscaling().minReplicas()) : nodes;
+    }
+}

@@ -1,12 +1,10 @@
 package io.swell.controller.nodes;
 
-import io.swell.controller.bottleneck.Bottleneck;
-import io.swell.controller.bottleneck.BottleneckWatch;
 import io.swell.controller.cure.ConnectionBudget;
-import io.swell.controller.cure.CureFinder;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.decision.ReplicaNeed;
+import io.swell.controller.diagnosis.Diagnoses;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.ReplicaFleet;
@@ -31,8 +29,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -67,12 +63,13 @@ public final class NodeScaler {
     private final NodesForLoad nodesForLoad;
     private final ServingNodes servers;
     private final ServerAdvice advice;
-    private final CureFinder cures;
+    private final Diagnoses diagnoses;
 
     /** Limits on how many of the replicas that the load needs get nodes. The fleet then applies its limits on starts. */
     private final List<ToIntFunction<DeploymentId>> limitsOnNodes =
             List.of(this::usefulBeforeBottleneck, this::usefulAfterNodeStart);
 
+    private Map<DeploymentConfig, ConnectionBudget> budgets = Map.of();
     private long dueMicros;
     private long sampleMicros;
     private long hostNews;
@@ -87,6 +84,7 @@ public final class NodeScaler {
             Autoscaler autoscaler,
             ReplicaFleet fleet,
             DeployedSpecs specs,
+            Diagnoses diagnoses,
             long nowMicros) {
         this.planner = new NodePlanner(pools);
         this.autoscaler = autoscaler;
@@ -98,8 +96,8 @@ public final class NodeScaler {
         this.sampleMicros = nowMicros;
         this.nodesForLoad = new NodesForLoad(autoscaler, specs, planner, nowMicros);
         this.servers = new ServingNodes(autoscaler, fleet, specs, planner);
-        this.cures = new CureFinder(autoscaler, fleet, specs);
-        this.advice = new ServerAdvice(autoscaler, fleet, planner, cures, this::usefulBeforeBottleneck);
+        this.diagnoses = diagnoses;
+        this.advice = new ServerAdvice(autoscaler, fleet, planner, diagnoses);
         fleet.setReservations(reservations::forTarget);
         fleet.setCalls(id -> {
             DeploymentLoad load = autoscaler.load().find(id);
@@ -114,8 +112,13 @@ public final class NodeScaler {
         return advice;
     }
 
-    public CureFinder cures() {
-        return cures;
+    public Diagnoses diagnoses() {
+        return diagnoses;
+    }
+
+    /** Sets the deployments whose nodes {@code max-connections} limits. */
+    public void limitByConnections(Map<DeploymentConfig, ConnectionBudget> limited) {
+        budgets = limited;
     }
 
     public NodePlanner planner() {
@@ -170,8 +173,8 @@ public final class NodeScaler {
         servers.update(nowMicros);
         planner.onlyRecommendFor(servers.recommending());
         planner.observeUndeclared(autoscaler.undeclaredServers().byNode(nowMicros));
-        cures.update(nowMicros);
-        planner.limitByConnections(cures.budgets(), nowMicros);
+
+        planner.limitByConnections(budgets, nowMicros);
         advice.update(servers.all(), nowMicros);
         fleet.forgoUnneeded(id -> need(id, List.of(this::usefulBeforeBottleneck)));
         if (!planner.hasPools() || (nowMicros < nextPlanMicros() && hostNews == fleet.hostNews())) {
@@ -255,12 +258,7 @@ public final class NodeScaler {
 
     /** A bottleneck behind the handler needs no room beyond the replicas that fill it. */
     private int usefulBeforeBottleneck(DeploymentId id) {
-        BottleneckWatch watch = autoscaler.of(id).bottleneck();
-        OptionalInt useful = watch.usefulReplicas(autoscaler.of(id).slots().reach());
-        boolean isLimit = useful.isPresent()
-                && !autoscaler.of(id).account().slowdown().nodesHelp()
-                && Bottleneck.of(watch.finding(), fleet.processors(id)).equals(Optional.of(Bottleneck.BEHIND_HANDLER));
-        return isLimit ? useful.getAsInt() : Integer.MAX_VALUE;
+        return diagnoses.usefulReplicas(id).orElse(Integer.MAX_VALUE);
     }
 
     /** A backlog that will be gone before a node has started needs none. */
@@ -311,7 +309,7 @@ public final class NodeScaler {
                 && !autoscaler.of(servers.all().get(0).id()).isFrozen();
         int most = isAlone
                 ? Math.max(1, advised)
-                : cures.budgets().values().stream()
+                : budgets.values().stream()
                         .mapToInt(ConnectionBudget::mostNodes)
                         .min()
                         .orElse(Integer.MAX_VALUE);

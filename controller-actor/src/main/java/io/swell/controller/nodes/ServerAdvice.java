@@ -1,31 +1,29 @@
 package io.swell.controller.nodes;
 
-import io.swell.controller.account.LoadAccount;
-import io.swell.controller.cure.CureFinder;
-import io.swell.controller.cure.Diagnosis;
+import io.swell.controller.cure.Relief;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
+import io.swell.controller.diagnosis.Cause;
+import io.swell.controller.diagnosis.Diagnoses;
+import io.swell.controller.diagnosis.Diagnosis;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.Reporters;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.Times;
-import io.swell.controller.slots.ServerNodes;
+import io.swell.controller.slots.Capacity;
 import io.swell.controller.verdict.PoolTerms;
 import io.swell.controller.verdict.ServerSample;
 import io.swell.controller.verdict.ServerSample.Condition;
 import io.swell.controller.verdict.VerdictContext;
 import io.swell.controller.verdict.Verdicts;
 import io.swell.shared.config.DeploymentConfig;
-import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.EarlyRequests;
-import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ServerStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /** Says how many nodes Swell would run for the servers that something else sizes, and gives their {@link Verdicts} a sample each second. */
@@ -37,21 +35,13 @@ public final class ServerAdvice {
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
     private final NodePlanner planner;
-    private final CureFinder cures;
-    private final ToIntFunction<DeploymentId> usefulNodes;
+    private final Diagnoses diagnoses;
     private final Verdicts verdicts = new Verdicts();
-    private List<ServerNodes> measured = List.of();
+    private List<Capacity> measured = List.of();
     private long dueMicros = Long.MIN_VALUE;
 
-    /** @param usefulNodes that fill a bottleneck which more nodes have failed to widen */
-    ServerAdvice(
-            Autoscaler autoscaler,
-            ReplicaFleet fleet,
-            NodePlanner planner,
-            CureFinder cures,
-            ToIntFunction<DeploymentId> usefulNodes) {
-        this.cures = cures;
-        this.usefulNodes = usefulNodes;
+    ServerAdvice(Autoscaler autoscaler, ReplicaFleet fleet, NodePlanner planner, Diagnoses diagnoses) {
+        this.diagnoses = diagnoses;
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.planner = planner;
@@ -68,8 +58,6 @@ public final class ServerAdvice {
         dueMicros = nowMicros + INTERVAL_MICROS;
         measured = servers.stream()
                 .map(server -> autoscaler.of(server.id()).slots())
-                .filter(ServerNodes.class::isInstance)
-                .map(ServerNodes.class::cast)
                 .toList();
         verdicts.retain(servers.stream().map(DeploymentConfig::id).toList());
         fleet.setAdvised(
@@ -90,7 +78,7 @@ public final class ServerAdvice {
     }
 
     private EarlyRequests takeEarly(DeploymentConfig server) {
-        return autoscaler.of(server.id()).slots() instanceof ServerNodes nodes ? nodes.takeEarly() : EarlyRequests.NONE;
+        return autoscaler.of(server.id()).slots().takeEarly();
     }
 
     /** By address, how full the nodes of all servers are. */
@@ -117,7 +105,9 @@ public final class ServerAdvice {
                                 config.autoscaling().sloWait().isPresent(),
                                 config.autoscaling().slo().violations(),
                                 advises(config),
-                                cures.of(config, Optional.empty())),
+                                diagnoses.of(config.id()).advice().stream()
+                                        .map(Diagnosis.Advice::remedy)
+                                        .toList()),
                         withTimeline)));
     }
 
@@ -133,8 +123,11 @@ public final class ServerAdvice {
 
     /** The number for an HPA. */
     int wanted(DeploymentConfig server) {
-        int useful = Math.max(nodes(server), usefulNodes.applyAsInt(server.id()));
-        return Math.min(cures.budget(server).mostNodes(), terms(server).nodesFor(Math.min(useful, decided(server))));
+        Diagnosis diagnosis = diagnoses.of(server.id());
+        int useful = Math.max(nodes(server), diagnosis.usefulReplicas().orElse(Integer.MAX_VALUE));
+        return Math.min(
+                diagnosis.evidence().findings().connections().mostNodes(),
+                terms(server).nodesFor(Math.min(useful, decided(server))));
     }
 
     /** The number of the latest decision, before a pool's terms and a bottleneck. */
@@ -181,14 +174,9 @@ public final class ServerAdvice {
     }
 
     private Condition condition(DeploymentConfig server, DeploymentScaler scaler) {
-        LoadAccount account = scaler.account();
-        Optional<Diagnosis> incurable =
-                cures.present(server).filter(found -> found.byNodes() != Diagnosis.Relief.LIKELY);
-        if (account.isStalled()) {
-            return Condition.STALLED;
-        }
-        if (incurable.isPresent()) {
-            return incurable.get().cause() == Part.BALANCER ? Condition.UNEVEN : Condition.STALLED;
+        Diagnosis diagnosis = diagnoses.of(server.id());
+        if (diagnosis.byNodes() != Relief.LIKELY) {
+            return diagnosis.cause() == Cause.UNEVEN ? Condition.UNEVEN : Condition.STALLED;
         }
         Reporters reporters = autoscaler.load().reporters();
         return scaler.isFrozen() || reporters.fresh() < reporters.known() ? Condition.INCOMPLETE : Condition.SOUND;

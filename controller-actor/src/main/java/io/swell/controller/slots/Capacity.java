@@ -1,7 +1,9 @@
 package io.swell.controller.slots;
 
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.EarlyRequests;
 import io.swell.shared.load.Part;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +47,7 @@ public sealed interface Capacity permits FixedSlots, AutoSlots, ServerNodes {
     /**
      * Learns from about a second.
      *
-     * @param cause the deployment's diagnosis
+     * @param cause by the deployment's account
      * @param mayTry false while the concurrency is limited or tested in another way
      */
     default void watch(Step step, Slowdown cause, boolean mayTry) {}
@@ -66,6 +68,16 @@ public sealed interface Capacity permits FixedSlots, AutoSlots, ServerNodes {
     /** A node that has answered nothing for a while, if each replica reports by itself. */
     default Optional<ProcessId> stalledNode() {
         return Optional.empty();
+    }
+
+    /** By address, how full each node has lately been, if each replica reports by itself. */
+    default Map<String, Double> utilizations() {
+        return Map.of();
+    }
+
+    /** The requests from before their first report, which nodes have named since the last call. */
+    default EarlyRequests takeEarly() {
+        return EarlyRequests.NONE;
     }
 
     /** What its queued calls wait for in the end. */

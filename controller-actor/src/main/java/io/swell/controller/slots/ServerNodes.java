@@ -144,7 +144,7 @@ public final class ServerNodes implements Capacity {
         hasNews = true;
     }
 
-    /** Those that nodes have reported since the last call. */
+    @Override
     public EarlyRequests takeEarly() {
         EarlyRequests taken = early;
         early = EarlyRequests.NONE;
@@ -161,7 +161,7 @@ public final class ServerNodes implements Capacity {
                 .orElse(summary().limit());
     }
 
-    /** By address, how full each node has lately been. */
+    @Override
     public Map<String, Double> utilizations() {
         Map<String, Double> byAddress = new HashMap<>();
         nodes.forEach((process, node) -> byAddress.merge(process.address(), Math.min(1, node.utilization), Math::max));

@@ -2,15 +2,14 @@ package io.swell.controller.status;
 
 import static io.swell.controller.throughput.MeasuredText.number;
 
-import io.swell.controller.bottleneck.Bottleneck;
-import io.swell.controller.bottleneck.Finding;
 import io.swell.controller.bottleneck.ProcessorUse;
-import io.swell.controller.slots.Slowdown;
+import io.swell.controller.diagnosis.Diagnosis;
+import io.swell.controller.diagnosis.Symptoms;
+import io.swell.controller.throughput.Window;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
-import java.util.Optional;
 
 /** Describes a bottleneck for operators, with the numbers that show it. */
 final class BottleneckText {
@@ -25,35 +24,57 @@ final class BottleneckText {
 
     private BottleneckText() {}
 
-    /** @param unit {@code request} or {@code job} */
-    static String of(
-            Bottleneck bottleneck, Slowdown slowdown, Optional<Finding> finding, ProcessorUse use, String unit) {
-        String cause =
-                switch (bottleneck) {
-                    case PROCESSORS -> processors(use, unit);
-                    case BEHIND_HANDLER -> slowdown.words() + (slowdown.nodesHelp() ? "" : ", so " + slowdown.advice());
-                };
-        return finding.map(found -> numbers(found, unit) + "; ").orElse("") + cause;
+    /**
+     * Empty without a bottleneck.
+     *
+     * @param unit {@code request} or {@code job}
+     */
+    static String of(Diagnosis diagnosis, String unit) {
+        String numbers = diagnosis
+                .evidence()
+                .plateau()
+                .map(found -> numbers(found, unit) + "; ")
+                .orElse("");
+        return diagnosis.bottleneck().isEmpty() ? "" : numbers + cause(diagnosis, unit);
     }
 
-    private static String numbers(Finding finding, String unit) {
-        String before = number(finding.fewer().rate());
-        String after = number(finding.more().rate()) + "/s";
-        String answers = Math.abs(finding.gain() - 1) < SAME
+    private static String cause(Diagnosis diagnosis, String unit) {
+        boolean isServer = diagnosis.evidence().config().isServer();
+        String hopeless = ", so more " + (isServer ? "nodes" : "replicas") + " do not help";
+        String behind =
+                "the limit is behind the " + (isServer ? "application" : "handler") + ", such as a database or a lock";
+        return switch (diagnosis.cause()) {
+            case CPU -> processors(diagnosis.evidence().hosts(), isServer, unit);
+            case STALLED -> "none succeeds" + hopeless;
+            case NO_CONNECTIONS, LEAK, DATABASE, BEHIND_HANDLER -> behind + hopeless;
+            case PILE_UP -> DelayText.PILE_UP;
+            case WARMING -> "new " + (isServer ? "nodes" : "replicas") + " warm up";
+            case FULL_IN_JVM -> "they wait for each other inside their JVM";
+            case HEAP, UNEVEN, SLOW_REQUESTS, QUEUED ->
+                "they have become heavier, or something behind the " + (isServer ? "application" : "handler")
+                        + " is slower or full";
+        };
+    }
+
+    private static String numbers(Symptoms.Plateau plateau, String unit) {
+        Window fewer = plateau.fewer();
+        Window more = plateau.more();
+        double gain = more.rate() / fewer.rate();
+        String after = number(more.rate()) + "/s";
+        String answers = Math.abs(gain - 1) < SAME
                 ? "stayed at " + after
-                : (finding.gain() < 1 ? "fell from " : "rose only from ") + before + " to " + after;
-        return "from " + number(finding.fewer().atOnce()) + " to "
-                + number(finding.more().atOnce()) + " concurrent " + unit + "s, throughput " + answers + " and took "
-                + number(finding.slowdown()) + " times as long";
+                : (gain < 1 ? "fell from " : "rose only from ") + number(fewer.rate()) + " to " + after;
+        return "from " + number(fewer.atOnce()) + " to " + number(more.atOnce()) + " concurrent " + unit
+                + "s, throughput " + answers + " and took " + number(more.work() / fewer.work()) + " times as long";
     }
 
-    private static String processors(ProcessorUse use, String unit) {
+    private static String processors(ProcessorUse use, boolean isServer, String unit) {
         List<HostUse> hosts = use.usedUp();
         double used = hosts.stream().mapToDouble(HostUse::cpu).sum();
         double all = hosts.stream().mapToDouble(HostUse::processors).sum();
         return "the CPU of " + (hosts.size() > 1 ? hosts.size() + " nodes" : "its node") + " is saturated"
                 + (hosts.isEmpty() ? "" : " (Swell gets " + number(used) + " of " + number(all) + " cores)")
-                + ", so " + Slowdown.CPU.advice()
+                + (isServer ? ", so more nodes help" : ", so more replicas help only on other nodes")
                 + (use.slotLimit() == 0
                         ? ""
                         : "; at most " + use.slotLimit() + " " + unit + "s run concurrently, to protect "

@@ -1,13 +1,14 @@
 package io.swell.controller.status;
 
-import io.swell.controller.account.LoadAccount;
 import io.swell.controller.bottleneck.Bottleneck;
-import io.swell.controller.bottleneck.ProcessorUse;
-import io.swell.controller.cure.CureFinder;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.decision.ScalingOrder;
+import io.swell.controller.diagnosis.Cause;
+import io.swell.controller.diagnosis.Diagnoses;
+import io.swell.controller.diagnosis.Diagnosis;
+import io.swell.controller.diagnosis.Symptoms;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.FleetView;
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
@@ -15,17 +16,15 @@ import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.nodes.ServerAdvice;
-import io.swell.controller.slots.ServerNodes;
 import io.swell.controller.status.DecisionText.Subject;
 import io.swell.controller.throughput.Window;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
-import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.ClusterStatus.Explanation;
-import io.swell.shared.protocol.ClusterStatus.Lateness;
 import io.swell.shared.protocol.ClusterStatus.OrderStatus;
 import io.swell.shared.protocol.ClusterStatus.Performance;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
@@ -50,7 +49,7 @@ final class DeploymentStatuses {
     private final ReplicaFleet fleet;
     private final DeployedSpecs specs;
     private final ServerAdvice advice;
-    private final CureFinder cures;
+    private final Diagnoses diagnoses;
     private final long wallOffsetMicros;
 
     /** @param wallOffsetMicros wall time less monotonic time */
@@ -66,7 +65,7 @@ final class DeploymentStatuses {
         this.fleet = fleet;
         this.specs = specs;
         this.advice = nodes.advice();
-        this.cures = nodes.cures();
+        this.diagnoses = nodes.diagnoses();
         this.wallOffsetMicros = wallOffsetMicros;
     }
 
@@ -81,24 +80,14 @@ final class DeploymentStatuses {
         String nothingWorks = load.failuresInARow() < FAILURES_OF_NOTE
                 ? ""
                 : "none of the last " + load.failuresInARow() + " " + unit + "s succeeded";
-        Optional<LatenessText> late = lateness(config, scaler.account(), nowMicros);
-        Optional<Lateness> lateness =
-                late.map(text -> text.status(config.autoscaling().slo().violations(), unit));
-        String stuck = Optional.of(SlowdownText.of(scaler.account()))
-                .filter(text -> !text.isEmpty())
-                .or(() -> late.map(text -> longWait(config, text, nowMicros)).filter(text -> !text.isEmpty()))
-                .or(() -> lateness.filter(Lateness::missesGoal).map(Lateness::sentence))
-                .orElse("");
+        Diagnosis diagnosis = diagnoses.of(config.id());
         Decision latest = autoscaler.explain(config.id(), nowMicros);
-        String doubt = isDatabaseFull(config)
+        String doubt = diagnosis.cause() == Cause.DATABASE
                         && server.filter(it -> it.wanted() > it.nodes()).isPresent()
                 ? "further nodes would only test whether the database is the limit"
                 : "";
         Explanation why = withAdvisedNumber(
                 DecisionText.present(latest, subject(config), FleetView.joined(doubt, view.limit())), config, server);
-        Optional<Performance> performance = performance(config, scaler.account(), nowMicros);
-        Optional<Part> cause =
-                stuck.isEmpty() ? causeOfBottleneck(performance) : Optional.of(causeOfDelays(scaler.account(), late));
         Availability health = trouble.isEmpty() ? availability(view) : Availability.UNHEALTHY;
         return new DeploymentStatus(
                 config.id(),
@@ -115,39 +104,36 @@ final class DeploymentStatuses {
                 isTakingOver()
                         ? TAKING_OVER
                         : FleetView.joined(
-                                trouble, scaler.queue().trouble(), nothingWorks, stuck, view.detail(), scaler.breach()),
+                                trouble,
+                                scaler.queue().trouble(),
+                                nothingWorks,
+                                DelayText.of(diagnosis, unit),
+                                view.detail(),
+                                scaler.breach()),
                 config.autoscaling().policy(),
                 order(scaler.order(nowMicros)),
                 why.sentence(),
                 newest(decisions, scaler.history(), subject(config)),
                 view.health() == DeploymentHealth.DEGRADED
                         || !nothingWorks.isEmpty()
-                        || !stuck.isEmpty()
+                        || diagnosis.isDelayed()
                         || !scaler.queue().trouble().isEmpty(),
                 specs.applied(config.id()),
                 Optional.of(why),
                 scaler.queue().deadJobs().orElse(0),
-                performance,
+                performance(diagnosis),
                 config.autoscaling().minReplicas() == config.autoscaling().maxReplicas(),
                 fleet.warming(config.id()),
                 ClusterStatus.MoreStatus.NONE
                         .withServer(server)
-                        .withLateness(lateness)
-                        .withRemedies(cures.status(config, cause))
+                        .withLateness(LatenessText.of(diagnosis, unit))
+                        .withRemedies(cures(diagnosis).status())
                         .withOldestJobSeconds(scaler.queue().oldestJobSeconds()));
     }
 
-    private static Optional<Part> causeOfBottleneck(Optional<Performance> performance) {
-        return performance
-                .map(Performance::bottleneck)
-                .filter(code -> !code.isEmpty())
-                .map(code -> code.equals(Bottleneck.PROCESSORS.code()) ? Part.CPU : Part.UNKNOWN);
-    }
-
-    private static Part causeOfDelays(LoadAccount account, Optional<LatenessText> late) {
-        return late.filter(any -> SlowdownText.of(account).isEmpty())
-                .map(LatenessText::mainCause)
-                .orElseGet(account.capacity()::awaited);
+    private CureText cures(Diagnosis diagnosis) {
+        DeploymentScaler scaler = autoscaler.of(diagnosis.evidence().config().id());
+        return new CureText(diagnosis, scaler.queue().worker().jobOr("request"), scaler.target());
     }
 
     /** A reason names the number that an HPA gets. */
@@ -155,7 +141,7 @@ final class DeploymentStatuses {
         if (server.isEmpty() || !server.get().advises() || server.get().wanted() == advice.decided(config)) {
             return why;
         }
-        String since = (autoscaler.of(config.id()).account().slowdown().nodesHelp()
+        String since = (diagnoses.of(config.id()).usefulReplicas().isEmpty()
                         ? "by the bounds and the spare nodes of its pool"
                         : "more nodes did not raise the throughput")
                 + "; ";
@@ -175,88 +161,69 @@ final class DeploymentStatuses {
         return advice.advises(config) ? Subject.ADVISED_NODES : Subject.NODES;
     }
 
-    /** Empty where no wait is measured: without a goal or requests, and for a scale target. */
-    private Optional<LatenessText> lateness(DeploymentConfig config, LoadAccount account, long nowMicros) {
-        return config.autoscaling().sloWait().filter(goal -> config.hosted()).flatMap(goal -> account.misses()
-                .counts(nowMicros)
-                .map(counts -> new LatenessText(
-                        counts,
-                        isDatabaseFull(config)
-                                ? Part.DATABASE
-                                : LatenessText.cause(account, fleet.processors(config.id()), counts),
-                        goal)));
-    }
-
-    private boolean isDatabaseFull(DeploymentConfig config) {
-        return cures.present(config)
-                .filter(found -> found.cause() == Part.DATABASE)
-                .isPresent();
-    }
-
-    /** What a server's requests wait for, if that takes long. A request counts as late only when it ends. */
-    private String longWait(DeploymentConfig config, LatenessText late, long nowMicros) {
-        return config.isServer() && autoscaler.load().load(config.id()).queued() > 0
-                ? autoscaler
-                        .of(config.id())
-                        .bottleneck()
-                        .recent(nowMicros)
-                        .map(recent -> ServerText.longWait(late.cause(), recent, late.goal()))
-                        .orElse("")
-                : "";
-    }
-
-    private Optional<Performance> performance(DeploymentConfig config, LoadAccount account, long nowMicros) {
-        if (config.isServer() && account.silence().isLastingStall()) {
+    private Optional<Performance> performance(Diagnosis diagnosis) {
+        Symptoms seen = diagnosis.evidence();
+        DeploymentConfig config = seen.config();
+        if (config.isServer() && seen.waits().silentSeconds() > 0) {
             return Optional.empty(); // the last answers say nothing about the present
         }
-        return account.bottleneck().recent(nowMicros).map(recent -> {
-            ProcessorUse use = fleet.processors(config.id());
-            String unit = autoscaler.of(config.id()).queue().worker().jobOr("request");
-            Optional<Bottleneck> bottleneck = Bottleneck.of(account.finding(), use);
-            return new Performance(
-                    recent.rate(),
-                    recent.atOnce(),
-                    recent.perRequest(recent.waitedSeconds()),
-                    recent.perRequest(recent.workedSeconds()),
-                    bottleneck.map(Bottleneck::code).orElse(""),
-                    bottleneck
-                            .map(found -> BottleneckText.of(found, account.slowdown(), account.finding(), use, unit))
-                            .map(text -> config.isServer() ? ServerText.inNodes(text) : text)
-                            .orElse(""),
-                    config.isServer()
-                            ? ""
-                            : BottleneckText.cpuAdvice(
-                                    use, config.resources().amounts().getOrDefault("cpu", 0.0)),
-                    Optional.of(sizing(config, recent, use)));
-        });
+        return seen.recent()
+                .map(recent -> new Performance(
+                        recent.rate(),
+                        recent.atOnce(),
+                        recent.perRequest(recent.waitedSeconds()),
+                        recent.perRequest(recent.workedSeconds()),
+                        diagnosis.bottleneck().map(Bottleneck::code).orElse(""),
+                        BottleneckText.of(
+                                diagnosis,
+                                autoscaler.of(config.id()).queue().worker().jobOr("request")),
+                        config.isServer()
+                                ? ""
+                                : BottleneckText.cpuAdvice(
+                                        seen.hosts(),
+                                        config.resources().amounts().getOrDefault("cpu", 0.0)),
+                        Optional.of(sizing(diagnosis, recent))));
     }
 
-    private ClusterStatus.ReplicaSizing sizing(DeploymentConfig config, Window recent, ProcessorUse use) {
-        DeploymentScaler scaler = autoscaler.of(config.id());
-        if (scaler.slots() instanceof ServerNodes server) {
-            return ServerText.of(server, use, cures.present(config));
+    private ClusterStatus.ReplicaSizing sizing(Diagnosis diagnosis, Window recent) {
+        Symptoms seen = diagnosis.evidence();
+        DeploymentId id = seen.config().id();
+        DeploymentScaler scaler = autoscaler.of(id);
+        int slots = scaler.slots().present();
+        double cpu = scaler.slots().use().cpu();
+        Optional<Diagnosis.Advice> specific = diagnosis.specificAdvice();
+        if (seen.server().isPresent()) {
+            Symptoms.NodeSize size = seen.server().get().size();
+            return new ClusterStatus.ReplicaSizing(
+                    slots,
+                    cpu,
+                    ServerText.reason(diagnosis, size),
+                    specific.map(cures(diagnosis)::sentence).orElseGet(() -> ServerText.slowStart(size)));
         }
-        SlotText text = new SlotText(config, scaler.account(), scaler.queue().worker());
-        boolean isBehindHandler =
-                Bottleneck.of(scaler.bottleneck().finding(), use).equals(Optional.of(Bottleneck.BEHIND_HANDLER));
+        SlotText text =
+                new SlotText(seen.config(), scaler.account(), scaler.queue().worker());
+        boolean isBehindHandler = diagnosis.bottleneck().equals(Optional.of(Bottleneck.BEHIND_HANDLER));
         return new ClusterStatus.ReplicaSizing(
-                scaler.slots().present(),
-                scaler.slots().use().cpu(),
+                slots,
+                cpu,
                 text.reason(),
-                isBehindHandler || cures.present(config).isPresent()
+                isBehindHandler || specific.isPresent()
                         ? ""
                         : text.advice(
-                                recent, fleet.running(config.id()), scaler.target(), use.offeredCpu(), use.hosts()));
+                                recent,
+                                fleet.running(id),
+                                scaler.target(),
+                                seen.hosts().offeredCpu(),
+                                seen.hosts().hosts()));
     }
 
     /** What its fixed {@code max-ongoing-requests} costs; empty if that fits. */
-    String slotAdvice(DeploymentConfig config, long nowMicros) {
-        return autoscaler
-                .of(config.id())
-                .bottleneck()
-                .recent(nowMicros)
-                .map(recent ->
-                        sizing(config, recent, fleet.processors(config.id())).advice())
+    String slotAdvice(DeploymentId deployment) {
+        Diagnosis diagnosis = diagnoses.of(deployment);
+        return diagnosis
+                .evidence()
+                .recent()
+                .map(recent -> sizing(diagnosis, recent).advice())
                 .orElse("");
     }
 

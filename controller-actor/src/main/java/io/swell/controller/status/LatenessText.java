@@ -3,65 +3,45 @@ package io.swell.controller.status;
 import static io.swell.controller.throughput.MeasuredText.percent;
 import static io.swell.controller.throughput.MeasuredText.time;
 
-import io.swell.controller.account.LoadAccount;
 import io.swell.controller.account.RecentMisses.Counts;
-import io.swell.controller.bottleneck.ProcessorUse;
+import io.swell.controller.diagnosis.Diagnosis;
 import io.swell.shared.input.DurationText;
-import io.swell.shared.load.Part;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ClusterStatus.Lateness;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Tells operators how many requests miss the goal, and why. */
-record LatenessText(Counts counts, Part cause, Duration goal) {
+final class LatenessText {
 
-    /** Within 20 s, a smaller share or number may be chance, even if the goal allows fewer. */
-    private static final double NOTABLE_SHARE = 0.05;
-
-    private static final int NOTABLE_REQUESTS = 5;
-
-    /** The innermost cause of the known waits. */
-    static Part cause(LoadAccount account, ProcessorUse use, Counts counts) {
-        Part full = account.causeOfWaits(use, counts.lateShare());
-        // Measured slots stay fitted to a pool after the calls have begun to wait for something else.
-        boolean isFormerPool = full == Part.CONNECTIONS
-                && account.config().isMeasured()
-                && account.capacity().awaited() != full;
-        return (full == Part.THREADS || full == Part.LIMIT || full == Part.QUEUE || isFormerPool)
-                        && counts.areSlowOnesInTheWay()
-                ? Part.UNKNOWN
-                : full;
-    }
+    private LatenessText() {}
 
     /**
-     * @param allowed share of the requests that may be late
+     * Empty where no wait is measured.
+     *
      * @param unit {@code request} or {@code job}
      */
-    Lateness status(double allowed, String unit) {
+    static Optional<Lateness> of(Diagnosis diagnosis, String unit) {
+        return diagnosis.evidence().misses().map(counts -> of(counts, diagnosis, unit));
+    }
+
+    private static Lateness of(Counts counts, Diagnosis diagnosis, String unit) {
+        Duration goal = diagnosis.evidence().config().autoscaling().sloWait().orElseThrow();
         double late = counts.lateShare();
         double unexplained = (double) counts.unexplained() / (double) counts.requests();
-        long missed = counts.late() + counts.unexplained();
         String ofLate = late == 0
                 ? "no " + unit + " is late"
                 : percent(late) + " of the " + unit + "s are late: they wait over " + DurationText.of(goal) + " for "
-                        + cause.awaited();
-
+                        + diagnosis.awaited().awaited();
         return new Lateness(
                 counts.requests(),
                 late,
                 unexplained,
-                missed == 0 ? "" : mainCause().code(),
-                counts.isLasting()
-                        && missed >= NOTABLE_REQUESTS
-                        && late + unexplained > Math.max(NOTABLE_SHARE, allowed),
+                counts.missed() == 0 ? "" : diagnosis.part().code(),
+                diagnosis.evidence().missesGoal(),
                 counts.latest()
                         .map(found -> (late == 0 ? "" : ofLate + "; ") + unexplained(unexplained, found))
                         .orElse(ofLate));
-    }
-
-    /** Of the late and the unexplained requests together. */
-    Part mainCause() {
-        return counts.unexplained() > counts.late() && cause != Part.DATABASE ? Part.UNKNOWN : cause;
     }
 
     private static String unexplained(double share, Unexplained found) {

@@ -1,6 +1,5 @@
 package io.swell.controller.status;
 
-import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
 import io.swell.controller.deploy.applied.AppliedPools;
@@ -188,7 +187,7 @@ public final class StatusBoard {
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(config.autoscaling().slo().violations()),
                 autoscaler.of(id).queue(),
-                Bottleneck.of(autoscaler.of(id).account().finding(), fleet.processors(id)),
+                nodes.diagnoses().of(id).bottleneck(),
                 autoscaler.of(id).slots().present(),
                 autoscaler.of(id).slots().use().cpu(),
                 nodes.advice()
@@ -198,9 +197,8 @@ public final class StatusBoard {
     }
 
     /** What a deployment's fixed {@code max-ongoing-requests} costs; empty if that fits. */
-    public String slotAdvice(DeploymentId deployment, long nowMicros) {
-        DeploymentConfig config = specs.config(deployment);
-        return config == null ? "" : statuses.slotAdvice(config, nowMicros);
+    public String slotAdvice(DeploymentId deployment) {
+        return specs.config(deployment) == null ? "" : statuses.slotAdvice(deployment);
     }
 
     /** How a deployment is configured now. */

@@ -2,7 +2,10 @@ package io.swell.controller.turn;
 
 import static java.util.Objects.requireNonNull;
 
+import io.swell.controller.cure.CureFinder;
 import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.diagnosis.Diagnoses;
+import io.swell.controller.diagnosis.Examination;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.nodes.NodeScaler;
@@ -11,7 +14,7 @@ import io.swell.shared.id.DeploymentId;
 import java.util.List;
 
 /**
- * The controller's turn: it decides targets, plans nodes, plans replicas, and tells the autoscaler what runs. No other class calls these
+ * The controller's turn: it decides targets, diagnoses, plans nodes, plans replicas, and tells the autoscaler what runs. No other class calls these
  * steps, so the cluster, the simulator and the tests cannot differ in them. Between turns, their reports go straight to the three parts.
  *
  * <p>A turn handles only the deployments that changed or are due. The exceptions are the hosts' measurements, twice a second, the plan of a
@@ -22,6 +25,8 @@ public final class Turn {
     private final DeployedSpecs specs;
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
+    private final Examination examination;
+    private final Diagnoses diagnoses;
     private final NodeScaler nodes;
     private final SlotOrders slots;
     private boolean hasTargets;
@@ -32,7 +37,9 @@ public final class Turn {
         this.specs = specs;
         this.autoscaler = autoscaler;
         this.fleet = fleet;
-        this.nodes = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, nowMicros);
+        this.examination = new Examination(autoscaler, fleet, specs, nowMicros);
+        this.diagnoses = new Diagnoses(examination);
+        this.nodes = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, diagnoses, nowMicros);
         this.slots = new SlotOrders(specs, autoscaler, fleet);
         nodes.setReplacementTimeout(settings.replicaHost().replacementTimeout());
     }
@@ -43,6 +50,11 @@ public final class Turn {
             slots.read(nowMicros);
             decide(nowMicros, out);
             slots.send(out);
+        }
+        examination.update(nowMicros);
+        diagnoses.renew();
+        if (fleet.isComplete()) {
+            nodes.limitByConnections(cures().budgets());
             nodes.plan(nowMicros).forEach(out::node);
             nodes.planner().takeEnded().forEach(out::nodeEnded);
         }
@@ -101,5 +113,10 @@ public final class Turn {
     /** The part that takes in the providers' answers. */
     public NodeScaler nodes() {
         return nodes;
+    }
+
+    /** The part that takes in the readings of pools. */
+    public CureFinder cures() {
+        return examination.cures();
     }
 }

@@ -1,6 +1,6 @@
 package io.swell.controller.verdict;
 
-import io.swell.shared.protocol.ClusterStatus.Cure;
+import io.swell.controller.cure.Remedy;
 import java.util.List;
 
 /**
@@ -10,4 +10,4 @@ import java.util.List;
  * @param allowedShare of late requests
  * @param advises false once Swell has taken control
  */
-public record VerdictContext(boolean hasGoal, double allowedShare, boolean advises, List<Cure> cures) {}
+public record VerdictContext(boolean hasGoal, double allowedShare, boolean advises, List<Remedy> remedies) {}

@@ -1,8 +1,8 @@
 package io.swell.controller.verdict;
 
+import io.swell.controller.cure.Remedy;
 import io.swell.controller.throughput.MeasuredText;
 import io.swell.controller.verdict.Tally.Count;
-import io.swell.shared.protocol.ClusterStatus.Cure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,21 +27,21 @@ record VerdictText(Tally total, VerdictContext context, boolean follows) {
     private static final double NOTABLE_SAVING = 0.1;
 
     String sentence() {
-        Optional<String> action = context.cures().stream()
-                .flatMap(cure -> action(cure).stream())
+        Optional<String> action = context.remedies().stream()
+                .flatMap(remedy -> action(remedy).stream())
                 .findFirst()
                 .or(this::choice);
         return action.filter(any -> context.advises()).map(words -> words + " ").orElse("") + comparison();
     }
 
-    private static Optional<String> action(Cure cure) {
-        if (!cure.settings().isEmpty()) {
-            return Optional.of(cure.settings().entrySet().stream()
+    private static Optional<String> action(Remedy remedy) {
+        if (!remedy.settings().isEmpty()) {
+            return Optional.of(remedy.settings().entrySet().stream()
                     .map(each -> each.getKey() + " to " + each.getValue())
                     .collect(Collectors.joining(
-                            " and ", "First set ", ": then " + MeasuredText.nodes(cure.nodes()) + " would do.")));
+                            " and ", "First set ", ": then " + MeasuredText.nodes(remedy.nodes()) + " would do.")));
         }
-        return cure.nodesHelp()
+        return remedy.byNodes().mayHelp()
                 ? Optional.empty()
                 : Optional.of("Keep your HPA, and follow the advice above: more nodes would probably not help.");
     }

@@ -4,19 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.diagnosis.Diagnosis;
+import io.swell.controller.diagnosis.Examination;
+import io.swell.controller.fleet.DeployedSpecs;
+import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.Reported;
 import io.swell.controller.slots.ServerNodes;
 import io.swell.controller.slots.Slowdown;
 import io.swell.controller.status.DecisionText;
-import io.swell.controller.status.SlowdownText;
+import io.swell.controller.status.DelayText;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,10 +71,14 @@ class ServerScalingTest {
     private boolean arePolls;
     private boolean nodesReport = true;
 
-    private static Autoscaler start(String policy) {
-        SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(
+    private static SwellSettings settings(String policy) {
+        return SwellSettings.fromConfig(ConfigFactory.parseString(
                         "swell.deployments.shop { server = true, autoscaling { max-replicas = 20, " + policy + " } }")
                 .withFallback(ConfigFactory.defaultReference()));
+    }
+
+    private static Autoscaler start(String policy) {
+        SwellSettings settings = settings(policy);
         Autoscaler started = new Autoscaler(settings.controller(), () -> 0);
         started.load().admit(Reported.A, true, true);
         started.deploy(settings.deployments().get(0), 0);
@@ -134,6 +145,16 @@ class ServerScalingTest {
 
     private int target() {
         return autoscaler.target(SHOP);
+    }
+
+    /** What the status says of it. */
+    private String delay() {
+        SwellSettings settings = settings(GOAL);
+        long now = second * 1_000_000;
+        ReplicaFleet fleet =
+                new ReplicaFleet(settings.controller(), Duration.ZERO, () -> "", new SplittableRandom(1), now);
+        DeployedSpecs specs = new DeployedSpecs(settings.deployments(), List.of(), Map.of());
+        return DelayText.of(Diagnosis.of(new Examination(autoscaler, fleet, specs, now).of(SHOP)), "request");
     }
 
     private LoadAccount account() {
@@ -212,7 +233,7 @@ class ServerScalingTest {
             databaseLimit = 0;
             assertThat(play(5, 10)).as("a pause").isOne();
             assertThat(play(85, 10)).isEqualTo(2);
-            assertThat(SlowdownText.of(account()))
+            assertThat(delay())
                     .isEqualTo(
                             "no request has succeeded for 90 s; they wait for a database connection or another pool");
 
@@ -233,7 +254,7 @@ class ServerScalingTest {
         assertThat(play(600, 10)).isEqualTo(2);
         assertThat(nodes).hasSize(2);
         assertThat(account().capacity().present()).isEqualTo(10);
-        assertThat(SlowdownText.of(account())).startsWith("no request succeeds at node-0");
+        assertThat(delay()).startsWith("no request succeeds at node-0");
     }
 
     @Test
@@ -278,7 +299,7 @@ class ServerScalingTest {
         mostNodes = 4;
         for (int i = 0; i < 200; i++) {
             play(1, 70);
-            assertThat(account().slowdown().nodesHelp()).isTrue();
+            assertThat(account().slowdown()).isNotIn(Slowdown.STALLED, Slowdown.FULL_BEHIND);
             assertThat(account().finding()).isEmpty();
         }
     }
@@ -290,7 +311,7 @@ class ServerScalingTest {
         play(30, 10);
         mostNodes = 1;
         play(60, 70);
-        assertThat(account().slowdown().nodesHelp()).isTrue();
+        assertThat(account().slowdown()).isNotIn(Slowdown.STALLED, Slowdown.FULL_BEHIND);
 
         mostNodes = 2;
         play(70, 70);
@@ -304,7 +325,7 @@ class ServerScalingTest {
         play(60, 10);
 
         assertThat(play(40, 100)).isEqualTo(2);
-        assertThat(SlowdownText.of(account())).contains("nothing that Swell measures is full");
+        assertThat(delay()).contains("nothing that Swell measures is full");
         assertThat(play(900, 100)).isEqualTo(3);
         assertThat(nodes).hasSize(3).allMatch(node -> node.backlog == 0);
 
@@ -374,7 +395,7 @@ class ServerScalingTest {
         hiddenLimit = otherAnswers;
 
         assertThat(play(40, 20)).isEqualTo(onPurpose || otherAnswers == 0 ? 1 : 2);
-        assertThat(SlowdownText.of(autoscaler.of(SHOP).account()).isEmpty()).isEqualTo(onPurpose);
+        assertThat(delay().isEmpty()).isEqualTo(onPurpose);
     }
 
     @Test

@@ -1,8 +1,9 @@
 package io.swell.controller.cure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
-import io.swell.shared.config.AutoscalingConfig;
+import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -11,10 +12,6 @@ import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.PoolReading.Holds;
 import io.swell.shared.load.PoolReading.OfPool;
 import io.swell.shared.protocol.hosts.HostUse;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +29,16 @@ class CaseBookTest {
     private int size = 10;
     private int threads = 200;
     private int leaked;
-    private AutoscalingConfig config = configWith("max-replicas", 10);
+    private String key = "size";
+    private boolean ofDatabase = true;
+    private DeploymentConfig config = configWith("max-replicas", 10);
     private double cpuSeconds = 0.002;
 
-    private static AutoscalingConfig configWith(String key, int value) {
-        return DeploymentText.read(new DeploymentId("shop"), "{\"autoscaling\": {\"%s\": %d}}".formatted(key, value))
-                .autoscaling();
+    private static DeploymentConfig configWith(String key, int value) {
+        return DeploymentText.read(
+                new DeploymentId("shop"),
+                "{\"server\": true, \"autoscaling\": {\"slo\": {\"wait\": \"500ms\"}, \"%s\": %d}}"
+                        .formatted(key, value));
     }
 
     private void play(int seconds, String route, double perSecond, double holdSeconds) {
@@ -53,7 +54,14 @@ class CaseBookTest {
                     served * cpuSeconds / nodes,
                     List.of(
                             new OfPool(
-                                    "size", Part.CONNECTIONS.words(), true, size, busy + leaked, queued, busy, routes),
+                                    key,
+                                    Part.CONNECTIONS.words(),
+                                    ofDatabase,
+                                    size,
+                                    busy + leaked,
+                                    queued,
+                                    busy,
+                                    routes),
                             new OfPool(
                                     "threads",
                                     Part.THREADS.words(),
@@ -71,11 +79,8 @@ class CaseBookTest {
     }
 
     private void step(Part cause, boolean isLate, Optional<HostUse> host) {
-        book.step(
-                new RecentPools.Counters(second * 1_000_000, (long) ended, (int) queued, (int) queued),
-                new Situation(cause, nodes, 1, isLate, "request", config),
-                host,
-                second * 1_000);
+        RequestCounters counters = new RequestCounters(second * 1_000_000, (long) ended, (int) queued, (int) queued);
+        book.step(new Situation(config, cause, nodes, isLate, counters, host), second * 1_000);
     }
 
     private void riseTo(double perSecond) {
@@ -83,9 +88,13 @@ class CaseBookTest {
         play(60, "GET /offers", perSecond, 0.5);
     }
 
-    private Diagnosis advice() {
+    private Remedy advice() {
         assertThat(book.ofLastDay()).hasSize(1);
-        return book.ofLastDay().get(0);
+        return book.ofLastDay().get(0).remedy();
+    }
+
+    private Remedy present() {
+        return book.present().orElseThrow().remedy();
     }
 
     @Test
@@ -93,11 +102,18 @@ class CaseBookTest {
         nodes = 4;
         riseTo(50);
 
-        assertThat(advice().sentence())
-                .contains(
-                        "3 of 4 nodes ran only for their connections. With size: 40, 1 node would do, with the same 40 connections",
-                        "GET /offers",
-                        "could get 400 connections");
+        Remedy.Held held = new Remedy.Held(0.5, 0.5, List.of(new Holds("GET /offers", 50, 25)));
+        assertThat(advice())
+                .usingRecursiveComparison()
+                .withEqualsForType((a, b) -> Math.abs(a - b) < 1e-6, Double.class)
+                .isEqualTo(new Remedy.LargerPools(
+                        Part.CONNECTIONS,
+                        Map.of("size", "40"),
+                        1,
+                        50,
+                        new Remedy.Totals(4, 3, 40, 40),
+                        held,
+                        new Remedy.Burden(0, 400)));
         assertThat(book.present()).as("nothing waits").isEmpty();
     }
 
@@ -106,7 +122,7 @@ class CaseBookTest {
         threads = 20;
         riseTo(50);
 
-        assertThat(book.present().orElseThrow().settings()).isEqualTo(Map.of("size", "40", "threads", "40"));
+        assertThat(present().settings()).isEqualTo(Map.of("size", "40", "threads", "40"));
     }
 
     @Test
@@ -114,7 +130,7 @@ class CaseBookTest {
         config = configWith("max-connections", 50);
         riseTo(50);
 
-        assertThat(advice().sentence()).contains("needs max-connections = 80");
+        assertThat(((Remedy.LargerPools) advice()).burden().inRollout()).isEqualTo(80);
     }
 
     @Test
@@ -136,10 +152,11 @@ class CaseBookTest {
     @Test
     void adviceOutlastsCalmHoursAndAFailOverButNotADay() throws IOException {
         riseTo(50);
-        Diagnosis atPeak = advice();
-        ByteArrayOutputStream saved = new ByteArrayOutputStream();
-        book.write(new DataOutputStream(saved));
-        book = CaseBook.read(new DataInputStream(new ByteArrayInputStream(saved.toByteArray())));
+        Remedy atPeak = advice();
+        book = SavedBooks.read(SavedBooks.write(Map.of(config.id(), book)))
+                .values()
+                .iterator()
+                .next();
         assertThat(book.connectionsOfNode()).isEqualTo(10);
 
         second += 23 * 3_600;
@@ -165,20 +182,45 @@ class CaseBookTest {
         play(60, "POST /sell", 6, 0.045);
         play(60, "POST /sell", 30, 0.465);
         play(60, "POST /sell", 6, 0.045);
-        assertThat(advice().settings()).isEmpty();
-        assertThat(advice().sentence())
-                .startsWith("the database is probably the limit")
-                .contains("instead of 45 ms");
+        assertThat(advice()).isInstanceOfSatisfying(Remedy.FullDatabase.class, full -> assertThat(
+                        full.held().calmSeconds())
+                .isCloseTo(0.045, within(0.001)));
 
         play(60, "POST /sell", 30, 0.045);
         assertThat(book.ofLastDay()).isEmpty();
     }
 
     @Test
+    void theMorningsDatabaseIsNotTheCauseWhenAClientsPoolIsFull() {
+        play(60, "POST /sell", 6, 0.045);
+        play(60, "POST /sell", 30, 0.465);
+
+        key = "client";
+        ofDatabase = false;
+        riseTo(25);
+
+        assertThat(present().settings()).containsOnlyKeys("client");
+    }
+
+    @Test
+    void aDatabaseThatWasFullWithholdsALargerPoolButIsNotThePresentCause() {
+        play(60, "POST /sell", 24, 0.125);
+        size = 40;
+        play(60, "POST /sell", 150, 0.4);
+
+        size = 10;
+        riseTo(25);
+
+        assertThat(present()).isInstanceOfSatisfying(Remedy.UnprovenPool.class, pool -> assertThat(pool.doubt())
+                .isEqualTo(Remedy.UnprovenPool.Doubt.DATABASE_WAS_FULL));
+        assertThat(advice().part()).isEqualTo(Part.DATABASE);
+    }
+
+    @Test
     void aHeavierRouteIsComparedOnlyWithItself() {
         play(60, "GET /books", 20, 0.01);
         play(60, "GET /export", 15, 1);
-        assertThat(book.present().orElseThrow().byNodes()).isEqualTo(Diagnosis.Relief.UNPROVEN);
+        assertThat(present().byNodes()).isEqualTo(Relief.UNPROVEN);
         assertThat(book.ofLastDay()).isEmpty();
 
         play(60, "GET /export", 2, 1);
@@ -193,7 +235,7 @@ class CaseBookTest {
         leaked = 5;
         riseTo(15);
 
-        assertThat(book.present().orElseThrow().sentence()).contains("5 of 10 connections", "leak");
+        assertThat(present()).isEqualTo(new Remedy.Leak(5, 10));
         assertThat(book.ofLastDay()).isEmpty();
     }
 

@@ -2,25 +2,21 @@ package io.swell.controller.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.bottleneck.Bottleneck;
-import io.swell.controller.bottleneck.Finding;
 import io.swell.controller.bottleneck.ProcessorUse;
+import io.swell.controller.diagnosis.Seen;
+import io.swell.controller.diagnosis.Symptoms.Plateau;
 import io.swell.controller.slots.Slowdown;
-import io.swell.controller.throughput.Window;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class BottleneckTextTest {
 
     private static final DeploymentId ORDERS = new DeploymentId("orders");
-    private static final Optional<Finding> FLAT = Optional.of(new Finding(window(77, 10), window(77, 100)));
-
-    private static Window window(int rate, int atOnce) {
-        return new Window(20, 20L * rate, 20L * rate, 0, 0, 20.0 * atOnce, false);
-    }
+    private static final Optional<Plateau> FLAT = Seen.flat(OptionalInt.of(2));
 
     /** Two replicas on a host with two processors. */
     private static ProcessorUse on(double cpu, HostUse.Share... shares) {
@@ -29,10 +25,12 @@ class BottleneckTextTest {
         return use;
     }
 
-    private static String diagnosis(Optional<Finding> finding, ProcessorUse use) {
-        return Bottleneck.of(finding, use)
-                .map(found -> BottleneckText.of(found, Slowdown.FULL_BEHIND, finding, use, "request"))
-                .orElse("");
+    private static String diagnosis(Optional<Plateau> plateau, ProcessorUse use) {
+        Seen seen = new Seen();
+        seen.plateau = plateau;
+        seen.slowdown = plateau.isPresent() ? Slowdown.FULL_BEHIND : Slowdown.NONE;
+        seen.hosts = use;
+        return BottleneckText.of(seen.diagnosis(), "request");
     }
 
     @Test
@@ -40,7 +38,8 @@ class BottleneckTextTest {
         assertThat(diagnosis(FLAT, on(0.2)))
                 .isEqualTo(
                         "from 10 to 100 concurrent requests, throughput stayed at 77/s and took 10 times as long; the limit is behind the handler, such as a database or a lock, so more replicas do not help");
-        assertThat(diagnosis(Optional.of(new Finding(window(20, 1), window(80, 100))), on(0.2)))
+        assertThat(diagnosis(
+                        Optional.of(new Plateau(Seen.window(20, 1), Seen.window(80, 100), OptionalInt.of(2))), on(0.2)))
                 .startsWith(
                         "from 1 to 100 concurrent requests, throughput rose only from 20 to 80/s and took 25 times as long;");
     }

@@ -3,8 +3,8 @@ package io.swell.controller.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.diagnosis.Symptoms;
 import io.swell.controller.load.Reported;
 import io.swell.controller.slots.ServerNodes;
 import io.swell.shared.config.SwellSettings;
@@ -13,7 +13,6 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +64,10 @@ class ColdServerNodeTest {
                 new ServerUse(SHOP, ProcessId.of("node-" + node, 1), true, full, cpu, 5, queue, full, progress), now);
     }
 
+    private String advice() {
+        return ServerText.slowStart(new Symptoms.NodeSize(10, Part.CPU, false, nodes().needsSlowStart()));
+    }
+
     private ServerNodes nodes() {
         return (ServerNodes) autoscaler.of(SHOP).slots();
     }
@@ -87,14 +90,10 @@ class ColdServerNodeTest {
         play(60, 0, 0);
         play(30, 0, 0, 100);
         play(600, 0, 0, 0);
-        assertThat(ServerText.of(nodes(), new ProcessorUse(SHOP), Optional.empty())
-                        .advice())
-                .contains("nodes in their first 3 min", "slow start");
+        assertThat(advice()).contains("nodes in their first 3 min", "slow start");
 
         play(60, 100, 0, 0);
-        assertThat(ServerText.of(nodes(), new ProcessorUse(SHOP), Optional.empty())
-                        .advice())
-                .isEmpty();
+        assertThat(advice()).isEmpty();
     }
 
     @Test
@@ -103,9 +102,7 @@ class ColdServerNodeTest {
         play(60, 100, 100, 120);
 
         assertThat(nodes().fullness(15, 3).curableShare()).isGreaterThan(0.9);
-        assertThat(ServerText.of(nodes(), new ProcessorUse(SHOP), Optional.empty())
-                        .advice())
-                .isEmpty();
+        assertThat(advice()).isEmpty();
     }
 
     @Test
@@ -114,8 +111,6 @@ class ColdServerNodeTest {
         play(60, 0, 0, 100);
 
         assertThat(nodes().fullness(15, 3).curableShare()).isOne();
-        assertThat(ServerText.of(nodes(), new ProcessorUse(SHOP), Optional.empty())
-                        .advice())
-                .isEmpty();
+        assertThat(advice()).isEmpty();
     }
 }

@@ -2,17 +2,12 @@ package io.swell.controller.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
-import io.swell.controller.account.LoadAccount;
 import io.swell.controller.account.RecentMisses;
-import io.swell.controller.bottleneck.ProcessorUse;
-import io.swell.controller.decision.Autoscaler;
-import io.swell.shared.config.SwellSettings;
+import io.swell.controller.diagnosis.Seen;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ClusterStatus.Lateness;
 import io.swell.shared.protocol.hosts.HostUse;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -20,20 +15,11 @@ class LatenessTextTest {
 
     private static final DeploymentId SHOP = new DeploymentId("shop");
 
-    private final LoadAccount account = account();
-    private final ProcessorUse hosts = new ProcessorUse(SHOP);
+    private final RecentMisses misses = new RecentMisses();
+    private final Seen seen = new Seen();
     private long micros;
     private long ended;
     private long allLate;
-
-    private static LoadAccount account() {
-        SwellSettings settings =
-                SwellSettings.fromConfig(ConfigFactory.parseString("swell.deployments.shop.max-ongoing-requests = 5")
-                        .withFallback(ConfigFactory.defaultReference()));
-        Autoscaler autoscaler = new Autoscaler(settings.controller(), () -> 0);
-        autoscaler.deploy(settings.deployments().get(0), 0);
-        return autoscaler.of(SHOP).account();
-    }
 
     /** The numbers are of the 100 requests of each second, which keep 80 slots busy. */
     private Lateness play(int seconds, int late, int unexplained, int lateAndSlow) {
@@ -41,12 +27,11 @@ class LatenessTextTest {
             micros += 1_000_000;
             ended += 100;
             allLate += late;
-            account.misses().watch(ended, allLate, 80 * micros, micros);
-            account.misses().take(new Unexplained(SHOP, unexplained, lateAndSlow, "pay", 1.2, 0.02), micros);
+            misses.watch(ended, allLate, 80 * micros, micros);
+            misses.take(new Unexplained(SHOP, unexplained, lateAndSlow, "pay", 1.2, 0.02), micros);
         }
-        RecentMisses.Counts counts = account.misses().counts(micros).orElseThrow();
-        return new LatenessText(counts, LatenessText.cause(account, hosts, counts), Duration.ofMillis(500))
-                .status(0.01, "request");
+        seen.misses = misses.counts(micros);
+        return LatenessText.of(seen.diagnosis(), "request").orElseThrow();
     }
 
     @Test
@@ -59,9 +44,7 @@ class LatenessTextTest {
                         "10 % of the requests are late: they wait over 500ms for a free slot (max-ongoing-requests);"
                                 + " 30 % of the requests are slow, and no known wait explains it: pay takes 1.2 s instead of 20 ms");
         assertThat(play(20, 0, 0, 0).sentence()).isEqualTo("no request is late");
-        assertThat(account.misses().counts(micros + 20_000_000))
-                .as("nothing is measured")
-                .isEmpty();
+        assertThat(misses.counts(micros + 20_000_000)).as("nothing is measured").isEmpty();
     }
 
     @Test
@@ -77,7 +60,7 @@ class LatenessTextTest {
 
     @Test
     void theHeapIsTheCauseOnlyIfItsPausesAccountForTheLateShare() {
-        hosts.add(1, new HostUse(1, 0.2, false, 0, 0, List.of()).withPaused(0.05));
+        seen.hosts.add(1, new HostUse(1, 0.2, false, 0, 0, List.of()).withPaused(0.05));
 
         assertThat(play(20, 4, 0, 0).cause()).isEqualTo("heap");
         assertThat(play(20, 60, 0, 0).cause()).isEqualTo("limit");

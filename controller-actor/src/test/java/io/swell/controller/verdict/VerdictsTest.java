@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.swell.controller.cure.Relief;
+import io.swell.controller.cure.Remedy;
 import io.swell.controller.verdict.ServerSample.Condition;
 import io.swell.controller.verdict.ServerSample.Requests;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.EarlyRequests;
-import io.swell.shared.protocol.ClusterStatus.Cure;
+import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ServerStatus.Verdict;
 import io.swell.shared.protocol.ServerStatus.VerdictTotals;
 import java.nio.ByteBuffer;
@@ -27,7 +29,7 @@ class VerdictsTest {
 
     private Verdicts verdicts = new Verdicts();
     private Requests requests = new Requests(0, 0, 0, 0);
-    private List<Cure> cures = List.of();
+    private List<Remedy> cures = List.of();
     private Condition condition = Condition.SOUND;
     private long second = 1_800_000_000;
 
@@ -186,7 +188,7 @@ class VerdictsTest {
         run(1_000, 2, 6, 3);
         assertThat(verdict().sentence()).startsWith("Let Swell lead your HPA: far fewer requests would be late.");
 
-        cures = List.of(new Cure("connections", true, true, Map.of("size", "40"), 1, ""));
+        cures = List.of(new Remedy.Worded(Part.CONNECTIONS, Relief.LIKELY, Map.of("size", "40"), 1, ""));
         assertThat(verdict().sentence()).startsWith("First set size to 40: then 1 node would do.");
     }
 
@@ -194,7 +196,7 @@ class VerdictsTest {
     void promisesNothingBehindAFullDatabase() {
         run(200, 2, 2, 1);
         condition = Condition.STALLED;
-        cures = List.of(new Cure("database", true, false, Map.of(), 0, ""));
+        cures = List.of(new Remedy.Usual(Part.DATABASE, Relief.UNLIKELY));
         run(400, 2, 6, 3);
 
         assertThat(totals().swellLate()).isEqualTo(totals().late());

@@ -62,7 +62,7 @@ final class PlayedController implements Effects {
     private final Platform platform;
     private final boolean startsAtOnce;
     private final ReplicaFleet fleet;
-    private final Turn turn;
+    final Turn turn;
     private final Duration maxWarmUp;
     private final int earlierNodes;
 

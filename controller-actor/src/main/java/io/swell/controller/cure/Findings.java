@@ -1,0 +1,22 @@
+package io.swell.controller.cure;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * What the pools and heaps of one deployment show.
+ *
+ * @param present about the waits of this moment
+ * @param ofLastDay the highest peak of each kind
+ */
+public record Findings(Optional<Peak> present, List<Peak> ofLastDay, ConnectionBudget connections) {
+
+    public static final Findings NONE =
+            new Findings(Optional.empty(), List.of(), new ConnectionBudget(0, OptionalInt.empty()));
+
+    /** Whether the present finding is of this kind. */
+    public boolean shows(Class<? extends Remedy> kind) {
+        return present.map(Peak::remedy).filter(kind::isInstance).isPresent();
+    }
+}

@@ -1,0 +1,108 @@
+package io.swell.controller.diagnosis;
+
+import io.swell.controller.cure.Relief;
+import io.swell.controller.cure.Remedy;
+import io.swell.controller.slots.Slowdown;
+import io.swell.shared.load.Part;
+import java.util.Arrays;
+
+/**
+ * Why a deployment's requests are slow, or would be under more load. The first cause that applies counts. A node's own heap and CPU come
+ * before all that lies behind it, since they also lengthen every hold of a thread or connection.
+ */
+public enum Cause {
+    HEAP(Relief.UNLIKELY),
+
+    /** One node has a queue while others are idle. That node's CPU may well be full. */
+    UNEVEN(Relief.UNLIKELY),
+    CPU(Relief.LIKELY),
+
+    /** A pool cannot open connections. */
+    NO_CONNECTIONS(Relief.UNLIKELY),
+    LEAK(Relief.UNLIKELY),
+
+    /** The deployment or one of its nodes answers nothing. */
+    STALLED(Relief.UNPROVEN),
+
+    /** Connections are held for longer as the load rises. */
+    DATABASE(Relief.UNLIKELY),
+
+    /** More replicas have failed to raise the throughput. */
+    BEHIND_HANDLER(Relief.UNLIKELY),
+
+    /** Open requests grow at a constant throughput, although no part is full. */
+    PILE_UP(Relief.UNPROVEN),
+
+    /** Requests take much longer than usual, as behind a slow partner. */
+    SLOW_REQUESTS(Relief.UNPROVEN),
+    WARMING(Relief.LIKELY),
+
+    /** Threads, a connection pool or a lock. */
+    FULL_IN_JVM(Relief.LIKELY),
+
+    /** Requests only wait for their turn. */
+    QUEUED(Relief.LIKELY);
+
+    private final Relief byNodes;
+
+    Cause(Relief byNodes) {
+        this.byNodes = byNodes;
+    }
+
+    static Cause of(Symptoms seen) {
+        return Arrays.stream(values())
+                .filter(cause -> cause.appliesTo(seen))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    boolean appliesTo(Symptoms seen) {
+        return switch (this) {
+            case HEAP -> seen.hosts().isLimitedByHeap() || seen.arePausesEnoughForMisses();
+            case UNEVEN -> seen.server().flatMap(Symptoms.Server::overloaded).isPresent();
+            case CPU -> !seen.isHalted() && (seen.isCpuSaturated() || (seen.isCpuFull() && !seen.areMostMissesSlow()));
+            case NO_CONNECTIONS ->
+                seen.server().filter(Symptoms.Server::lacksConnections).isPresent();
+            case LEAK -> seen.findings().shows(Remedy.Leak.class);
+            case STALLED -> seen.isHalted();
+            case DATABASE -> seen.findings().shows(Remedy.FullDatabase.class);
+            case BEHIND_HANDLER -> seen.slowdown() == Slowdown.FULL_BEHIND;
+            case PILE_UP -> seen.pilesUp();
+            case SLOW_REQUESTS -> seen.areMostMissesSlow() || seen.areSlowOnesInTheWay();
+            case WARMING -> seen.slowdown() == Slowdown.WARMING;
+            case FULL_IN_JVM -> seen.slowdown() == Slowdown.FULL_IN_JVM;
+            case QUEUED -> true;
+        };
+    }
+
+    /** What it is called in the status. */
+    Part part(Symptoms seen) {
+        return switch (this) {
+            case HEAP -> Part.HEAP;
+            case UNEVEN -> Part.BALANCER;
+            case CPU -> Part.CPU;
+            case NO_CONNECTIONS, LEAK -> Part.CONNECTIONS;
+            case DATABASE -> Part.DATABASE;
+            case STALLED, PILE_UP -> seen.waits().inside();
+            // The replicas of a node share its pools.
+            case BEHIND_HANDLER -> seen.knownWait() == Part.CONNECTIONS ? Part.CONNECTIONS : Part.UNKNOWN;
+            case SLOW_REQUESTS -> Part.UNKNOWN;
+            case WARMING, FULL_IN_JVM, QUEUED -> seen.waits().queuedAt();
+        };
+    }
+
+    /** Unless a measured pool says more. */
+    Relief byNodes() {
+        return byNodes;
+    }
+
+    /** Whether it concerns single nodes. Then a throughput that does not rise says nothing about what lies behind them. */
+    boolean isOfNodes() {
+        return compareTo(CPU) <= 0;
+    }
+
+    /** Whether its evidence is worth advice even before requests miss a goal. */
+    boolean speaksForItself() {
+        return this == UNEVEN || this == NO_CONNECTIONS || this == BEHIND_HANDLER;
+    }
+}

@@ -1,0 +1,154 @@
+package io.swell.controller.diagnosis;
+
+import io.swell.controller.account.RecentMisses.Counts;
+import io.swell.controller.bottleneck.ProcessorUse;
+import io.swell.controller.cure.Findings;
+import io.swell.controller.slots.Slowdown;
+import io.swell.controller.throughput.Window;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.load.Part;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+
+/**
+ * What the detectors have found for one deployment. Only {@link Cause} weighs them against each other.
+ *
+ * @param misses empty where no wait is measured: without a goal or requests, and for a scale target
+ * @param recent the last 20 s or more; empty without requests
+ * @param slowdown by its account
+ * @param plateau empty unless more concurrency has failed to raise the throughput
+ * @param server empty unless it is one
+ * @param findings of its pools and heaps
+ */
+public record Symptoms(
+        DeploymentConfig config,
+        Optional<Counts> misses,
+        Optional<Window> recent,
+        Waits waits,
+        Slowdown slowdown,
+        Optional<Plateau> plateau,
+        ProcessorUse hosts,
+        Optional<Server> server,
+        Findings findings) {
+
+    /** Within 20 s, a smaller share or number may be chance, even if the goal allows fewer. */
+    private static final double NOTABLE_SHARE = 0.05;
+
+    private static final int NOTABLE_REQUESTS = 5;
+
+    /**
+     * Where requests wait now.
+     *
+     * @param queuedAt what the queued ones wait for in the end, or would wait for under more load
+     * @param inside what those inside the replicas wait for
+     * @param silentSeconds since the last answer; 0 unless that is a lasting stall
+     */
+    public record Waits(int queued, Part queuedAt, Part inside, double silentSeconds) {}
+
+    /**
+     * A time with fewer concurrent requests, and one with more.
+     *
+     * @param usefulReplicas that fill the bottleneck; empty until more have failed to help
+     */
+    public record Plateau(Window fewer, Window more, OptionalInt usefulReplicas) {}
+
+    /**
+     * The nodes of a server.
+     *
+     * @param busy nodes that the load fills
+     * @param idle nodes, beside the {@code overloaded} one
+     * @param stalled the address of one that has answered nothing for a while
+     */
+    public record Server(
+            int nodes,
+            double busy,
+            int idle,
+            Optional<String> overloaded,
+            Optional<String> stalled,
+            boolean lacksConnections,
+            NodeSize size) {}
+
+    /**
+     * What fills a server's node.
+     *
+     * @param requests that run in a full one; 0 if that is not known now
+     * @param needsSlowStart whether most late requests were at new nodes
+     */
+    public record NodeSize(double requests, Part limit, boolean isCpuUnknown, boolean needsSlowStart) {}
+
+    /** Whether so many requests are late or unexplained, and for so long, that someone must act. */
+    public boolean missesGoal() {
+        double allowed = Math.max(NOTABLE_SHARE, config.autoscaling().slo().violations());
+        return misses.filter(counts ->
+                        counts.isLasting() && counts.missed() >= NOTABLE_REQUESTS && counts.missedShare() > allowed)
+                .isPresent();
+    }
+
+    /** Whether it has a goal, and no more late requests than that allows. */
+    public boolean meetsGoal() {
+        return config.autoscaling().sloWait().isPresent()
+                && misses.map(Counts::lateShare).orElse(0.0)
+                        <= config.autoscaling().slo().violations();
+    }
+
+    /** The mean wait of a server's requests, if even that misses the goal. A request counts as late only when it ends. */
+    public OptionalDouble longWaitSeconds() {
+        double seconds =
+                recent.map(last -> last.perRequest(last.waitedSeconds())).orElse(0.0);
+        boolean isLong = config.autoscaling()
+                .sloWait()
+                .filter(goal -> seconds > goal.toNanos() / 1e9)
+                .isPresent();
+        return config.isServer() && waits.queued() > 0 && misses.isPresent() && isLong
+                ? OptionalDouble.of(seconds)
+                : OptionalDouble.empty();
+    }
+
+    /** That run it; at least 1. */
+    public int nodes() {
+        return server.map(Server::nodes).orElse(Math.max(1, hosts.hosts()));
+    }
+
+    public boolean pilesUp() {
+        return slowdown == Slowdown.UNEXPLAINED;
+    }
+
+    /** Whether the deployment or one of its nodes has answered nothing for a while. */
+    boolean isHalted() {
+        return waits.silentSeconds() > 0 || server.flatMap(Server::stalled).isPresent();
+    }
+
+    boolean arePausesEnoughForMisses() {
+        return misses.filter(counts -> counts.late() > 0 && hosts.paused() > counts.missedShare() / 2)
+                .isPresent();
+    }
+
+    boolean isCpuFull() {
+        return slowdown == Slowdown.CPU;
+    }
+
+    /** Hosts measure starved threads directly, so these need no plateau. */
+    boolean isCpuSaturated() {
+        return hosts.isStarved() || (plateau.isPresent() && (hosts.hasBusyHosts() || isCpuFull()));
+    }
+
+    /** Whether more requests are unexplained than late. */
+    boolean areMostMissesSlow() {
+        return misses.filter(counts -> counts.unexplained() > counts.late()).isPresent();
+    }
+
+    /** Whether requests queue only since far slower ones than usual hold the slots or threads. */
+    boolean areSlowOnesInTheWay() {
+        Part full = waits.queuedAt();
+        // Measured slots stay fitted to a pool after the calls have begun to wait for something else.
+        boolean isFormerPool = full == Part.CONNECTIONS && !config.isServer() && waits.inside() != full;
+        return (full == Part.THREADS || full == Part.LIMIT || full == Part.QUEUE || isFormerPool)
+                && misses.filter(Counts::areSlowOnesInTheWay).isPresent();
+    }
+
+    /** What the late requests wait for. */
+    Part knownWait() {
+        return areSlowOnesInTheWay() ? Part.UNKNOWN : waits.queuedAt();
+    }
+}

@@ -1,0 +1,214 @@
+package io.swell.controller.status;
+
+import static io.swell.controller.throughput.MeasuredText.nodes;
+import static io.swell.controller.throughput.MeasuredText.number;
+import static io.swell.controller.throughput.MeasuredText.percent;
+import static io.swell.controller.throughput.MeasuredText.time;
+
+import io.swell.controller.cure.ConnectionBudget;
+import io.swell.controller.cure.Remedy;
+import io.swell.controller.diagnosis.Cause;
+import io.swell.controller.diagnosis.Diagnosis;
+import io.swell.controller.diagnosis.Diagnosis.Advice;
+import io.swell.controller.diagnosis.Symptoms;
+import io.swell.shared.load.Part;
+import io.swell.shared.protocol.ClusterStatus.Cure;
+import io.swell.shared.protocol.ClusterStatus.Remedies;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Puts the advice of a diagnosis into words.
+ *
+ * @param unit {@code request} or {@code job}
+ * @param target the deployment's replicas
+ */
+record CureText(Diagnosis diagnosis, String unit, int target) {
+
+    /** Empty if there is nothing to say. */
+    Optional<Remedies> status() {
+        return Optional.of(
+                        new Remedies(diagnosis.advice().stream().map(this::cure).toList(), connections()))
+                .filter(all -> !all.cures().isEmpty() || !all.connections().isEmpty());
+    }
+
+    private Cure cure(Advice advice) {
+        Remedy remedy = advice.remedy();
+        boolean evensOut = advice.isCurrent() && diagnosis.cause() == Cause.UNEVEN;
+        return new Cure(
+                remedy.part().code(),
+                advice.isCurrent(),
+                remedy.byNodes().mayHelp(),
+                remedy.settings(),
+                evensOut ? presentNodes() : remedy.nodes(),
+                sentence(advice));
+    }
+
+    String sentence(Advice advice) {
+        Remedy remedy = advice.remedy();
+        if (remedy instanceof Remedy.LargerPools pools) {
+            return larger(pools);
+        } else if (remedy instanceof Remedy.UnprovenPool pool) {
+            return unproven(pool);
+        } else if (remedy instanceof Remedy.FullDatabase database) {
+            return database(database);
+        } else if (remedy instanceof Remedy.Leak leak) {
+            return leak(leak);
+        } else if (remedy instanceof Remedy.LargerHeap heap) {
+            return larger(heap);
+        }
+        return remedy instanceof Remedy.Worded worded ? worded.sentence() : usual();
+    }
+
+    private String larger(Remedy.LargerPools pools) {
+        Remedy.Totals totals = pools.totals();
+        String noun = noun(pools.part());
+        String cost = totals.savedNodes() > 0
+                ? "%d of %d nodes ran only for their %ss".formatted(totals.savedNodes(), totals.nodes(), noun)
+                : "they waited for %d %ss".formatted(totals.before(), noun);
+        return "at the last day's peak of %s %ss a second, %s. With %s, %s would do, with %s. A %s was held for %s, and for %s under low load%s%s"
+                .formatted(
+                        number(pools.perSecond()),
+                        unit,
+                        cost,
+                        pools.settings().entrySet().stream()
+                                .map(each -> each.getKey() + ": " + each.getValue())
+                                .collect(Collectors.joining(" and ")),
+                        nodes(pools.nodes()),
+                        (totals.after() == totals.before() ? "the same %d %ss" : "%d %ss in all")
+                                .formatted(totals.after(), noun),
+                        noun,
+                        time(pools.held().seconds()),
+                        time(pools.held().calmSeconds()),
+                        holders(pools.held()),
+                        burden(pools.burden()));
+    }
+
+    private static String burden(Remedy.Burden burden) {
+        if (burden.inRollout() > 0) {
+            return ". That needs max-connections = " + burden.inRollout() + ", with a rollout";
+        }
+        return burden.atMaxReplicas() > 0
+                ? ". At max-replicas, the database could get " + burden.atMaxReplicas() + " connections"
+                : "";
+    }
+
+    private static String unproven(Remedy.UnprovenPool pool) {
+        Remedy.Held held = pool.held();
+        String why =
+                switch (pool.doubt()) {
+                    case NO_CALM_TIME -> "Swell has not seen the same routes at half this load";
+                    case CHANGED_HOLDS ->
+                        "one is held for %s instead of %s".formatted(time(held.seconds()), time(held.calmSeconds()));
+                    case DATABASE_WAS_FULL -> "the database seemed full under a higher load in the last day";
+                };
+        return "it is not known whether more %ss would help, since %s%s. Check what they wait for before you raise %s or add nodes"
+                .formatted(noun(pool.part()), why, holders(held), pool.key());
+    }
+
+    private static String database(Remedy.FullDatabase database) {
+        Remedy.Held held = database.held();
+        return ("the database is probably the limit: with %d connections busy, each was held for %s instead of %s%s."
+                        + " More connections or nodes would then only wait there: look for a hot row, a slow query, or a slow call inside a transaction")
+                .formatted(database.busy(), time(held.seconds()), time(held.calmSeconds()), holders(held));
+    }
+
+    private static String leak(Remedy.Leak leak) {
+        return ("%d of %d connections are in use and do not come back, which would fill any pool on any node:"
+                        + " look for queries that hang, and for a leak, as with HikariCP's leak-detection-threshold")
+                .formatted(leak.lost(), leak.all());
+    }
+
+    private static String larger(Remedy.LargerHeap heap) {
+        return ("live data filled %s of a heap of %d MiB, and the garbage collector stopped the JVM for %s of the time."
+                        + " With -Xmx%s and a memory limit to match, %s would do. If that heap fills too, look for a leak in a heap dump")
+                .formatted(
+                        percent(heap.live()),
+                        heap.heapMib(),
+                        percent(heap.paused()),
+                        heap.settings().get("-Xmx"),
+                        nodes(heap.nodes()));
+    }
+
+    private static String holders(Remedy.Held held) {
+        String named = held.holders().stream()
+                .map(holds -> "%s (%s each)".formatted(holds.route(), time(holds.seconds())))
+                .collect(Collectors.joining(", "));
+        return named.isEmpty() ? "" : "; most were held by " + named;
+    }
+
+    private static String noun(Part part) {
+        return part == Part.CONNECTIONS ? "connection" : "thread";
+    }
+
+    private String usual() {
+        Symptoms seen = diagnosis.evidence();
+        return switch (diagnosis.cause()) {
+            case UNEVEN -> uneven(seen.server().orElseThrow());
+            case NO_CONNECTIONS ->
+                "requests wait because a connection pool cannot open connections, so more nodes do not help: check the database and its limit of connections";
+            case BEHIND_HANDLER ->
+                "widen the limit that all nodes share, such as a database or a lock"
+                        + (seen.config().isServer()
+                                ? ""
+                                : ", or set autoscaling.stop-at-bottleneck = true to save the replicas");
+            default -> usual(diagnosis.part());
+        };
+    }
+
+    private static String uneven(Symptoms.Server server) {
+        return "requests queue at " + server.overloaded().orElseThrow() + " while " + nodes(server.idle())
+                + (server.idle() == 1 ? " is" : " are")
+                + " mostly idle, so more nodes do not help: set the load balancer to least connections or least requests,"
+                + " and check that it has all nodes and no sticky sessions. Together, the " + nodes(server.nodes())
+                + " are only " + percent(server.busy() / server.nodes()) + " full";
+    }
+
+    private String usual(Part part) {
+        return switch (part) {
+            case CPU -> addNodes() + ", or give each node more CPU";
+            case LIMIT -> "if it lasts, raise max-ongoing-requests or a listener's concurrency, or " + addNodes();
+            case ACTOR -> "if it lasts, raise max-replicas, or " + addNodes();
+            case QUEUE ->
+                "look for code that blocks an event loop and for other processes on the machine, or " + addNodes();
+            case THREADS, EXECUTOR, CONNECTIONS ->
+                "if it lasts, check in a thread dump what keeps " + part.words() + " busy; if nothing is slow there, "
+                        + addNodes();
+            case HEAP -> "give its JVMs a larger heap, or take a heap dump to see what fills it";
+            case DATABASE, BALANCER, UNKNOWN ->
+                "look for a lock, a slow query or a slow partner in a trace or a thread dump";
+        };
+    }
+
+    private String addNodes() {
+        Symptoms seen = diagnosis.evidence();
+        if (presentNodes() >= seen.findings().connections().mostNodes()) {
+            return "raise max-connections to allow more nodes";
+        }
+        return target >= seen.config().autoscaling().maxReplicas() ? "raise max-replicas and add nodes" : "add nodes";
+    }
+
+    private int presentNodes() {
+        return diagnosis.evidence().nodes();
+    }
+
+    private String connections() {
+        ConnectionBudget budget = diagnosis.evidence().findings().connections();
+        int maxReplicas = diagnosis.evidence().config().autoscaling().maxReplicas();
+        if (budget.ofNode() == 0) {
+            return budget.limit().isEmpty()
+                    ? ""
+                    : "max-connections has no effect until a node reports a pool of HikariCP or R2DBC";
+        }
+        return budget.limit().isEmpty()
+                ? "at max-replicas, %s would open %d database connections, and %d in a rollout; autoscaling.max-connections limits that"
+                        .formatted(
+                                nodes(maxReplicas), (long) maxReplicas * budget.ofNode(), budget.inRollout(maxReplicas))
+                : "max-connections = %d allows %s with %d connections each, and a rollout then opens up to %d"
+                        .formatted(
+                                budget.limit().getAsInt(),
+                                nodes(budget.mostNodes()),
+                                budget.ofNode(),
+                                budget.inRollout(budget.mostNodes()));
+    }
+}

@@ -1,0 +1,52 @@
+package io.swell.controller.status;
+
+import static io.swell.controller.throughput.MeasuredText.number;
+
+import io.swell.controller.diagnosis.Cause;
+import io.swell.controller.diagnosis.Diagnosis;
+import io.swell.controller.diagnosis.Symptoms;
+import io.swell.shared.input.DurationText;
+import io.swell.shared.load.Part;
+import io.swell.shared.protocol.ClusterStatus.Lateness;
+import java.util.Optional;
+
+/** Tells operators why a deployment's delays degrade it. */
+public final class DelayText {
+
+    static final String PILE_UP = "they pile up at a constant throughput, although nothing that Swell measures is full";
+
+    private DelayText() {}
+
+    /**
+     * Empty unless they do.
+     *
+     * @param unit {@code request} or {@code job}
+     */
+    public static String of(Diagnosis diagnosis, String unit) {
+        Symptoms seen = diagnosis.evidence();
+        Optional<String> stalledNode = seen.server().flatMap(Symptoms.Server::stalled);
+        if (!diagnosis.isDelayed()) {
+            return "";
+        } else if (seen.waits().silentSeconds() > 0) {
+            return "no request has succeeded for " + Math.round(seen.waits().silentSeconds()) + " s"
+                    + awaited(diagnosis.part());
+        } else if (stalledNode.isPresent()) {
+            return "no request succeeds at " + stalledNode.get() + awaited(diagnosis.part());
+        } else if (seen.pilesUp()) {
+            return (diagnosis.cause() == Cause.PILE_UP ? "requests are slow: " + PILE_UP : "requests pile up")
+                    + awaited(diagnosis.part());
+        } else if (seen.longWaitSeconds().isPresent()) {
+            return "requests wait " + number(seen.longWaitSeconds().getAsDouble()) + " s on average for "
+                    + diagnosis.awaited().awaited() + ", and slo.wait is "
+                    + DurationText.of(seen.config().autoscaling().sloWait().orElseThrow());
+        }
+        return LatenessText.of(diagnosis, unit).map(Lateness::sentence).orElseThrow();
+    }
+
+    private static String awaited(Part part) {
+        return "; they wait for "
+                + (part == Part.UNKNOWN
+                        ? "a lock, another service or the like, which a thread dump shows"
+                        : part.awaited());
+    }
+}
