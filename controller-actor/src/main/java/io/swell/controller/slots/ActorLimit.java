@@ -30,7 +30,7 @@ final class ActorLimit {
         unconfirmedSeconds = use.slots() > 0 ? 0 : unconfirmedSeconds + seconds;
         if (use.slots() > 0) {
             slots = use.slots();
-        } else if (isOnTest() || unconfirmedSeconds > UNCONFIRMED_SECONDS) {
+        } else if (isOnTest() || use.many() || unconfirmedSeconds > UNCONFIRMED_SECONDS) {
             slots = Integer.MAX_VALUE;
             pauseSeconds = FIRST_PAUSE_SECONDS;
         }

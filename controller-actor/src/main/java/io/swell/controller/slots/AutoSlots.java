@@ -66,7 +66,7 @@ public final class AutoSlots implements Capacity {
                     calls.actor(),
                     window.seconds(),
                     step.to().queued() > 0 || step.to().replicas() > 1);
-            slots.fitActor(actor.slots());
+            slots.fitActor(actor.slots(), calls.actor().many());
         }
         fitHosts(window);
         slots.watch(window, step.to().replicas(), mayTry ? step.drainSeconds() : 0, mayTry && !cause.misleadsTrials());

@@ -76,6 +76,6 @@ public record CallUse(
                 heap.fill() >= other.heap.fill() ? heap : other.heap,
                 Math.max(measuredSlots, other.measuredSlots),
                 Math.max(poolSlots, other.poolSlots),
-                actor.with(other.actor));
+                actor.with(calls, other.actor, other.calls));
     }
 }

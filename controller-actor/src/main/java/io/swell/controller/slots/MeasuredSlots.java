@@ -28,6 +28,12 @@ final class MeasuredSlots {
 
     private static final double HEADROOM = 2;
 
+    /** An actor that takes many calls gets so many times the slots that it has earned. A steep rise then needs no further replicas. */
+    private static final int ACTORS_CREDIT = 8;
+
+    /** For so long it loses that credit, after its calls have used it and became slow. */
+    private static final double DISTRUST_SECONDS = 600;
+
     /** Slots, times and rates that differ by less than this factor count as the same. */
     static final double MARGIN = 1.25;
 
@@ -45,6 +51,8 @@ final class MeasuredSlots {
 
     private int byCpu = Integer.MAX_VALUE;
     private int byActor = Integer.MAX_VALUE;
+    private boolean actorTakesMany;
+    private double distrustSeconds;
     private int byPool;
     private int byHeap = Integer.MAX_VALUE;
 
@@ -75,7 +83,11 @@ final class MeasuredSlots {
 
     /** The slots outside of trials. */
     int proven() {
-        return Math.min(areCallsOverdue() ? FIRST : earned, most());
+        return Math.min(areCallsOverdue() ? FIRST : hasCredit() ? ACTORS_CREDIT * earned : earned, most());
+    }
+
+    private boolean hasCredit() {
+        return actorTakesMany && distrustSeconds <= 0;
     }
 
     /** The most slots that a replica can get, by what is known. A single bad minute is no lasting limit. */
@@ -129,8 +141,9 @@ final class MeasuredSlots {
         byHeap = ofHeap > MARGIN * byHeap || ofHeap >= bound ? ofHeap : Math.min(byHeap, ofHeap);
     }
 
-    /** Sets the slots that keep a replica's actor busy. */
-    void fitActor(int ofActor) {
+    /** Sets the slots that keep a replica's actor busy, and whether its hosts have seen it take many calls without a wait. */
+    void fitActor(int ofActor, boolean takesMany) {
+        actorTakesMany = takesMany;
         byActor = ofActor > MARGIN * byActor || ofActor < byActor / MARGIN ? ofActor : byActor;
     }
 
@@ -164,6 +177,7 @@ final class MeasuredSlots {
      */
     void watch(Window latest, int replicas, double drainSeconds, boolean mayTry) {
         double concurrency = latest.atOnce() / replicas;
+        distrustSeconds -= latest.seconds();
         // Handles count calls that time out after a long queue as failures too. Fewer slots would make more of those.
         boolean hasLongQueue = latest.hasLongQueue();
         boolean mayHang = latest.failures() > 0 ? !hasLongQueue || trial != null : concurrency >= FIRST / MARGIN;
@@ -245,6 +259,12 @@ final class MeasuredSlots {
                 || (byContention.exists() && served * replicas < byContention.slots() / HEADROOM);
         recentRate -= Math.expm1(-window.seconds() / UsualTime.RECENT_SECONDS) * (window.rate() - recentRate);
         worked = Math.max(served, worked * Math.pow(0.5, window.seconds() / WORKED_HALF_LIFE_SECONDS));
+        if (hasCredit() && slowdown > HEADROOM && concurrency > earned) {
+            distrustSeconds =
+                    DISTRUST_SECONDS; // they may queue behind the actor, which only a trial of full slots shows
+            settle(window.work());
+            return;
+        }
         boolean mayCut = trial == null || !trial.isRaise();
         if (trial != null && !conclude(trial, replicas, mayTry)) {
             return;

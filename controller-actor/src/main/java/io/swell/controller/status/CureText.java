@@ -168,7 +168,10 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
         return switch (part) {
             case CPU -> addNodes() + ", or give each node more CPU";
             case LIMIT -> "if it lasts, raise max-ongoing-requests or a listener's concurrency, or " + addNodes();
-            case ACTOR -> "if it lasts, raise max-replicas, or " + addNodes();
+            case ACTOR ->
+                target >= diagnosis.evidence().config().autoscaling().maxReplicas()
+                        ? "if it lasts, raise max-replicas"
+                        : "further replicas take them; if it comes back, raise min-replicas";
             case QUEUE ->
                 "look for code that blocks an event loop and for other processes on the machine, or " + addNodes();
             case THREADS, EXECUTOR, CONNECTIONS ->

@@ -16,9 +16,9 @@ class ActorSlotsTest {
 
     private static final int REPLICAS = 10;
     private static final int RATE = 25;
-    private static final ActorUse BLOCKS = new ActorUse(1, 0.2, false);
-    private static final ActorUse STASHES = new ActorUse(1, 0.2, true);
-    private static final ActorUse REPLIES_LATER = new ActorUse(0, 0.00002, false);
+    private static final ActorUse BLOCKS = ActorUse.byTurns(1, 0.2);
+    private static final ActorUse STASHES = ActorUse.byInnerQueue(1, 0.2);
+    private static final ActorUse REPLIES_LATER = ActorUse.withoutLimit(0.00002, false);
 
     private LoadAccount account = new LoadAccount(new SlotConfig(200, SlotConfig.Kind.AUTO, 1));
     private Totals totals = new Totals(0, 0, 0, 0, 0, 0, 0, 0, REPLICAS);
@@ -64,6 +64,15 @@ class ActorSlotsTest {
         assertThat(account.capacity().reach()).isEqualTo(200);
         assertThat(busyReplicas()).isCloseTo(5.0 / 200, within(0.001));
         assertThat(account.capacity().causeOfWaits()).isEqualTo(Part.LIMIT);
+    }
+
+    @Test
+    void anActorThatOverlapsItsCallsHasSlotsForASteepRiseUntilTheyGetSlow() {
+        ActorUse overlaps = ActorUse.withoutLimit(0.00002, true);
+        assertThat(run(overlaps, 30)).endsWith(40);
+
+        running = 100;
+        assertThat(run(overlaps, 10)).as("twenty times as slow").endsWith(MeasuredSlots.FIRST);
     }
 
     @Test

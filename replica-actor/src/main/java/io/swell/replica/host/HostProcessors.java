@@ -1,5 +1,6 @@
 package io.swell.replica.host;
 
+import io.swell.replica.pace.ActorPace;
 import io.swell.replica.processors.ApplicationCpu;
 import io.swell.replica.processors.ChildProcesses;
 import io.swell.replica.processors.JvmThreads;
@@ -147,8 +148,10 @@ final class HostProcessors {
     private static HostUse withActors(HostUse use, Map<DeploymentId, List<HostedEntry>> replicas) {
         return use.withDeployments(use.deployments().stream()
                 .map(share -> share.withActor(replicas.getOrDefault(share.deployment(), List.of()).stream()
-                        .map(entry -> entry.gauge().pace().use())
-                        .reduce(ActorUse.NONE, ActorUse::with)))
+                        .map(entry -> entry.gauge().pace())
+                        .distinct()
+                        .map(ActorPace::read)
+                        .reduce(ActorUse.NONE, (one, other) -> one.with(1, other, 1))))
                 .toList());
     }
 

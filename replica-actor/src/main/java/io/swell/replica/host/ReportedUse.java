@@ -66,7 +66,8 @@ final class ReportedUse {
 
     /** Actors that take less than a millisecond scatter widely, and are limited by their CPU use. */
     private static boolean differs(ActorUse before, ActorUse now) {
-        return Math.abs(now.slots() - before.slots()) > Math.min(now.slots(), before.slots()) / 2
+        return now.many() != before.many()
+                || Math.abs(now.slots() - before.slots()) > Math.min(now.slots(), before.slots()) / 2
                 || Math.abs(now.seconds() - before.seconds()) > Math.max(0.001, before.seconds() / 4);
     }
 

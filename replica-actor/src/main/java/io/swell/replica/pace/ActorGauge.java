@@ -125,9 +125,9 @@ public final class ActorGauge {
         return mayHang ? 1 : 0;
     }
 
-    /** Whether a handle that uses all these slots would have most of its requests refused, again and again. */
+    /** Whether a handle that uses all these slots would have most of its requests refused, after each turn. */
     public boolean takesFarFewerThan(int slots) {
-        return slots > 5L * pace.mailboxDepth();
+        return slots > 5L * pace.mailboxDepth() && pace.hasEvenTurns();
     }
 
     /** The time for which turns have gone on after their replies, since the last call. */

@@ -21,14 +21,19 @@ public final class ActorPace {
     private static final int TURNS = 64;
 
     private final Mean turn = new Mean(TURNS);
-    private final Mean slowShare = new Mean(TURNS / 4);
+    private final Mean squaredTurn = new Mean(TURNS);
     private final Mean answeredShare = new Mean(TURNS);
     private final Mean goesOnShare = new Mean(TURNS / 4);
     private @Nullable InnerQueue queue;
+    private long turnsSinceReading;
+    private long nanosSinceReading;
+    /** They work on few requests at a time, though those overlap. */
+    private boolean hasBusyChildren;
 
     /** Read for each request, so without the lock. */
     private volatile int mailboxDepth = 1;
 
+    private volatile boolean hasEvenTurns;
     private volatile boolean worksAfterReplies;
 
     /**
@@ -41,12 +46,22 @@ public final class ActorPace {
             worksAfterReplies = !worksAfterReplies;
         }
         turn.add((double) nanos);
-        slowShare.add(nanos >= SLOW_NANOS ? 1 : 0);
+        turnsSinceReading++;
+        nanosSinceReading += nanos;
         answeredShare.add(isAnswered ? 1 : 0);
-        int depth = slowShare.value() > 0.5 ? depthFor(turn.value()) : Integer.MAX_VALUE;
-        if (depth != mailboxDepth) {
-            mailboxDepth = depth;
+        squaredTurn.add((double) nanos * (double) nanos);
+        if (turn.value() >= SLOW_NANOS) {
+            limitMailbox();
+        } else if (mailboxDepth != Integer.MAX_VALUE) {
+            mailboxDepth = Integer.MAX_VALUE;
         }
+    }
+
+    /** If few turns take most of the time, as those that write a batch, the requests up to the next such turn delay each other little. */
+    private void limitMailbox() {
+        double perLongTurn = squaredTurn.value() / (turn.value() * turn.value()) - 1;
+        hasEvenTurns = perLongTurn <= depthFor(turn.value());
+        mailboxDepth = Math.max(depthFor(turn.value()), (int) perLongTurn);
     }
 
     synchronized InnerQueue.Request leftOpen(InnerQueue.Line line, long nowNanos) {
@@ -55,8 +70,13 @@ public final class ActorPace {
 
     /** Returns how long the request has waited after its turn. */
     synchronized long replied(InnerQueue.Request request, long nowNanos) {
+        return queue().replied(request, nowNanos);
+    }
+
+    /** Made at its first use, since many actors never need one. */
+    private InnerQueue queue() {
         queue = queue == null ? new InnerQueue() : queue;
-        return queue.replied(request, nowNanos);
+        return queue;
     }
 
     synchronized void lost(InnerQueue.Request request) {
@@ -70,6 +90,11 @@ public final class ActorPace {
     /** The requests that may have or await their turn at a time. One, until a turn was timed. */
     int mailboxDepth() {
         return mailboxDepth;
+    }
+
+    /** Whether its turns take about the same time, if they are long enough to limit the mailbox. */
+    boolean hasEvenTurns() {
+        return hasEvenTurns;
     }
 
     /** Whether a reply mostly comes before the work. Otherwise the turn is about to end. */
@@ -86,19 +111,38 @@ public final class ActorPace {
         return answeredShare.value() > 0.9;
     }
 
-    /** An actor that replies later gets no limit for its turns, since it may be waiting for a batch to fill. */
-    public synchronized ActorUse use() {
-        if (turn.isEmpty()) {
+    /**
+     * Takes in what sampling has seen of the children of one replica's actor.
+     *
+     * @param busy the most that were inside their {@code receive} at a time
+     * @param hadQueue whether a message has waited for one of those
+     */
+    public synchronized void childrenHaveWorked(int busy, boolean hadQueue) {
+        hasBusyChildren |= busy > 0;
+        if (hadQueue) {
+            queue().suspect(busy);
+        }
+    }
+
+    /** To be called about once a second. An actor that replies later gets no limit for its turns, since it may wait for a batch to fill. */
+    public synchronized ActorUse read() {
+        // One pause would weigh too much among the latest few of thousands.
+        double nanos = turnsSinceReading > TURNS ? (double) nanosSinceReading / turnsSinceReading : turn.value();
+        turnsSinceReading = 0;
+        nanosSinceReading = 0;
+        if (turn.samples() == 0) {
             return ActorUse.NONE;
         }
         if (answersInItsTurn()) {
-            return ActorUse.of(turn.value() < SLOW_NANOS ? 0 : depthFor(turn.value()), turn.value(), false);
+            return nanos < SLOW_NANOS
+                    ? ActorUse.withoutLimit(nanos / 1e9, true)
+                    : ActorUse.byTurns(depthFor(nanos), nanos / 1e9);
         }
         if (queue == null || queue.lanes() == 0) {
-            return ActorUse.of(0, turn.value(), false);
+            return ActorUse.withoutLimit(nanos / 1e9, queue != null && queue.hasSeenOverlaps() && !hasBusyChildren);
         }
-        double whole = turn.value() + queue.requestNanos();
-        return ActorUse.of(
-                queue.lanes() * depthFor(whole), Math.max(turn.value(), queue.requestNanos() / queue.lanes()), true);
+        return ActorUse.byInnerQueue(
+                queue.lanes() * depthFor(nanos + queue.requestNanos()),
+                Math.max(nanos, queue.requestNanos() / queue.lanes()) / 1e9);
     }
 }

@@ -1,6 +1,7 @@
 package io.swell.replica.pace;
 
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class InnerQueue {
 
-    /** With more, calls seldom wait before the slots are full. The controller's trials of slots then find the limit. */
-    static final int MOST_LANES = 8;
+    /** The bits of an {@code int}. With more lanes, the controller's trials of slots find the limit. */
+    static final int MOST_LANES = Integer.SIZE;
 
     /** Requests that are held back count 1. So a queue is still found if a tenth of the replies come out of turn. */
     private static final int NOT_BEHIND = -4;
@@ -35,10 +36,14 @@ final class InnerQueue {
     /** Of the means. */
     private static final int SAMPLES = 16;
 
+    private static final int FEWEST_SAMPLES = 3;
+
+    private static final @Nullable Request[] NONE_AHEAD = {};
+
     /** One request that was still open after its turn. */
     static final class Request {
         private final long begunNanos;
-        /** At index n - 1, the request n places before it, if that was open. Null once it is answered, so that no chain stays in memory. */
+        /** At index n - 1, the request n places before it, if that was open; it ends with the last such one. Null once it is answered, so that no chain stays in memory. */
         private @Nullable Request @Nullable [] ahead;
         /** Bit n - 1 is set if that request still had an open one n places before itself. */
         private int thirdInLane;
@@ -52,7 +57,7 @@ final class InnerQueue {
         }
 
         private boolean isBehindOpenOne(int index) {
-            Request earlier = ahead == null ? null : ahead[index];
+            Request earlier = ahead == null ? null : at(ahead, index);
             return earlier != null && earlier.isOpen;
         }
     }
@@ -63,10 +68,11 @@ final class InnerQueue {
 
         Request begin(long nowNanos) {
             Request request = new Request(nowNanos);
-            @Nullable Request[] ahead = new Request[MOST_LANES];
-            for (int i = 0; i < MOST_LANES; i++) {
+            @Nullable Request[] ahead = NONE_AHEAD;
+            for (int i = MOST_LANES - 1; i >= 0; i--) {
                 Request earlier = latest[i];
                 if (earlier != null && earlier.isOpen) {
+                    ahead = ahead.length == 0 ? new Request[i + 1] : ahead;
                     ahead[i] = earlier;
                     request.thirdInLane |= earlier.isBehindOpenOne(i) ? 1 << i : 0;
                 }
@@ -82,7 +88,7 @@ final class InnerQueue {
     private static final class Lanes {
         final int count;
         /** The time of requests that would have found their lane free. */
-        final Mean unhindered = new Mean(SAMPLES);
+        final Mean unhindered;
         /** The time from the reply ahead to the request's own, as a multiple of that. It is 1 for the true number of lanes. */
         final Mean spacing = new Mean(SAMPLES);
 
@@ -90,8 +96,9 @@ final class InnerQueue {
         /** Requests that were held back by one that still waited itself. An actor that writes one batch after the other has none. */
         int twiceHeld;
 
-        Lanes(int count) {
+        Lanes(int count, Mean unhindered) {
             this.count = count;
+            this.unhindered = unhindered;
         }
 
         void add(Request request, @Nullable Request ahead) {
@@ -124,6 +131,11 @@ final class InnerQueue {
             return score >= enoughScore() && twiceHeld == 2 && spacing.value() >= 1 - 0.5 / (count + 1);
         }
 
+        /** Enough for a number that is suspected for another reason. */
+        boolean isPlausible() {
+            return score >= 0 && spacing.samples() >= FEWEST_SAMPLES && spacing.value() > 0.8 && spacing.value() < 1.5;
+        }
+
         void doubt() {
             score = Math.min(0, score);
             twiceHeld = 0;
@@ -134,11 +146,14 @@ final class InnerQueue {
         }
     }
 
-    private final Lanes[] candidates = new Lanes[MOST_LANES];
-    private @Nullable Lanes found;
+    /** One more than any request has had ahead of it. All higher numbers would have the same evidence. */
+    private final List<Lanes> candidates = new ArrayList<>(List.of(new Lanes(1, new Mean(SAMPLES))));
 
-    InnerQueue() {
-        Arrays.setAll(candidates, index -> new Lanes(index + 1));
+    private @Nullable Lanes found;
+    private int suspected;
+
+    private static @Nullable Request at(@Nullable Request[] ahead, int index) {
+        return index < ahead.length ? ahead[index] : null;
     }
 
     /** Takes in a reply, and returns how long its request has waited in the queue. */
@@ -149,19 +164,45 @@ final class InnerQueue {
         }
         forget(request);
         request.repliedNanos = nowNanos;
-        Lanes proven = null;
+        while (candidates.size() <= Math.min(ahead.length, MOST_LANES - 1)) {
+            candidates.add(new Lanes(
+                    candidates.size() + 1,
+                    candidates.get(candidates.size() - 1).unhindered.copy()));
+        }
         for (Lanes each : candidates) {
-            each.add(request, ahead[each.count - 1]);
-            proven = proven == null && each.isProven() ? each : proven;
+            each.add(request, at(ahead, each.count - 1));
         }
-        if (found != null && found.isRefuted()) {
-            found = null;
-            Arrays.stream(candidates).forEach(Lanes::doubt); // the same replies have spoken for multiples of it
-        } else if (found == null || (proven != null && proven.count < found.count)) {
-            found = proven;
-        }
-        Request awaited = found == null ? null : ahead[found.count - 1];
+        judge();
+        Request awaited = found == null ? null : at(ahead, found.count - 1);
         return awaited == null || awaited.isOpen || awaited.isLost ? 0 : awaited.repliedNanos - request.begunNanos;
+    }
+
+    /** So many children were seen to work while a message waited for one. Replies must still agree: that may be no request's message. */
+    void suspect(int lanes) {
+        suspected = Math.max(suspected, lanes);
+        judge();
+    }
+
+    private void judge() {
+        Lanes seen = suspected > 0 && suspected <= candidates.size() ? candidates.get(suspected - 1) : null;
+        if (seen != null && seen != found && seen.isPlausible()) {
+            seen.score = Math.max(seen.score, seen.enoughScore());
+            found = seen;
+        } else if (found != null && found.isRefuted()) {
+            found = null;
+            suspected = 0;
+            candidates.forEach(Lanes::doubt); // the same replies have spoken for multiples of it
+        } else if (found == null || found != seen) {
+            for (int i = (found == null ? candidates.size() : found.count - 1) - 1; i >= 0; i--) {
+                found = candidates.get(i).isProven() ? candidates.get(i) : found;
+            }
+        }
+    }
+
+    /** Whether replies have shown that a request need not wait for the one before it. */
+    boolean hasSeenOverlaps() {
+        Lanes one = candidates.get(0);
+        return one.spacing.samples() >= FEWEST_SAMPLES && (one.score < 0 || one.spacing.value() < 0.6);
     }
 
     /** A request has ended without a reply. Those behind it are not compared with it. */

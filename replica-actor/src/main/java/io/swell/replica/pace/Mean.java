@@ -22,7 +22,15 @@ final class Mean {
         return value;
     }
 
-    boolean isEmpty() {
-        return samples == 0;
+    /** At most its memory. */
+    int samples() {
+        return samples;
+    }
+
+    Mean copy() {
+        Mean copy = new Mean(memory);
+        copy.samples = samples;
+        copy.value = value;
+        return copy;
     }
 }

@@ -58,7 +58,8 @@ public final class HostedActor<M> implements AskingHandler {
         system = context.system();
         CompletionStage<Void> ready = life.start(context);
         if (context instanceof SpawningContext own) {
-            children = new ChildActors(life.actor(), own.gauge().borrowed());
+            children = new ChildActors(
+                    life.actor(), own.gauge().borrowed(), own.gauge().pace()::childrenHaveWorked);
             gauge = own.gauge().hostActor(children);
         }
         return ready;

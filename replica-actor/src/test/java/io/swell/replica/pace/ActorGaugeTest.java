@@ -34,7 +34,7 @@ final class ActorGaugeTest {
         AtomicInteger wakeUps = new AtomicInteger();
         gauge.whenRoom(wakeUps::incrementAndGet);
         answerInTurn(3, 200 * MILLI);
-        assertThat(pace.use()).isEqualTo(new ActorUse(1, 0.2, false));
+        assertThat(pace.read()).isEqualTo(ActorUse.byTurns(1, 0.2));
 
         ActorGauge.Visit visit = begin();
         assertThat(gauge.room(now)).isZero();
@@ -49,7 +49,8 @@ final class ActorGaugeTest {
         answerInTurn(3, 4 * MILLI);
 
         assertThat(gauge.room(now)).isEqualTo(6);
-        assertThat(pace.use().slots()).isEqualTo(6);
+        assertThat(pace.read().slots()).isEqualTo(6);
+        assertThat(gauge.takesFarFewerThan(200)).isTrue();
     }
 
     @Test
@@ -58,7 +59,7 @@ final class ActorGaugeTest {
         answerInTurn(1, 10_000);
 
         assertThat(gauge.room(now)).isGreaterThan(1_000);
-        assertThat(pace.use().slots()).isZero();
+        assertThat(pace.read().slots()).isZero();
     }
 
     @Test
@@ -69,7 +70,7 @@ final class ActorGaugeTest {
         assertThat(gauge.room(now + 10 * MILLI)).isGreaterThan(1_000);
         assertThat(gauge.room(now + 30 * MILLI)).isZero();
         slow.turnEnds(now + 500 * MILLI);
-        assertThat(gauge.room(now + 500 * MILLI)).isGreaterThan(1_000);
+        assertThat(gauge.room(now + 500 * MILLI)).isPositive();
     }
 
     @Test
@@ -88,7 +89,7 @@ final class ActorGaugeTest {
         visit.turnEnds(now + 200 * MILLI);
 
         assertThat(gauge.takeSecondsAfterReplies()).isEqualTo(0.2);
-        assertThat(pace.use()).isEqualTo(new ActorUse(1, 0.2, false));
+        assertThat(pace.read()).isEqualTo(ActorUse.byTurns(1, 0.2));
         now += 200 * MILLI;
         begin().ends(true, now);
         assertThat(gauge.room(now)).as("it is known to go on").isZero();
@@ -124,7 +125,8 @@ final class ActorGaugeTest {
             visit.turnEnds(now);
         }
 
-        assertThat(pace.use().slots()).isZero();
-        assertThat(gauge.room(now)).isGreaterThan(1_000);
+        assertThat(pace.read().slots()).isZero();
+        assertThat(gauge.room(now)).as("about one batch").isBetween(12, 25);
+        assertThat(gauge.takesFarFewerThan(200)).isFalse();
     }
 }

@@ -130,7 +130,7 @@ final class ActorPaceTest {
                 visit.turnEnds(nanos() + 20_000);
                 actor.accept(() -> {
                     measuredWait += visit.ends(true, nanos()) / 1e9;
-                    wasEverLimited |= pace.use().slots() > 0;
+                    wasEverLimited |= pace.read().slots() > 0;
                     open--;
                     after(0.001, this::send);
                 });
@@ -153,7 +153,7 @@ final class ActorPaceTest {
                                 .play(1, 25)
                                 .play(25, 3)
                                 .pace
-                                .use()
+                                .read()
                                 .slots()
                         == 1))
                 .isGreaterThan(scatter < 0.5 ? 0.9 : 0.6);
@@ -165,7 +165,7 @@ final class ActorPaceTest {
             Story story = new Story(seed);
             story.withLanes(1, story.work(0.3)).play(2.5, 300);
 
-            ActorUse use = story.pace.use();
+            ActorUse use = story.pace.read();
             assertThat(use.slots()).isEqualTo(1);
             assertThat(use.inferred()).isTrue();
             assertThat(use.seconds()).isCloseTo(WORK, withinPercentage(25));
@@ -181,10 +181,48 @@ final class ActorPaceTest {
                             .play(children, 25)
                             .play(25 * children, 2);
                     story.slots = 10 * children;
-                    int found = story.play(25 * children, 3).pace.use().slots();
+                    int found = story.play(25 * children, 3).pace.read().slots();
                     return found > 0 && Math.abs(found - children) <= (scatter == 0 ? 0 : 1);
                 }))
                 .isGreaterThan(0.8);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 0", "4, 0.3", "16, 0.3"})
+    void needsNoOverloadForChildrenThatWereSeenToHaveAQueue(int children, double scatter) {
+        assertThat(shareOf(story -> {
+                    story.slots = 50;
+                    story.withLanes(children, story.work(scatter)).play(0.8 * children / WORK, 10);
+                    story.pace.childrenHaveWorked(children, true);
+                    return story.play(0.8 * children / WORK, 3).pace.read().slots() == children;
+                }))
+                .isGreaterThan(0.9);
+    }
+
+    @Test
+    void takesNoQueueOfAChildThatOnlyLogsForThatOfTheRequests() {
+        assertThat(shareOf(story -> {
+                    story.slots = 50;
+                    story.withoutQueue(story.work(0.3)).play(25, 2).pace.childrenHaveWorked(1, true);
+                    return story.play(25, 30).wasEverLimited;
+                }))
+                .isZero();
+    }
+
+    @Test
+    void seesUnderLightLoadThatRequestsOverlapButNotBehindAStash() {
+        assertThat(shareOf(story -> story.withoutQueue(story.work(0.1))
+                        .play(4, 20)
+                        .pace
+                        .read()
+                        .many()))
+                .isGreaterThan(0.9);
+        assertThat(shareOf(story -> story.withLanes(1, story.work(0.3))
+                        .play(4, 20)
+                        .pace
+                        .read()
+                        .many()))
+                .isZero();
     }
 
     @ParameterizedTest
@@ -214,12 +252,12 @@ final class ActorPaceTest {
         Seeds.check(1, 100, seed -> {
             Story story = new Story(seed);
             story.withLanes(1, story.work(0)).play(4, 60);
-            assertThat(story.pace.use().slots()).isEqualTo(1);
+            assertThat(story.pace.read().slots()).isEqualTo(1);
 
             story.slots = 2;
             story.withoutQueue(story.work(0)).play(25, 5);
 
-            assertThat(story.pace.use().slots()).isZero();
+            assertThat(story.pace.read().slots()).isZero();
         });
     }
 }

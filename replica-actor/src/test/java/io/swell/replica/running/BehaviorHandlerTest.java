@@ -2,6 +2,7 @@ package io.swell.replica.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -76,11 +77,15 @@ final class BehaviorHandlerTest {
         busy.tell(fixture.request(2, "second"));
         fixture.handle.expectMessage(new HandleCommand.RequestRefused(2, ReplicaFixture.REPLICA, false, true));
 
-        turns.release();
+        turns.release(2);
 
-        assertThat(fixture.handle.receiveSeveralMessages(2))
-                .hasAtLeastOneElementOfType(HandleCommand.RequestCompleted.class)
-                .hasAtLeastOneElementOfType(HandleCommand.SlotOffered.class);
+        fixture.handle.fishForMessage(
+                Duration.ofSeconds(20),
+                message -> message instanceof HandleCommand.RequestCompleted
+                        ? FishingOutcomes.complete()
+                        : FishingOutcomes.continueAndIgnore());
+        assertThat(fixture.responseOf(fixture.callUntilTaken(busy, 2, "second")))
+                .isEqualTo("second");
     }
 
     @Test

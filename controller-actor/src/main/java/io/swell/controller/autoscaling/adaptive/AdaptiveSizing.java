@@ -103,6 +103,7 @@ public final class AdaptiveSizing {
         now += interval.seconds();
         start.observe(facts);
         cost.observe(interval, window(), facts.account().lacksProcess());
+        cost.fitActor(facts.account().calls().actor().seconds(), interval);
         double waiting = interval.isStalled() ? 0 : interval.queued();
         queue.observe(
                 interval,

@@ -25,6 +25,10 @@ final class CallCost {
             return busy / Math.max(1, ended);
         }
 
+        Sums withCost(double cost) {
+            return new Sums(cost * Math.max(1, ended), running, ended);
+        }
+
         Sums plus(Sums more, double faded) {
             double kept = Math.max(0, 1 - faded);
             return new Sums(kept * busy + more.busy, kept * running + more.running, kept * ended + more.ended);
@@ -69,6 +73,18 @@ final class CallCost {
         boolean isContended = interval.pace() == Pace.CONTENDED;
         whenFull = isContended ? whenFull : Sums.NONE;
         contended = isContended ? contended * Math.exp(-seconds / CONTENTION_MEMORY_SECONDS) : 0;
+    }
+
+    /**
+     * Hosts have found that a call keeps its actor busy for so long. If that is more than its known cost but within its usual time, calls
+     * are no slower: the replicas are smaller than they seemed. No stall looks like that, so nothing is gained by waiting.
+     */
+    void fitActor(double actorSeconds, Interval interval) {
+        double cost = Math.min(actorSeconds, interval.replicas() * interval.seconds() / Math.max(1, interval.ended()));
+        if (!interval.isStalled() && cost > 1.5 * usual.cost() && actorSeconds < 1.25 * callSeconds()) {
+            usual = usual.withCost(cost);
+            latest = latest.withCost(cost);
+        }
     }
 
     /** Whether no call has ended, though many should have. A stall is recognised only after some seconds, and a pause may be over by then. */
