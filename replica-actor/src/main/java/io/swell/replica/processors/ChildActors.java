@@ -31,7 +31,7 @@ public final class ChildActors {
 
     /** Learns how many children work at a time. */
     public interface Listener {
-        /** @param hadQueue whether a message has waited for one of them */
+        /** So many were inside their {@code receive}, and a message waited for one of them if {@code hadQueue}. */
         void childrenHaveWorked(int busy, boolean hadQueue);
     }
 
@@ -159,7 +159,7 @@ public final class ChildActors {
         if (!(actor instanceof ActorRefWithCell ref && ref.underlying() instanceof ActorCell cell)) {
             return;
         }
-        if (actor != parent && cell.currentMessage() != null) {
+        if (!actor.equals(parent) && cell.currentMessage() != null) {
             busyNow++;
             isQueuedNow |= cell.hasMessages();
             Thread thread = isOnOwnThreads(cell) ? null : threadOf(cell);
