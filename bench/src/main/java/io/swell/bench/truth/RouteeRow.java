@@ -22,6 +22,9 @@ record RouteeRow(String name, Run auto, List<Run> fixed) {
     /** Shares of late calls that differ by less are equally good. */
     private static final double TIE_POINTS = 1;
 
+    /** If even the control has more late calls, the machine was overloaded, and anything would pass beside it. */
+    private static final double MOST_PERCENT_OF_CONTROL = 25;
+
     private static final Pattern SET = Pattern.compile("max-ongoing-requests(?: =|:| to) (auto|\\d+)");
 
     /**
@@ -81,6 +84,9 @@ record RouteeRow(String name, Run auto, List<Run> fixed) {
 
     /** Empty if Swell is right. */
     String mistake() {
+        if (control().byClock() > MOST_PERCENT_OF_CONTROL) {
+            return "no valid control";
+        }
         List<String> mistakes = new ArrayList<>();
         if (auto.byClock() > control().byClock() + Truth.MOST_POINTS) {
             mistakes.add("late");

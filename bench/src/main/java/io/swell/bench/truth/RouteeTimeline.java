@@ -12,12 +12,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A deployment's status at the end of each second of a {@link RouteeLoad}. */
+/** A deployment's status at the end of each second of a {@link RouteeLoad}, until its last call has ended. */
 record RouteeTimeline(List<JsonNode> statuses) {
 
     int replicaSeconds() {
         return statuses.stream()
                 .skip(LEAD_SECONDS)
+                .limit(RouteeLoad.JUDGED_SECONDS)
                 .mapToInt(RouteeTimeline::replicas)
                 .sum();
     }

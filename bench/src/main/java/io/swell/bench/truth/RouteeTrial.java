@@ -108,7 +108,7 @@ final class RouteeTrial {
         for (Play each : round) {
             int calls = each.load().arrivals().size();
             while (cluster.waits(each.deployment()).size() < calls) { // each ends by its timeout
-                Rig.sleep(Duration.ofSeconds(1));
+                watch(seconds, began, seconds.size() + 1);
             }
         }
         Rig.sleep(Duration.ofSeconds(2)); // for the last reports

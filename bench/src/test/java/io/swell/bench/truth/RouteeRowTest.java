@@ -31,6 +31,11 @@ class RouteeRowTest {
     }
 
     @Test
+    void nothingPassesBesideAControlThatIsLateItself() {
+        assertThat(row(run("auto", 100, 100), run("1", 100, 400)).mistake()).isEqualTo("no valid control");
+    }
+
+    @Test
     void unexplainedCallsDoNotMakeUpForAWrongCount() {
         Run auto = new Run("auto", 20, 0, 14, 6, 100, List.of());
 
