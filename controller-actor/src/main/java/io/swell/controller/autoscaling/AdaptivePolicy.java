@@ -307,10 +307,11 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         if (its == null) {
             return "";
         }
+        int proven = account().capacity().proven();
         return its.sum(account().config().kind() == SlotConfig.Kind.SERVER ? "node" : "replica")
                 + (wanted > sized
-                        ? ", and " + wanted + " until more than "
-                                + account().capacity().proven() + " slots have proved themselves"
+                        ? ", and " + wanted + " until more than " + proven
+                                + (proven == 1 ? " slot has proved itself" : " slots have proved themselves")
                         : "")
                 + (wanted >= maxReplicas ? ", at max-replicas" : "")
                 + (isIdle && seenArrivals > 0 ? ", as of the last request" : "")

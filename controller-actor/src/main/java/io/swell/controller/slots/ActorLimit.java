@@ -1,6 +1,7 @@
 package io.swell.controller.slots;
 
 import io.swell.shared.protocol.hosts.ActorUse;
+import io.swell.shared.protocol.hosts.ActorUse.Kind;
 
 /**
  * The slots that keep a replica's actor busy, as its hosts have measured them. Within a limit that was inferred from replies, no reply can
@@ -30,12 +31,13 @@ final class ActorLimit {
         unconfirmedSeconds = use.slots() > 0 ? 0 : unconfirmedSeconds + seconds;
         if (use.slots() > 0) {
             slots = use.slots();
-        } else if (isOnTest() || use.many() || unconfirmedSeconds > UNCONFIRMED_SECONDS) {
+        } else if (isOnTest() || use.kind() == Kind.MANY || unconfirmedSeconds > UNCONFIRMED_SECONDS) {
             slots = Integer.MAX_VALUE;
             pauseSeconds = FIRST_PAUSE_SECONDS;
         }
-        testSeconds = use.inferred() ? testSeconds - seconds : 0;
-        untestedSeconds = use.inferred() ? untestedSeconds + seconds : 0;
+        boolean isInferred = use.kind() == Kind.INNER_QUEUE;
+        testSeconds = isInferred ? testSeconds - seconds : 0;
+        untestedSeconds = isInferred ? untestedSeconds + seconds : 0;
         if (untestedSeconds >= pauseSeconds && isCostly) {
             untestedSeconds = 0;
             testSeconds = TEST_SECONDS;

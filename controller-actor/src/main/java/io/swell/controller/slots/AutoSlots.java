@@ -2,6 +2,7 @@ package io.swell.controller.slots;
 
 import io.swell.controller.throughput.Window;
 import io.swell.shared.load.Part;
+import io.swell.shared.protocol.hosts.ActorUse;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -66,7 +67,7 @@ public final class AutoSlots implements Capacity {
                     calls.actor(),
                     window.seconds(),
                     step.to().queued() > 0 || step.to().replicas() > 1);
-            slots.fitActor(actor.slots(), calls.actor().many());
+            slots.fitActor(actor.slots(), calls.actor().kind() == ActorUse.Kind.MANY);
         }
         fitHosts(window);
         slots.watch(window, step.to().replicas(), mayTry ? step.drainSeconds() : 0, mayTry && !cause.misleadsTrials());
@@ -98,9 +99,10 @@ public final class AutoSlots implements Capacity {
         return slots.present();
     }
 
+    /** An actor that may be stashing has its slots all the same, since only they can show it. */
     @Override
     public int proven() {
-        return slots.proven();
+        return calls.actor().kind() == ActorUse.Kind.ONE_SO_FAR ? 1 : slots.proven();
     }
 
     @Override

@@ -122,7 +122,9 @@ final class SlotText {
                     : "";
         }
         double waited = recent.work() - actor.seconds() * actor.slots();
-        return actor.inferred() && slots.present() > actor.slots() && waited > promisedSeconds() / 2
+        return actor.kind() == ActorUse.Kind.INNER_QUEUE
+                        && slots.present() > actor.slots()
+                        && waited > promisedSeconds() / 2
                 ? "a replica takes " + slots.present() + " calls, but its actor needs only " + actor.slots()
                         + ", so they wait where no other replica can take them: " + cure
                 : "";

@@ -16,9 +16,9 @@ class ActorSlotsTest {
 
     private static final int REPLICAS = 10;
     private static final int RATE = 25;
-    private static final ActorUse BLOCKS = ActorUse.byTurns(1, 0.2);
-    private static final ActorUse STASHES = ActorUse.byInnerQueue(1, 0.2);
-    private static final ActorUse REPLIES_LATER = ActorUse.withoutLimit(0.00002, false);
+    private static final ActorUse BLOCKS = new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 0.2);
+    private static final ActorUse STASHES = new ActorUse(ActorUse.Kind.INNER_QUEUE, 1, 0.2);
+    private static final ActorUse REPLIES_LATER = new ActorUse(ActorUse.Kind.UNKNOWN, 0, 0.00002);
 
     private LoadAccount account = new LoadAccount(new SlotConfig(200, SlotConfig.Kind.AUTO, 1));
     private Totals totals = new Totals(0, 0, 0, 0, 0, 0, 0, 0, REPLICAS);
@@ -68,11 +68,25 @@ class ActorSlotsTest {
 
     @Test
     void anActorThatOverlapsItsCallsHasSlotsForASteepRiseUntilTheyGetSlow() {
-        ActorUse overlaps = ActorUse.withoutLimit(0.00002, true);
+        ActorUse overlaps = new ActorUse(ActorUse.Kind.MANY, 0, 0.00002);
         assertThat(run(overlaps, 30)).endsWith(40);
 
         running = 100;
         assertThat(run(overlaps, 10)).as("twenty times as slow").endsWith(MeasuredSlots.FIRST);
+    }
+
+    @Test
+    void anActorThatHasNotOverlappedItsCallsGetsSlotsThatAreNotCountedOn() {
+        assertThat(run(new ActorUse(ActorUse.Kind.ONE_SO_FAR, 0, 0.00002), 10)).endsWith(MeasuredSlots.FIRST);
+        assertThat(account.capacity().proven()).isOne();
+    }
+
+    @Test
+    void aColdHostDoesNotLimitAnActorThatIsQuickElsewhere() {
+        ActorUse quick = new ActorUse(ActorUse.Kind.MANY, 0, 0.00005);
+
+        assertThat(BLOCKS.with(1, quick, 1)).isEqualTo(quick);
+        assertThat(quick.with(1, STASHES, 1)).isEqualTo(STASHES);
     }
 
     @Test

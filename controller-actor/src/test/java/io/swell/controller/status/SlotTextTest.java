@@ -67,7 +67,7 @@ class SlotTextTest {
 
     @Test
     void explainsTheSlotOfAnActorAndAdvisesNoFurtherOnes() {
-        actor = ActorUse.byTurns(1, 0.2);
+        actor = new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 0.2);
 
         assertThat(text("max-ongoing-requests = auto", 1, 0, 200, 0).reason())
                 .endsWith("and more calls would only wait in its actor, so a replica takes 1");
@@ -78,7 +78,7 @@ class SlotTextTest {
 
     @Test
     void promisesNoSavingForAnActorThatHasNeverHadTwoCalls() {
-        actor = ActorUse.withoutLimit(0.00002, false);
+        actor = new ActorUse(ActorUse.Kind.UNKNOWN, 0, 0.00002);
 
         assertThat(text("max-ongoing-requests = 1, autoscaling.slo.wait = 1s", 1, 0, 200, 50)
                         .advice(recent, 20, 20, 4, 20))
@@ -88,7 +88,7 @@ class SlotTextTest {
 
     @Test
     void advisesAgainstWrittenSlotsWhoseCallsWaitInAStash() {
-        actor = ActorUse.byInnerQueue(1, 0.2);
+        actor = new ActorUse(ActorUse.Kind.INNER_QUEUE, 1, 0.2);
 
         assertThat(text("autoscaling.slo.wait = 500ms", 1, 0, 900, 0).advice(recent, 20, 20, 4, 20))
                 .startsWith(

@@ -66,7 +66,7 @@ final class ReportedUse {
 
     /** Actors that take less than a millisecond scatter widely, and are limited by their CPU use. */
     private static boolean differs(ActorUse before, ActorUse now) {
-        return now.many() != before.many()
+        return now.kind() != before.kind()
                 || Math.abs(now.slots() - before.slots()) > Math.min(now.slots(), before.slots()) / 2
                 || Math.abs(now.seconds() - before.seconds()) > Math.max(0.001, before.seconds() / 4);
     }

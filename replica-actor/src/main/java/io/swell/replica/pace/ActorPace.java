@@ -1,6 +1,7 @@
 package io.swell.replica.pace;
 
 import io.swell.shared.protocol.hosts.ActorUse;
+import io.swell.shared.protocol.hosts.ActorUse.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,8 +127,8 @@ public final class ActorPace {
 
     /** To be called about once a second. An actor that replies later gets no limit for its turns, since it may wait for a batch to fill. */
     public synchronized ActorUse read() {
-        // One pause would weigh too much among the latest few of thousands.
-        double nanos = turnsSinceReading > TURNS ? (double) nanosSinceReading / turnsSinceReading : turn.value();
+        // The last second is quicker to show a change, and one pause in it weighs no more than it has taken.
+        double nanos = turnsSinceReading >= TURNS / 2 ? (double) nanosSinceReading / turnsSinceReading : turn.value();
         turnsSinceReading = 0;
         nanosSinceReading = 0;
         if (turn.samples() == 0) {
@@ -135,14 +136,17 @@ public final class ActorPace {
         }
         if (answersInItsTurn()) {
             return nanos < SLOW_NANOS
-                    ? ActorUse.withoutLimit(nanos / 1e9, true)
-                    : ActorUse.byTurns(depthFor(nanos), nanos / 1e9);
+                    ? ActorUse.of(Kind.MANY, 0, nanos)
+                    : ActorUse.of(Kind.LONG_TURNS, depthFor(nanos), nanos);
         }
-        if (queue == null || queue.lanes() == 0) {
-            return ActorUse.withoutLimit(nanos / 1e9, queue != null && queue.hasSeenOverlaps() && !hasBusyChildren);
+        InnerQueue behind = queue();
+        if (behind.lanes() > 0) {
+            int slots = behind.lanes() * depthFor(nanos + behind.requestNanos());
+            return ActorUse.of(Kind.INNER_QUEUE, slots, Math.max(nanos, behind.requestNanos() / behind.lanes()));
         }
-        return ActorUse.byInnerQueue(
-                queue.lanes() * depthFor(nanos + queue.requestNanos()),
-                Math.max(nanos, queue.requestNanos() / queue.lanes()) / 1e9);
+        Kind kind = behind.hasSeenOverlaps() && !hasBusyChildren
+                ? Kind.MANY
+                : behind.mayHaveOneLane() ? Kind.ONE_SO_FAR : Kind.UNKNOWN;
+        return ActorUse.of(kind, 0, nanos);
     }
 }

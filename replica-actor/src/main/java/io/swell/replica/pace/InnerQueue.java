@@ -38,6 +38,9 @@ final class InnerQueue {
 
     private static final int FEWEST_SAMPLES = 3;
 
+    /** Without a queue, replies to overlapping requests are half a request's time apart on average, or less. */
+    private static final double TOO_CLOSE = 0.6;
+
     private static final @Nullable Request[] NONE_AHEAD = {};
 
     /** One request that was still open after its turn. */
@@ -142,7 +145,7 @@ final class InnerQueue {
         }
 
         boolean isRefuted() {
-            return score <= 0 || spacing.value() < 0.6;
+            return score <= 0 || spacing.value() < TOO_CLOSE;
         }
     }
 
@@ -202,7 +205,15 @@ final class InnerQueue {
     /** Whether replies have shown that a request need not wait for the one before it. */
     boolean hasSeenOverlaps() {
         Lanes one = candidates.get(0);
-        return one.spacing.samples() >= FEWEST_SAMPLES && (one.score < 0 || one.spacing.value() < 0.6);
+        return one.spacing.samples() >= FEWEST_SAMPLES && !mayHaveOneLane();
+    }
+
+    /** Whether there were replies, and none speaks against that. */
+    boolean mayHaveOneLane() {
+        Lanes one = candidates.get(0);
+        return one.unhindered.samples() > 0
+                && one.score >= 0
+                && (one.spacing.samples() == 0 || one.spacing.value() >= TOO_CLOSE);
     }
 
     /** A request has ended without a reply. Those behind it are not compared with it. */

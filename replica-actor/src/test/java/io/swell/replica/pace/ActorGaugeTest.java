@@ -34,7 +34,7 @@ final class ActorGaugeTest {
         AtomicInteger wakeUps = new AtomicInteger();
         gauge.whenRoom(wakeUps::incrementAndGet);
         answerInTurn(3, 200 * MILLI);
-        assertThat(pace.read()).isEqualTo(ActorUse.byTurns(1, 0.2));
+        assertThat(pace.read()).isEqualTo(new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 0.2));
 
         ActorGauge.Visit visit = begin();
         assertThat(gauge.room(now)).isZero();
@@ -89,7 +89,7 @@ final class ActorGaugeTest {
         visit.turnEnds(now + 200 * MILLI);
 
         assertThat(gauge.takeSecondsAfterReplies()).isEqualTo(0.2);
-        assertThat(pace.read()).isEqualTo(ActorUse.byTurns(1, 0.2));
+        assertThat(pace.read()).isEqualTo(new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 0.2));
         now += 200 * MILLI;
         begin().ends(true, now);
         assertThat(gauge.room(now)).as("it is known to go on").isZero();

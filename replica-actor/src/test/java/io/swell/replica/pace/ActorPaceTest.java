@@ -167,7 +167,7 @@ final class ActorPaceTest {
 
             ActorUse use = story.pace.read();
             assertThat(use.slots()).isEqualTo(1);
-            assertThat(use.inferred()).isTrue();
+            assertThat(use.kind()).isEqualTo(ActorUse.Kind.INNER_QUEUE);
             assertThat(use.seconds()).isCloseTo(WORK, withinPercentage(25));
             assertThat(story.measuredWait).isCloseTo(story.trueWait, withinPercentage(15));
         });
@@ -210,18 +210,31 @@ final class ActorPaceTest {
     }
 
     @Test
+    void takesAnActorForSerialUntilItsRepliesOverlap() {
+        Story story = new Story(1);
+        story.slots = 1;
+        assertThat(story.withoutQueue(story.work(0)).play(2, 10).pace.read().kind())
+                .isEqualTo(ActorUse.Kind.ONE_SO_FAR);
+
+        story.slots = 5;
+        assertThat(story.play(50, 1).pace.read().kind()).isEqualTo(ActorUse.Kind.MANY);
+    }
+
+    @Test
     void seesUnderLightLoadThatRequestsOverlapButNotBehindAStash() {
         assertThat(shareOf(story -> story.withoutQueue(story.work(0.1))
-                        .play(4, 20)
-                        .pace
-                        .read()
-                        .many()))
+                                .play(4, 20)
+                                .pace
+                                .read()
+                                .kind()
+                        == ActorUse.Kind.MANY))
                 .isGreaterThan(0.9);
         assertThat(shareOf(story -> story.withLanes(1, story.work(0.3))
-                        .play(4, 20)
-                        .pace
-                        .read()
-                        .many()))
+                                .play(4, 20)
+                                .pace
+                                .read()
+                                .kind()
+                        == ActorUse.Kind.MANY))
                 .isZero();
     }
 

@@ -206,7 +206,7 @@ final class WireSamples {
                                 100,
                                 400,
                                 List.of(new HostUse.Share(ECHO, 2, 1.3, true, 8, 7.5, 4, 20)
-                                        .withActor(ActorUse.byInnerQueue(1, 0.2))),
+                                        .withActor(new ActorUse(ActorUse.Kind.INNER_QUEUE, 1, 0.2))),
                                 0.25))),
                 new ControllerCommand.GetStatus(asker, new StatusPage.Cursor("echo", 3), 5),
                 new ControllerCommand.GetDeployment(ECHO, questioner),

@@ -1,43 +1,37 @@
 package io.swell.shared.protocol.hosts;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 
 /**
  * What a host has measured of a deployment's actor.
  *
  * @param slots the requests that keep one actor busy, since further ones only wait in it; 0 if no such limit is known
  * @param seconds for which a request keeps the whole actor busy; 0 if the handler is no actor, or has had no request
- * @param inferred whether the limit is that of a queue behind the actor's {@code receive}, which only its replies show
- * @param many whether it has no limit, and was seen to take requests without letting them wait for each other
  */
-public record ActorUse(
-        int slots,
-        double seconds,
-        @JsonInclude(Include.NON_DEFAULT) boolean inferred,
-        @JsonInclude(Include.NON_DEFAULT) boolean many) {
+public record ActorUse(Kind kind, int slots, double seconds) {
 
-    public static final ActorUse NONE = new ActorUse(0, 0, false, false);
+    /** Between hosts, the later kind counts: one may have had no chance to see a queue, and long turns may be those of a cold JVM. */
+    public enum Kind {
+        /** It replies after its turn, and no request has shown that it can work on two. */
+        ONE_SO_FAR,
+        /** Its requests overlap up to an unknown number, or it has not replied yet. */
+        UNKNOWN,
+        /** It does its work inside its {@code receive}. */
+        LONG_TURNS,
+        /** It has taken requests without letting them wait for each other. */
+        MANY,
+        /** Requests queue behind its {@code receive}, which only its replies show. */
+        INNER_QUEUE
+    }
+
+    public static final ActorUse NONE = new ActorUse(Kind.UNKNOWN, 0, 0);
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public ActorUse {}
 
-    /** Of an actor that does its work inside its {@code receive}. */
-    public static ActorUse byTurns(int slots, double seconds) {
-        return new ActorUse(slots, rounded(seconds), false, false);
-    }
-
-    public static ActorUse byInnerQueue(int slots, double seconds) {
-        return new ActorUse(slots, rounded(seconds), true, false);
-    }
-
-    public static ActorUse withoutLimit(double seconds, boolean many) {
-        return new ActorUse(0, rounded(seconds), false, many);
-    }
-
-    private static double rounded(double seconds) {
-        return Math.max(1, Math.round(seconds * 1e6)) / 1e6;
+    /** Rounded to microseconds. */
+    public static ActorUse of(Kind kind, int slots, double nanos) {
+        return new ActorUse(kind, slots, Math.max(1, Math.round(nanos / 1e3)) / 1e6);
     }
 
     public boolean isKnown() {
@@ -50,18 +44,14 @@ public record ActorUse(
      * @param calls that run there, and {@code otherCalls} at the other
      */
     public ActorUse with(double calls, ActorUse other, double otherCalls) {
-        if (rank() != other.rank() || !isKnown()) {
-            return rank() > other.rank() ? this : other;
+        if (!isKnown() || !other.isKnown()) {
+            return isKnown() ? this : other;
+        }
+        if (kind != other.kind || calls + otherCalls == 0) {
+            return kind.compareTo(other.kind) > 0 ? this : other;
         }
         // Slow calls stay longer, so their number overstates their share.
-        double mean = calls + otherCalls > 0
-                ? (calls + otherCalls) / (calls / seconds + otherCalls / other.seconds)
-                : seconds;
-        return new ActorUse(Math.max(slots, other.slots), mean, inferred, many);
-    }
-
-    /** A host may have had no chance to see a queue. And long turns beside short ones are those of a cold JVM. */
-    private int rank() {
-        return inferred ? 4 : many ? 3 : slots > 0 ? 2 : isKnown() ? 1 : 0;
+        double mean = (calls + otherCalls) / (calls / seconds + otherCalls / other.seconds);
+        return new ActorUse(kind, Math.max(slots, other.slots), mean);
     }
 }
