@@ -56,8 +56,11 @@ final class DemoNode {
         options.recordOf(part).ifPresent(file -> own.put("swell.recorder.file", file.toString()));
         ActorSystem<Void> system = NodeMain.start(NodeMain.withDefaults(
                 ConfigFactory.parseMap(own).withFallback(ConfigFactory.parseResources(workload.configuration()))));
-        OpenLoopLoad load = new OpenLoopLoad(Swell.get(system), workload, part, options.handlesPerProcess());
-        system.systemActorOf(DemoDriver.create(load), "swell-demo-driver", Props.empty());
+
+        system.systemActorOf(
+                DemoDriver.create(Swell.get(system), workload, part, options.handlesPerProcess()),
+                "swell-demo-driver",
+                Props.empty());
         return system;
     }
 }

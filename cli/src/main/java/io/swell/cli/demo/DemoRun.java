@@ -113,7 +113,8 @@ final class DemoRun {
                                 system.scheduler())
                         .toCompletableFuture(),
                 "the receptionist");
-        return listing.getServiceInstances(DemoDriver.KEY);
+        // Also of nodes that are unreachable, as they may be for a moment on a busy machine.
+        return listing.getAllServiceInstances(DemoDriver.KEY);
     }
 
     private static <T> T await(CompletableFuture<T> future, String whom) {

@@ -63,7 +63,7 @@ public record DemoWorkload(String configuration, List<DeploymentLoad> loads) {
     private static final int MOST_REPLAYED = 5_000_000;
 
     /** Rises and falls slowly. */
-    private static final Sample THUMBNAILS = new Sample("thumbnails", LoadShape.wave(0.8, 7, 0.8), 7, 0.1, 0.3);
+    private static final Sample THUMBNAILS = new Sample("thumbnails", LoadShape.wave(0.4, 4, 0.8), 4, 0.1, 0.3);
 
     /** Low load with two bursts. */
     private static final Sample CHECKOUT =

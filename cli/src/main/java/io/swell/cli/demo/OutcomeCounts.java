@@ -20,7 +20,9 @@ public record OutcomeCounts(long sent, long completed, long rejected, long expir
 
     public static final OutcomeCounts ZERO = new OutcomeCounts(0, 0, 0, 0, 0);
 
-    static final OutcomeCounts SENT = new OutcomeCounts(1, 0, 0, 0, 0);
+    static OutcomeCounts sent(int requests) {
+        return new OutcomeCounts(requests, 0, 0, 0, 0);
+    }
 
     /** The end of one call, with this failure or none. */
     static OutcomeCounts ended(@Nullable Throwable failure) {

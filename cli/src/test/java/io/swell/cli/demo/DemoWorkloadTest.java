@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
 import io.swell.cli.demo.DemoWorkload.DeploymentLoad;
+import io.swell.node.demo.DemoActor;
 import io.swell.shared.id.DeploymentId;
 import io.swell.simulator.Trace;
 import java.io.IOException;
@@ -83,17 +85,27 @@ class DemoWorkloadTest {
     }
 
     @Test
+    void oneDeploymentIsAPlainActorWithTheSettingsOfTheReadme() throws IOException {
+        String block =
+                Files.readString(Path.of("../README.md")).split("```hocon\n", -1)[1].split("```", -1)[0];
+        ConfigObject readme = ConfigFactory.parseString(block).getObject("swell.deployments");
+
+        assertThat(CONFIG.getString("thumbnails.handler")).isEqualTo(DemoActor.class.getName());
+        assertThat(readme.values())
+                .containsExactly(CONFIG.getObject("thumbnails").withoutKey("handler"));
+    }
+
+    @Test
     void allReplicasFitOnlyWithTheNodesOfThePool() {
         Config all = ConfigFactory.parseResources("demo.conf").getConfig("swell");
-        int replicas = CONFIG.root().keySet().stream()
-                .mapToInt(name -> CONFIG.getInt(name + ".autoscaling.max-replicas"))
+        double cpu = CONFIG.root().keySet().stream()
+                .map(name -> CONFIG.getConfig(name).withFallback(all.getConfig("deployment-defaults")))
+                .mapToDouble(each -> each.getInt("autoscaling.max-replicas") * each.getDouble("resources.cpu"))
                 .sum();
 
         double first = 3 * all.getDouble("replica-host.resources.cpu");
         double added = all.getInt("node-pools.extra.max-nodes") * all.getDouble("node-pools.extra.resources.cpu");
-        assertThat(replicas * all.getDouble("deployment-defaults.resources.cpu"))
-                .isGreaterThan(first)
-                .isLessThanOrEqualTo(first + added);
+        assertThat(cpu).isGreaterThan(first).isLessThanOrEqualTo(first + added);
     }
 
     @Test

@@ -26,8 +26,8 @@ class OutcomeCountsTest {
                         new RequestFailure(new RequestOutcome.NotRunning(ID, "none")),
                         new RequestFailure(new RequestOutcome.HandlerFailed(ID, "E", "boom")),
                         new IllegalStateException())
-                .map(failure -> OutcomeCounts.SENT.plus(OutcomeCounts.ended(failure)))
-                .reduce(OutcomeCounts.SENT.plus(ANSWER), OutcomeCounts::plus);
+                .map(failure -> OutcomeCounts.sent(1).plus(OutcomeCounts.ended(failure)))
+                .reduce(OutcomeCounts.sent(1).plus(ANSWER), OutcomeCounts::plus);
 
         assertThat(counts).isEqualTo(new OutcomeCounts(7, 1, 1, 1, 4));
         assertThat(counts.addsUp()).isTrue();
@@ -35,12 +35,12 @@ class OutcomeCountsTest {
 
     @Test
     void aRequestWithoutAnOutcomeCountsAsOpen() {
-        assertThat(OutcomeCounts.SENT.open()).isEqualTo(1);
-        assertThat(OutcomeCounts.SENT.addsUp()).isFalse();
+        assertThat(OutcomeCounts.sent(1).open()).isEqualTo(1);
+        assertThat(OutcomeCounts.sent(1).addsUp()).isFalse();
     }
 
     @Test
     void theCountsDoNotAddUpAfterASecondAnswerToARequest() {
-        assertThat(OutcomeCounts.SENT.plus(ANSWER).plus(ANSWER).addsUp()).isFalse();
+        assertThat(OutcomeCounts.sent(1).plus(ANSWER).plus(ANSWER).addsUp()).isFalse();
     }
 }
