@@ -28,7 +28,10 @@ final class UserThreads extends ExecutorServiceConfigurator {
     UserThreads(Config dispatcher, DispatcherPrerequisites prerequisites) {
         super(dispatcher, prerequisites);
         this.most = dispatcher.getInt("thread-pool-executor.fixed-pool-size");
-        this.virtual = dispatcher.getBoolean("virtual-threads");
+        // Up to version 0.8, the key was in the dispatcher's section.
+        this.virtual = dispatcher
+                .withFallback(prerequisites.settings().config().getConfig("swell.replica-host"))
+                .getBoolean("virtual-threads");
     }
 
     @Override

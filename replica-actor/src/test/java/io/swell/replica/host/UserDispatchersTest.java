@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each deployment has threads of its own, so blocking code does not delay other deployments. */
 final class UserDispatchersTest {
@@ -81,10 +83,11 @@ final class UserDispatchersTest {
         assertThat(most).as("tasks that ran at the same time").isEqualTo(3);
     }
 
-    @Test
-    void threadsAreVirtualIfConfiguredAndSupportedByJava() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"swell.replica-host", DEFAULT})
+    void threadsAreVirtualIfConfiguredAndSupportedByJava(String section) throws Exception {
         ActorTestKit virtual = ActorTestKit.create(
-                ConfigFactory.parseString(DEFAULT + ".virtual-threads = on").withFallback(ConfigFactory.load()));
+                ConfigFactory.parseString(section + ".virtual-threads = true").withFallback(ConfigFactory.load()));
         try {
             String dispatcher = new UserDispatchers(virtual.system(), DEFAULT).of(WORKS);
             String thread = CompletableFuture.supplyAsync(

@@ -23,9 +23,12 @@ final class MethodThreads {
 
     MethodThreads(ReplicaContext replica) {
         Config config = replica.system().settings().config();
+        // Up to version 0.8, the key was in the dispatcher's section.
         boolean isVirtual = Runtime.version().feature() >= FIRST_JAVA_WITHOUT_PINNING
                 && config.getString("swell.replica-host.dispatcher").equals(DISPATCHER)
-                && config.getBoolean(DISPATCHER + ".virtual-threads-for-services");
+                && config.getConfig(DISPATCHER)
+                        .withFallback(config.getConfig("swell.replica-host"))
+                        .getBoolean("virtual-threads-for-services");
         this.streams = isVirtual ? virtual(replica) : SpareThreads.of(replica);
         this.methods = isVirtual ? streams : SpareThreads.forMethods(replica);
     }

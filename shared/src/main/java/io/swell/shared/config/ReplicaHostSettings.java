@@ -73,6 +73,9 @@ public record ReplicaHostSettings(
     /** Reads the content of {@code swell.replica-host}; Akka reads the dispatchers in it. */
     static Optional<ReplicaHostSettings> read(ConfigSection section) {
         section.permit("user-code-dispatcher");
+        // Only checked here; the threads are made from Akka's settings.
+        section.read("virtual-threads", ValueType.TRUTH);
+        section.read("virtual-threads-for-services", ValueType.TRUTH);
         return section.build(() -> new ReplicaHostSettings(
                 section.part(ResourceAmounts.read(section.section("resources"), AUTO), ResourceAmounts.NONE),
                 section.duration("report-interval"),
