@@ -18,7 +18,7 @@ spec:
       containerResource:
         name: cpu
         container: shop
-        target: { type: Utilization, averageUtilization: 100 }
+        target: { type: Utilization, averageUtilization: 267 } # 80 % of the limit of 1, over the request of 300m
   behavior:
     scaleUp:
       tolerance: "0"

@@ -17,7 +17,7 @@ spec:
       authenticationRef: { name: shop-advice }
     - type: cpu # the safety net
       metricType: Utilization
-      metadata: { containerName: shop, value: "100" }
+      metadata: { containerName: shop, value: "267" }
   advanced:
     horizontalPodAutoscalerConfig:
       name: shop # the HPA that KEDA takes over

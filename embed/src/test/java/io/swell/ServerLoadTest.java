@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Props;
+import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.AskPattern;
+import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -14,14 +18,18 @@ import io.swell.server.ServerLoad;
 import io.swell.server.ServerLoad.Usage;
 import io.swell.server.ServerRequest;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.PoolReading;
 import io.swell.shared.protocol.ChangeAnswer;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ChangeDeployment;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -230,5 +238,27 @@ class ServerLoadTest {
         });
 
         assertThat(counted("swell.requests.unexplained")).isPositive();
+    }
+
+    @Test
+    void aNodeWithoutACpuLimitReportsItsShareOfTheProcessors() {
+        Queue<PoolReading> readings = new ConcurrentLinkedQueue<>();
+        ActorRef<PoolReading> listener = swell.currentSystem()
+                .systemActorOf(
+                        Behaviors.receiveMessage(reading -> {
+                            readings.add(reading);
+                            return Behaviors.same();
+                        }),
+                        "pool-readings",
+                        Props.empty());
+        swell.currentSystem().eventStream().tell(new EventStream.Subscribe<>(PoolReading.class, listener));
+
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            ServerRequest request = load.begin(() -> "GET /compute", null);
+            request.enter();
+            BigInteger unused = BigInteger.TEN.pow(300_000);
+            request.ended(null);
+            assertThat(readings).anyMatch(reading -> reading.cpu() > 0);
+        });
     }
 }

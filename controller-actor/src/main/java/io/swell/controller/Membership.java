@@ -8,6 +8,7 @@ import io.swell.controller.ClusterWatch.ReachabilityChanged;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.routes.RoutingBook;
+import io.swell.controller.turn.Turn;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.SayGoodbye;
@@ -26,6 +27,7 @@ final class Membership {
     private final ActorRef<ControllerCommand> controller;
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
+    private final Turn turn;
     private final RoutingBook routing;
     private final HostBook hosts;
     private final BacklogOffers backlogs;
@@ -43,6 +45,7 @@ final class Membership {
         this.controller = controller;
         this.autoscaler = state.autoscaler();
         this.fleet = state.fleet();
+        this.turn = state.turn();
         this.routing = state.routing();
         this.hosts = state.hosts();
         this.backlogs = backlogs;
@@ -91,7 +94,7 @@ final class Membership {
         saidGoodbye(process, nowMicros);
         autoscaler.metrics().remove(process);
         hosts.remove(process);
-        fleet.hostGone(process, nowMicros);
+        turn.nodeGone(process, nowMicros);
     }
 
     private void reachable(ProcessId process, boolean isReachable) {

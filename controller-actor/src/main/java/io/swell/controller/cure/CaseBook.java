@@ -1,27 +1,37 @@
 package io.swell.controller.cure;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.controller.cure.ConnectionBudget.Open;
+import io.swell.controller.cure.ConnectionBudget.Rollout;
 import io.swell.controller.cure.Remedy.UnprovenPool;
 import io.swell.shared.load.Part;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What the pools and heaps of one deployment show: now, and at the last day's peak. */
 final class CaseBook {
 
     /** What the next controller gets. */
-    record Saved(int connectionsOfNode, List<Peak> peaks) {}
+    record Saved(
+            int connectionsOfNode,
+            List<Peak> peaks,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, UsualRoutes.Usual> routes) {}
 
     final RecentPools pools = new RecentPools();
+    final UsualRoutes routes = new UsualRoutes();
 
     private final DayPeaks peaks = new DayPeaks();
     private Optional<Peak> present = Optional.empty();
-    private int connectionsOfNode;
+    private Open connections = Open.ofEach(0);
 
-    void step(Situation now, long nowMillis) {
+    void step(Situation now, Rollout rollout, long nowMillis) {
         pools.step(now.counters());
-        int reported = pools.connectionsOfNode();
-        connectionsOfNode = reported > 0 ? reported : connectionsOfNode;
-        Optional<PoolCure> ofPools = pools.means().map(means -> new PoolCure(pools, means, now, nowMillis));
+        connections = pools.connections().orElse(Open.ofEach(connections.most()));
+        ConnectionBudget budget = new ConnectionBudget(
+                connections, now.config().autoscaling().more().maxConnections(), rollout);
+        Optional<PoolCure> ofPools = pools.means().map(means -> new PoolCure(pools, means, now, budget, nowMillis));
         peaks.expire(
                 peak -> switch (peak.remedy().part()) {
                     case HEAP ->
@@ -67,18 +77,19 @@ final class CaseBook {
         return peaks.highest().stream().filter(peak -> !peaks.isWithheld(peak)).toList();
     }
 
-    /** It stays known while no node runs. */
-    int connectionsOfNode() {
-        return connectionsOfNode;
+    /** Those of one node stay known while none runs. */
+    Open connections() {
+        return connections;
     }
 
     Saved saved() {
-        return new Saved(connectionsOfNode, peaks.highest());
+        return new Saved(connections.most(), peaks.highest(), routes.saved());
     }
 
     static CaseBook of(Saved saved) {
         CaseBook book = new CaseBook();
-        book.connectionsOfNode = saved.connectionsOfNode();
+        book.connections = Open.ofEach(saved.connectionsOfNode());
+        book.routes.restore(saved.routes());
         saved.peaks().forEach(book.peaks::add);
         return book;
     }

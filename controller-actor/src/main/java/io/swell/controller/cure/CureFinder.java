@@ -1,5 +1,7 @@
 package io.swell.controller.cure;
 
+import io.swell.controller.cure.ConnectionBudget.Open;
+import io.swell.controller.cure.ConnectionBudget.Rollout;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
@@ -29,6 +31,7 @@ public final class CureFinder {
     private final Map<DeploymentId, CaseBook> books = new LinkedHashMap<>();
     private Map<DeploymentConfig, ConnectionBudget> budgets = Map.of();
     private byte[] saved = SavedBooks.write(Map.of());
+    private Function<DeploymentConfig, Rollout> rollouts = config -> Rollout.BY_PLATFORM;
     private long dueMicros = Long.MIN_VALUE;
 
     public CureFinder(Autoscaler autoscaler, ReplicaFleet fleet, DeployedSpecs specs) {
@@ -37,8 +40,24 @@ public final class CureFinder {
         this.specs = specs;
     }
 
+    /** Sets where to look who replaces the nodes of a deployment. */
+    public void setRollouts(Function<DeploymentConfig, Rollout> lookUp) {
+        rollouts = lookUp;
+    }
+
     public void take(ProcessId node, PoolReading reading, long nowMicros) {
-        bookOf(reading.deployment()).pools.take(node, reading, nowMicros);
+        CaseBook book = bookOf(reading.deployment());
+        book.pools.take(node, reading, nowMicros);
+        Optional.ofNullable(specs.config(reading.deployment()))
+                .flatMap(config -> config.autoscaling().sloWait())
+                .ifPresent(goal -> book.routes
+                        .judge(reading, goal.toNanos() / 1e9, autoscaler.wallMillis(nowMicros))
+                        .forEach(found -> autoscaler.observeUnexplained(found, nowMicros)));
+    }
+
+    /** It has left the cluster, so its connections are closed. */
+    public void nodeGone(ProcessId node) {
+        books.values().forEach(book -> book.pools.forget(node));
     }
 
     private CaseBook bookOf(DeploymentId deployment) {
@@ -57,7 +76,7 @@ public final class CureFinder {
         budgets = new HashMap<>();
         books.forEach((id, book) -> {
             DeploymentConfig config = Objects.requireNonNull(specs.config(id));
-            book.step(situations.apply(config), autoscaler.wallMillis(nowMicros));
+            book.step(situations.apply(config), rollouts.apply(config), autoscaler.wallMillis(nowMicros));
             ConnectionBudget budget = budget(config);
             autoscaler.limitNodes(id, config.isServer() ? budget.mostNodes() : Integer.MAX_VALUE);
             if (budget.limitsNodes()) {
@@ -74,8 +93,9 @@ public final class CureFinder {
     private ConnectionBudget budget(DeploymentConfig config) {
         CaseBook book = books.get(config.id());
         return new ConnectionBudget(
-                book == null ? 0 : book.connectionsOfNode(),
-                config.autoscaling().more().maxConnections());
+                book == null ? Open.ofEach(0) : book.connections(),
+                config.autoscaling().more().maxConnections(),
+                rollouts.apply(config));
     }
 
     public Findings of(DeploymentConfig config) {

@@ -12,8 +12,11 @@ import java.util.OptionalInt;
  */
 public record Findings(Optional<Peak> present, List<Peak> ofLastDay, ConnectionBudget connections) {
 
-    public static final Findings NONE =
-            new Findings(Optional.empty(), List.of(), new ConnectionBudget(0, OptionalInt.empty()));
+    public static final Findings NONE = new Findings(
+            Optional.empty(),
+            List.of(),
+            new ConnectionBudget(
+                    ConnectionBudget.Open.ofEach(0), OptionalInt.empty(), ConnectionBudget.Rollout.BY_SWELL));
 
     /** Whether the present finding is of this kind. */
     public boolean shows(Class<? extends Remedy> kind) {

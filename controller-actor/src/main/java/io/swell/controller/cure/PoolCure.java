@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * Judges a pool for which requests wait, or nodes run. By Little's law, the load needs its rate times the time of a hold. That time can
  * be counted on only if it stayed flat while the pool filled. The reserve follows the square-root staffing rule.
  */
-record PoolCure(RecentPools recent, RecentPools.Means means, Situation situation, long nowMillis) {
+record PoolCure(
+        RecentPools recent, RecentPools.Means means, Situation situation, ConnectionBudget budget, long nowMillis) {
 
     /** How full a pool or a CPU is planned to be. A fuller pool has waiters. */
     private static final double PLANNED_USE = 0.7;
@@ -143,9 +144,7 @@ record PoolCure(RecentPools recent, RecentPools.Means means, Situation situation
             return Burden.NONE;
         }
         AutoscalingConfig scaling = situation.config().autoscaling();
-        ConnectionBudget after = new ConnectionBudget(
-                recent.connectionsOfNode() - pool.size() + sizeFor(pool, nodes),
-                scaling.more().maxConnections());
+        ConnectionBudget after = budget.plus(sizeFor(pool, nodes) - pool.size());
         if (after.limitsNodes()) {
             return after.inRollout(nodes) > after.limit().getAsInt()
                     ? new Burden(after.inRollout(nodes), 0)

@@ -6,6 +6,7 @@ import io.swell.shared.load.PoolReading.OfPool;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,10 @@ final class RecentPools {
 
     void take(ProcessId node, PoolReading reading, long nowMicros) {
         nodes.put(node, new Latest(reading, nowMicros));
+    }
+
+    void forget(ProcessId node) {
+        nodes.remove(node);
     }
 
     void step(RequestCounters now) {
@@ -110,14 +115,15 @@ final class RecentPools {
         return !same.isEmpty() && same.stream().noneMatch(pool -> pool.size() == size);
     }
 
-    /** The most that the database pools of a node may open; 0 if no node has reported one. */
-    int connectionsOfNode() {
-        return nodes.values().stream()
+    /** Empty if no node has reported a database pool. */
+    Optional<ConnectionBudget.Open> connections() {
+        IntSummaryStatistics byNode = nodes.values().stream()
                 .mapToInt(node -> node.reading().pools().stream()
                         .filter(OfPool::ofDatabase)
                         .mapToInt(OfPool::size)
                         .sum())
-                .max()
-                .orElse(0);
+                .filter(connections -> connections > 0)
+                .summaryStatistics();
+        return Optional.of(byNode).filter(all -> all.getCount() > 0).map(ConnectionBudget.Open::of);
     }
 }

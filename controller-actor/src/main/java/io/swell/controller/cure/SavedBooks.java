@@ -83,6 +83,6 @@ final class SavedBooks {
                     Part.ofWords(in.readUTF()), Relief.valueOf(in.readUTF()), settings, in.readInt(), in.readUTF());
             peaks.add(new Peak(in.readUTF(), in.readInt(), in.readDouble(), in.readLong(), remedy));
         }
-        return new CaseBook.Saved(connectionsOfNode, peaks);
+        return new CaseBook.Saved(connectionsOfNode, peaks, Map.of());
     }
 }

@@ -7,6 +7,7 @@ import io.swell.controller.slots.Slowdown;
 import io.swell.controller.throughput.Window;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.load.Part;
+import io.swell.shared.protocol.hosts.HostUse;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -119,9 +120,17 @@ public record Symptoms(
         return waits.silentSeconds() > 0 || server.flatMap(Server::stalled).isPresent();
     }
 
+    /** Pauses must be frequent enough for the share of the misses, and long enough to make up most of a late request's wait. */
     boolean arePausesEnoughForMisses() {
-        return misses.filter(counts -> counts.late() > 0 && hosts.paused() > counts.missedShare() / 2)
-                .isPresent();
+        int longestMillis = hosts.mostPaused().map(HostUse::longestPauseMillis).orElse(0);
+        boolean areShort = longestMillis > 0
+                && config.autoscaling()
+                        .sloWait()
+                        .filter(goal -> 2L * longestMillis < goal.toMillis())
+                        .isPresent();
+        return !areShort
+                && misses.filter(counts -> counts.late() > 0 && hosts.paused() > counts.missedShare() / 2)
+                        .isPresent();
     }
 
     boolean isCpuFull() {

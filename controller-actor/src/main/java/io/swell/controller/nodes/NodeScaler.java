@@ -121,6 +121,16 @@ public final class NodeScaler {
         budgets = limited;
     }
 
+    /** Who replaces the nodes that run a deployment. Kubernetes rolls its pods out by itself, even while Swell sets their number. */
+    public ConnectionBudget.Rollout rolloutOf(DeploymentConfig deployment) {
+        return planner.poolFor(deployment.resources())
+                        .filter(pool ->
+                                pool.isOwn() && !pool.config().provider().equals("kubernetes"))
+                        .isPresent()
+                ? ConnectionBudget.Rollout.BY_SWELL
+                : ConnectionBudget.Rollout.BY_PLATFORM;
+    }
+
     public NodePlanner planner() {
         return planner;
     }

@@ -70,6 +70,9 @@ public sealed interface Capacity permits FixedSlots, AutoSlots, ServerNodes {
         return Optional.empty();
     }
 
+    /** A node has left the cluster. */
+    default void nodeGone(ProcessId node) {}
+
     /** By address, how full each node has lately been, if each replica reports by itself. */
     default Map<String, Double> utilizations() {
         return Map.of();

@@ -5,7 +5,6 @@ import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Compares a server's new nodes with its warm ones. A load balancer may give a cold JVM its full share, which fills it and makes a queue
@@ -47,8 +46,9 @@ public final class NewNodes {
         warmAtMicros.merge(use.process(), now < foundUntilMicros ? now : warmAt, Math::min);
     }
 
-    void retain(Set<ProcessId> reporting) {
-        warmAtMicros.keySet().retainAll(reporting);
+    /** Only for a node that has left the cluster. One that is silent for a while returns as warm as it was. */
+    void forget(ProcessId node) {
+        warmAtMicros.remove(node);
     }
 
     boolean isNew(ServerUse use, long now) {

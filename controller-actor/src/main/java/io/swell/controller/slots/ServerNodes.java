@@ -151,6 +151,11 @@ public final class ServerNodes implements Capacity {
         return taken;
     }
 
+    @Override
+    public void nodeGone(ProcessId node) {
+        newNodes.forget(node);
+    }
+
     /** In bursts, that need not be the part that is fullest on average. */
     @Override
     public Part causeOfWaits() {
@@ -172,7 +177,7 @@ public final class ServerNodes implements Capacity {
         if (hasNews) {
             hasNews = false;
             nodes.values().removeIf(node -> latestMicros - node.reportedMicros > EXPIRY_MICROS);
-            newNodes.retain(nodes.keySet());
+
             cold = newNodes.excess(
                     nodes.values().stream()
                             .filter(node -> !node.silence.isStall())

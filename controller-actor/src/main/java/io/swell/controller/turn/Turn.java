@@ -9,8 +9,10 @@ import io.swell.controller.diagnosis.Examination;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.nodes.NodeScaler;
+import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
 import java.util.List;
 
 /**
@@ -41,6 +43,7 @@ public final class Turn {
         this.diagnoses = new Diagnoses(examination);
         this.nodes = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, diagnoses, nowMicros);
         this.slots = new SlotOrders(specs, autoscaler, fleet);
+        examination.cures().setRollouts(nodes::rolloutOf);
         nodes.setReplacementTimeout(settings.replicaHost().replacementTimeout());
     }
 
@@ -103,6 +106,15 @@ public final class Turn {
             hasChanged |= autoscaler.observeRunning(changed, fleet.running(changed));
         }
         return hasChanged;
+    }
+
+    /** A process has left the cluster. */
+    public void nodeGone(ProcessId process, long nowMicros) {
+        fleet.hostGone(process, nowMicros);
+        cures().nodeGone(process);
+        specs.all().stream()
+                .filter(DeploymentConfig::isServer)
+                .forEach(server -> autoscaler.of(server.id()).slots().nodeGone(process));
     }
 
     /** The time of a call by which a host judges a new replica's warm-up. 0 without recent calls, and for workers, which set their own pace. */

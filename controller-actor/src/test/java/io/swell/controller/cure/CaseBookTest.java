@@ -80,7 +80,10 @@ class CaseBookTest {
 
     private void step(Part cause, boolean isLate, Optional<HostUse> host) {
         RequestCounters counters = new RequestCounters(second * 1_000_000, (long) ended, (int) queued, (int) queued);
-        book.step(new Situation(config, cause, nodes, isLate, counters, host), second * 1_000);
+        book.step(
+                new Situation(config, cause, nodes, isLate, counters, host),
+                ConnectionBudget.Rollout.BY_SWELL,
+                second * 1_000);
     }
 
     private void riseTo(double perSecond) {
@@ -157,7 +160,7 @@ class CaseBookTest {
                 .values()
                 .iterator()
                 .next();
-        assertThat(book.connectionsOfNode()).isEqualTo(10);
+        assertThat(book.connections().most()).isEqualTo(10);
 
         second += 23 * 3_600;
         riseTo(25);

@@ -97,6 +97,15 @@ class ColdServerNodeTest {
     }
 
     @Test
+    void aWarmNodeThatWasSilentIsNotNewWhenItReturns() {
+        play(60, 0, 0, 0);
+        play(20, 0, 0);
+        play(10, 0, 0, 500);
+
+        assertThat(nodes().fullness(15, 3).curableShare()).isOne();
+    }
+
+    @Test
     void itIsNotBlamedForAnOverloadOfAllNodes() {
         play(60, 0, 0);
         play(60, 100, 100, 120);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swell.controller.account.RecentMisses;
 import io.swell.controller.diagnosis.Seen;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.Part;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ClusterStatus.Lateness;
 import io.swell.shared.protocol.hosts.HostUse;
@@ -64,5 +65,16 @@ class LatenessTextTest {
 
         assertThat(play(20, 4, 0, 0).cause()).isEqualTo("heap");
         assertThat(play(20, 60, 0, 0).cause()).isEqualTo("limit");
+    }
+
+    @Test
+    void shortPausesDoNotExplainWhatAPoolMakesLate() {
+        seen.queuedAt = Part.CONNECTIONS;
+        seen.inside = Part.CONNECTIONS;
+        seen.hosts.add(1, new HostUse(1, 0.2, false, 0, 0, List.of()).withPauses(0.04, 80));
+        assertThat(play(20, 6, 0, 0).cause()).isEqualTo("connections");
+
+        seen.hosts.add(1, new HostUse(1, 0.2, false, 0, 0, List.of()).withPauses(0.05, 900));
+        assertThat(play(20, 6, 0, 0).cause()).isEqualTo("heap");
     }
 }

@@ -11,6 +11,7 @@ import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.OpenRequests;
 import io.swell.shared.load.PoolGauge;
 import io.swell.shared.load.RouteTimes;
+import io.swell.shared.load.RouteUse;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.pauses.PauseWatch;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
@@ -192,6 +193,10 @@ final class CountedServer implements ServerLoad, PoolGauge.Owner {
                 .count();
         sampler.setShareOnPurpose((double) onPurpose / Math.max(1, open.size()));
         return times.everySecond(deployment);
+    }
+
+    List<RouteUse> takeBusiestRoutes() {
+        return times.takeBusiest();
     }
 
     /** What its requests have done since the previous call. */

@@ -194,7 +194,12 @@ final class ServerSampler {
         requests.estimate(gauge.sample(parts, requests.inside(), requests.limit()));
     }
 
-    /** @param offered processors that the node offers, which may be fewer than the JVM sees */
+    /** @param offered processors that the node offers; infinite for all that the JVM sees */
+    double processors(double offered) {
+        return Math.min(offered, cpu.processors());
+    }
+
+    /** @param offered as for {@link #processors} */
     ServerGauge.Reading read(double offered) {
         long now = System.nanoTime();
         double seconds = Math.max(1e-3, (now - readNanos) / 1e9);
@@ -209,8 +214,6 @@ final class ServerSampler {
             waitsOfOtherThreads.clear();
         }
         return gauge.read(
-                totals,
-                new ServerGauge.Cpu(Math.min(offered, whole.processors()), whole.used(), own.cpu(), own.waiting()),
-                seconds);
+                totals, new ServerGauge.Cpu(processors(offered), whole.used(), own.cpu(), own.waiting()), seconds);
     }
 }

@@ -297,7 +297,9 @@ public final class Servers {
             }
             unexplained.ifPresent(links.system().classicSystem().eventStream()::publish);
             server.pools()
-                    .everySecond(deployment, now.cpu() / size.processors(), System.nanoTime())
+                    .everySecond(
+                            deployment, now.cpu() / server.sampler().processors(size.processors()), System.nanoTime())
+                    .map(reading -> reading.withRoutes(server.takeBusiestRoutes()))
                     .ifPresent(links.system().classicSystem().eventStream()::publish);
             idleReadings = hasLoad ? 0 : idleReadings + 1;
             if (hasLoad || idleReadings % READINGS_PER_IDLE_REPORT == 1) {

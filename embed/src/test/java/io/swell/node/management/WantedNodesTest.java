@@ -50,7 +50,7 @@ class WantedNodesTest {
     @Test
     void maxConnectionsLimitsTheNumberInRouteStatusAndReason() throws Exception {
         try (ManagedNode first = ManagedNode.start(
-                        NODE, "swell.deployments.shop.autoscaling { min-replicas = 5, max-connections = 45 }");
+                        NODE, "swell.deployments.shop.autoscaling { min-replicas = 5, max-connections = 65 }");
                 ManagedNode asked = serving(seed(first) + "akka.cluster.roles = [handle, replica]")) {
             NamedPool.ofDatabase("size", () -> new ServerLoad.Usage(10, 0, 0))
                     .addTo(asked.swell().server("shop"));
@@ -59,7 +59,7 @@ class WantedNodesTest {
                 assertThat(wanted(asked)).isEqualTo(3);
                 JsonNode status = asked.get("/deployments/shop").body();
                 assertThat(status.path("reason").asText()).startsWith("would run 3: limited to 3 by max-connections");
-                assertThat(status.at("/remedies/connections").asText()).contains("allows 3 nodes", "up to 40");
+                assertThat(status.at("/remedies/connections").asText()).contains("allows 3 nodes", "up to 60");
             });
         }
     }

@@ -93,6 +93,15 @@ public final class Pauses {
         return longest == 0 ? 0 : (long) ((double) longest * (((double) spread.incrementAndGet() * GOLDEN) % 1));
     }
 
+    /** The longest pause that has ended after this time; 0 without one. */
+    public long longestSince(long nanos) {
+        return Stream.of(recent)
+                .takeWhile(pause -> pause.toNanos() - nanos > 0)
+                .mapToLong(Pause::nanos)
+                .max()
+                .orElse(0);
+    }
+
     /** How long pauses have held up a request that ran during this time. */
     public long waitBetween(long fromNanos, long toNanos) {
         long paused = 0;

@@ -1,6 +1,9 @@
 package io.swell.shared.load;
 
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAccumulator;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * How long the requests of one route usually take, without their known waits. Thread-safe.
@@ -28,6 +31,8 @@ final class RouteTime {
 
     private final long[] means = new long[PERIODS];
     private final long[] longests = new long[PERIODS];
+    private final LongAdder recent = new LongAdder();
+    private final LongAccumulator shortestNanos = new LongAccumulator(Math::min, Long.MAX_VALUE);
     private int periods;
     private int changedSeconds;
 
@@ -43,8 +48,26 @@ final class RouteTime {
 
     /** By how much a request has exceeded the usual time; 0 unless it is overdue. */
     long excessOf(long nanos) {
-        long longest = longestUsualNanos;
-        return longest > 0 && (double) nanos > OVERDUE * (double) longest ? nanos - usualNanos : 0;
+        return isOverdue((double) nanos, (double) longestUsualNanos) ? nanos - usualNanos : 0;
+    }
+
+    static boolean isOverdue(double time, double longestUsual) {
+        return longestUsual > 0 && time > OVERDUE * longestUsual;
+    }
+
+    /** Counts a request for {@link #take}. */
+    void count(long nanos) {
+        shortestNanos.accumulate(nanos);
+        recent.increment();
+    }
+
+    /** The requests since the previous call; empty without any. */
+    Optional<RouteUse> take(String name) {
+        long requests = recent.sumThenReset();
+        long shortest = shortestNanos.getThenReset();
+        return requests == 0 || shortest == Long.MAX_VALUE
+                ? Optional.empty()
+                : Optional.of(new RouteUse(name, requests, shortest / 1e9, usualNanos / 1e9, longestUsualNanos / 1e9));
     }
 
     long usualNanos() {

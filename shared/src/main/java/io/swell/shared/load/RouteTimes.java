@@ -4,6 +4,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.ShortText;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +21,7 @@ public final class RouteTimes {
     private static final int MOST_ROUTES = 2_000;
 
     private static final int LONGEST_NAME = 100;
+    private static final int REPORTED_ROUTES = 12;
 
     /**
      * A request that has ended.
@@ -47,6 +49,7 @@ public final class RouteTimes {
         boolean isLate = request.waitedNanos() > lateAfterNanos;
         if (request.hasSucceeded() && !isLate) { // long waits are measured less exactly
             route.add(own, excess > lateAfterNanos);
+            route.count(own);
         }
         // Of a late request, a small excess may be the error in its waits.
         boolean isSlow = isLate
@@ -66,6 +69,15 @@ public final class RouteTimes {
     public long longestUsualNanos(String route) {
         RouteTime known = routes.get(route);
         return known == null ? 0 : known.longestUsualNanos();
+    }
+
+    /** The routes that have had most requests since the previous call. */
+    public List<RouteUse> takeBusiest() {
+        return routes.entrySet().stream()
+                .flatMap(each -> each.getValue().take(ShortText.of(each.getKey(), LONGEST_NAME)).stream())
+                .sorted(Comparator.comparingLong(RouteUse::requests).reversed())
+                .limit(REPORTED_ROUTES)
+                .toList();
     }
 
     /** Returns what was found since the previous call. */

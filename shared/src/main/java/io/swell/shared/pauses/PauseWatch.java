@@ -56,6 +56,11 @@ public final class PauseWatch {
         return Math.min(1, share);
     }
 
+    /** The longest of the pauses that make up most of {@link #share}; 0 without one. */
+    public static int longestMillis() {
+        return (int) (PAUSES.longestSince(System.nanoTime() - (long) (3 * SHARE_SECONDS * SECOND_NANOS)) / 1_000_000);
+    }
+
     /** To be called about once a second, for as long as requests may come. */
     public static synchronized void keepWatching() {
         read();

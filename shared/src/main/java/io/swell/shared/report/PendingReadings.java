@@ -254,6 +254,7 @@ public final class PendingReadings {
     private static int bytes(PoolReading reading) {
         return ENTRY_BYTES
                 * (1
+                        + reading.routes().size()
                         + reading.pools().stream()
                                 .mapToInt(pool -> 1 + pool.routes().size())
                                 .sum());

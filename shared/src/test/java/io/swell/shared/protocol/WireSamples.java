@@ -10,6 +10,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.EarlyRequests;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.load.PoolReading;
+import io.swell.shared.load.RouteUse;
 import io.swell.shared.load.ServiceTimes;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ChangeAnswer.UnableNode;
@@ -159,7 +160,8 @@ final class WireSamples {
                                                 9.5,
                                                 3,
                                                 9,
-                                                List.of(new PoolReading.Holds("GET /books", 18, 9)))))))),
+                                                List.of(new PoolReading.Holds("GET /books", 18, 9)))),
+                                        List.of(new RouteUse("GET /books", 36, 0.4, 0.5, 0.7)))))),
                 new ControllerCommand.SayGoodbye(PROCESS, Long.MAX_VALUE),
                 new ControllerCommand.TermRefused(new Term(3, -17)),
                 new ControllerCommand.HostReport(

@@ -219,7 +219,7 @@ final class PlayedController implements Effects {
             for (PlayedNode node : nodesOf(pool)) {
                 if (call.remove().contains(node.id) && !node.isEnding()) {
                     node.end(after(now, NODE_END));
-                    fleet.hostGone(node.process, now);
+                    turn.nodeGone(node.process, now);
                 }
             }
             NodeListing listing = listing(pool);

@@ -16,6 +16,8 @@ import java.util.Optional;
  * @param deployments those that used most, heaviest first
  * @param collectedHeap share of the heap that was in use after the latest collection, from 0 to 1
  * @param paused share of the time in which the garbage collector stopped the process for long
+ * @param longestPauseMillis of the last seconds; 0 if that is not known
+ * @param memoryMib of its container or machine; 0 if that is not known
  */
 public record HostUse(
         double processors,
@@ -25,13 +27,28 @@ public record HostUse(
         int maxHeapMib,
         List<Share> deployments,
         double collectedHeap,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) double paused) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) double paused,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int longestPauseMillis,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int memoryMib) {
 
     /** The weight of each second's reading in the means. */
     public static final double READING_WEIGHT = 0.3;
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public HostUse {}
+
+    /** Without the length of its pauses, and its memory. */
+    public HostUse(
+            double processors,
+            double cpu,
+            boolean usedUp,
+            int heapMib,
+            int maxHeapMib,
+            List<Share> deployments,
+            double collectedHeap,
+            double paused) {
+        this(processors, cpu, usedUp, heapMib, maxHeapMib, deployments, collectedHeap, paused, 0, 0);
+    }
 
     /** Of a host without pauses. */
     public HostUse(
@@ -73,20 +90,50 @@ public record HostUse(
     }
 
     public HostUse withDeployments(List<Share> shares) {
-        return new HostUse(processors, cpu, usedUp, heapMib, maxHeapMib, shares, collectedHeap, paused);
+        return new HostUse(
+                processors,
+                cpu,
+                usedUp,
+                heapMib,
+                maxHeapMib,
+                shares,
+                collectedHeap,
+                paused,
+                longestPauseMillis,
+                memoryMib);
     }
 
     /** With the use of the processes that the host has started. */
     public HostUse plusCpu(double more) {
         double sum = Math.max(cpu, Math.min(processors, cpu + Math.round(1_000 * more) / 1_000.0));
-        return new HostUse(processors, sum, usedUp, heapMib, maxHeapMib, deployments, collectedHeap, paused);
+        return new HostUse(
+                processors,
+                sum,
+                usedUp,
+                heapMib,
+                maxHeapMib,
+                deployments,
+                collectedHeap,
+                paused,
+                longestPauseMillis,
+                memoryMib);
     }
 
     public HostUse withCollectedHeap(double share) {
-        return new HostUse(processors, cpu, usedUp, heapMib, maxHeapMib, deployments, share, paused);
+        return new HostUse(
+                processors,
+                cpu,
+                usedUp,
+                heapMib,
+                maxHeapMib,
+                deployments,
+                share,
+                paused,
+                longestPauseMillis,
+                memoryMib);
     }
 
-    public HostUse withPaused(double share) {
+    public HostUse withMemory(int mib) {
         return new HostUse(
                 processors,
                 cpu,
@@ -95,7 +142,27 @@ public record HostUse(
                 maxHeapMib,
                 deployments,
                 collectedHeap,
-                Math.round(100 * share) / 100.0);
+                paused,
+                longestPauseMillis,
+                mib);
+    }
+
+    public HostUse withPaused(double share) {
+        return withPauses(share, longestPauseMillis);
+    }
+
+    public HostUse withPauses(double share, int longestMillis) {
+        return new HostUse(
+                processors,
+                cpu,
+                usedUp,
+                heapMib,
+                maxHeapMib,
+                deployments,
+                collectedHeap,
+                Math.round(100 * share) / 100.0,
+                longestMillis,
+                memoryMib);
     }
 
     /**

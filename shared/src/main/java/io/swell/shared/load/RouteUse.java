@@ -1,0 +1,15 @@
+package io.swell.shared.load;
+
+/**
+ * The requests of one route at one node since its previous reading, without the late ones. Times are without known waits.
+ *
+ * @param usualSeconds by this node; 0, like {@code longestUsualSeconds}, until it has learned that
+ */
+public record RouteUse(
+        String route, long requests, double shortestSeconds, double usualSeconds, double longestUsualSeconds) {
+
+    /** Whether even the quickest would be unexplained with these usual times. False if they are 0. */
+    public boolean wereAllSlowerThan(double usual, double longestUsual, double goalSeconds) {
+        return RouteTime.isOverdue(shortestSeconds, longestUsual) && shortestSeconds - usual > goalSeconds;
+    }
+}
