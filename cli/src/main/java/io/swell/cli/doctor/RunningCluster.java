@@ -32,10 +32,9 @@ public final class RunningCluster {
     public static List<String> findings(DeploymentsView status, List<DeploymentConfig> declared) {
         List<String> findings = new ArrayList<>();
         for (DeploymentView deployment : status.deployments()) {
-            List<String> troubles = Stream.concat(health(deployment).stream(), bottleneck(deployment).stream())
-                    .toList();
-            deployment.allAdvice().stream()
-                    .filter(advice -> troubles.stream().noneMatch(trouble -> trouble.endsWith(advice)))
+            List<String> troubles = troubles(deployment);
+            advice(deployment, troubles)
+                    .filter(advice -> needsAction(deployment, advice))
                     .forEach(advice -> findings.add(deployment.name() + ": " + advice));
             findings.addAll(troubles);
             if (queuesAtItsMaximum(deployment)) {
@@ -79,14 +78,58 @@ public final class RunningCluster {
         return findings;
     }
 
-    /** What is worth knowing, though it is no mistake. */
+    /** What is worth knowing, though nobody must act: past findings, tips for saving, and limits within which the goal is met. */
     public static List<String> notes(DeploymentsView status) {
-        return status.deployments().stream()
-                .flatMap(each -> Stream.ofNullable(each.remedies())
-                        .map(Remedies::connections)
-                        .filter(sentence -> !sentence.isEmpty())
-                        .map(sentence -> each.name() + ": " + sentence))
+        List<String> notes = new ArrayList<>();
+        for (DeploymentView deployment : status.deployments()) {
+            List<String> harmless =
+                    meetsGoal(deployment) ? bottleneck(deployment).stream().toList() : List.of();
+            notes.addAll(harmless);
+            Stream.concat(
+                            advice(
+                                            deployment,
+                                            Stream.concat(troubles(deployment).stream(), harmless.stream())
+                                                    .toList())
+                                    .filter(advice -> !needsAction(deployment, advice)),
+                            Stream.ofNullable(deployment.remedies()).map(Remedies::connections))
+                    .filter(sentence -> !sentence.isEmpty())
+                    .forEach(sentence -> notes.add(deployment.name() + ": " + sentence));
+        }
+        return notes;
+    }
+
+    private static List<String> troubles(DeploymentView deployment) {
+        Optional<String> cpu = Optional.ofNullable(deployment.performance())
+                .map(Performance::cpuAdvice)
+                .filter(advice -> !advice.isEmpty())
+                .map(advice -> deployment.name() + ": " + advice);
+        return Stream.of(health(deployment), bottleneck(deployment).filter(any -> !meetsGoal(deployment)), cpu)
+                .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** That none of these lines ends with. */
+    private static Stream<String> advice(DeploymentView deployment, List<String> lines) {
+        return deployment.allAdvice().stream()
+                .filter(advice -> lines.stream().noneMatch(line -> line.endsWith(advice)));
+    }
+
+    /** Advice on the slots is only a tip for saving, unless calls wait. */
+    private static boolean needsAction(DeploymentView deployment, String advice) {
+        Performance recent = deployment.performance();
+        boolean waits = !deployment.health().equals(DeploymentView.HEALTHY)
+                || (recent != null && recent.waitSeconds() > recent.workSeconds());
+        return !meetsGoal(deployment)
+                && deployment.cures().stream()
+                        .filter(cure -> cure.sentence().equals(advice))
+                        .findFirst()
+                        .map(Cure::current)
+                        .orElse(waits);
+    }
+
+    /** False without a goal. */
+    private static boolean meetsGoal(DeploymentView deployment) {
+        return deployment.lateness() != null && deployment.health().equals(DeploymentView.HEALTHY);
     }
 
     /** The controller's cure for the present waits. One of version 0.7 names none. */
@@ -106,22 +149,18 @@ public final class RunningCluster {
                 && AT_MAXIMUM.matcher(deployment.reason()).find();
     }
 
-    private static List<String> bottleneck(DeploymentView deployment) {
+    private static Optional<String> bottleneck(DeploymentView deployment) {
         Performance recent = deployment.performance();
-        List<String> findings = new ArrayList<>();
-        if (recent != null && !recent.bottleneck().isEmpty()) {
-            String cure = currentCure(deployment)
-                    .map(Cure::sentence)
-                    .orElse(
-                            recent.bottleneck().equals("processors")
-                                    ? "add nodes, or give them more CPU"
-                                    : "widen that limit");
-            findings.add(deployment.name() + " has a bottleneck (" + recent.diagnosis() + "): " + cure);
+        if (recent == null || recent.bottleneck().isEmpty()) {
+            return Optional.empty();
         }
-        if (recent != null && !recent.cpuAdvice().isEmpty()) {
-            findings.add(deployment.name() + ": " + recent.cpuAdvice());
-        }
-        return findings;
+        String cure = currentCure(deployment)
+                .map(Cure::sentence)
+                .orElse(
+                        recent.bottleneck().equals("processors")
+                                ? "add nodes, or give them more CPU"
+                                : "widen that limit");
+        return Optional.of(deployment.name() + " has a bottleneck (" + recent.diagnosis() + "): " + cure);
     }
 
     private static Optional<String> health(DeploymentView deployment) {

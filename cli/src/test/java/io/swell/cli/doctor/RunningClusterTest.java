@@ -92,4 +92,30 @@ class RunningClusterTest {
                 .contains("exit code 134", "swell resume ocr")
                 .doesNotContain("add nodes");
     }
+
+    @Test
+    void aPastFindingATipForSavingAndALimitWithinTheGoalAreOnlyNotes() throws IOException {
+        DeploymentsView status = new JsonMapper()
+                .findAndRegisterModules()
+                .readValue(
+                        """
+                {"deployments": [
+                  {"name": "shop", "health": "healthy", "reason": "holds 2",
+                   "remedies": {"connections": "", "cures": [{"current": false, "settings": {}, "sentence": "at 07:12 UTC, it was full"}]}},
+                  {"name": "mail", "health": "healthy", "reason": "holds 9",
+                   "performance": {"waitSeconds": 0, "workSeconds": 1, "bottleneck": "", "diagnosis": "", "cpuAdvice": "", "sizing": {"advice": "saves 4 nodes"}}},
+                  {"name": "rank", "health": "healthy", "reason": "holds 1", "lateness": {"requests": 100},
+                   "performance": {"waitSeconds": 0, "workSeconds": 1, "bottleneck": "behind-handler", "diagnosis": "heavier", "cpuAdvice": ""}},
+                  {"name": "cart", "health": "healthy", "reason": "holds 1",
+                   "performance": {"waitSeconds": 2, "workSeconds": 1, "bottleneck": "", "diagnosis": "", "cpuAdvice": "", "sizing": {"advice": "calls queue"}}}]}
+                """,
+                        DeploymentsView.class);
+
+        assertThat(RunningCluster.findings(status, List.of())).containsExactly("cart: calls queue");
+        assertThat(RunningCluster.notes(status))
+                .containsExactly(
+                        "shop: at 07:12 UTC, it was full",
+                        "mail: saves 4 nodes",
+                        "rank has a bottleneck (heavier): widen that limit");
+    }
 }

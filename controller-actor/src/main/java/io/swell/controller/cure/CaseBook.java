@@ -27,30 +27,38 @@ final class CaseBook {
     private Open connections = Open.ofEach(0);
 
     void step(Situation now, Rollout rollout, long nowMillis) {
-        pools.step(now.counters());
+        pools.step(now);
         connections = pools.connections().orElse(Open.ofEach(connections.most()));
         ConnectionBudget budget = new ConnectionBudget(
                 connections, now.config().autoscaling().more().maxConnections(), rollout);
         Optional<PoolCure> ofPools = pools.means().map(means -> new PoolCure(pools, means, now, budget, nowMillis));
+        Optional<Peak> found = now.limit() == Part.HEAP
+                ? HeapCure.find(now, pools.means().map(all -> new Peak.Demand("", all.perSecond())), nowMillis)
+                : ofPools.flatMap(PoolCure::find).filter(peak -> !pools.isResized(peak.key(), peak.size()));
         peaks.expire(
-                peak -> switch (peak.remedy().part()) {
-                    case HEAP ->
-                        now.mostPaused()
-                                .filter(host -> host.maxHeapMib() > 1.1 * peak.size())
-                                .isPresent();
-                    case DATABASE -> ofPools.filter(cure -> cure.refutes(peak)).isPresent();
-                    default -> pools.isResized(peak.key(), peak.size());
-                },
+                peak -> isFollowed(peak, now) || (found.filter(peak::isLike).isEmpty() && isRefuted(peak, ofPools)),
                 nowMillis);
-        if (now.limit() == Part.HEAP) {
-            present = HeapCure.find(now, nowMillis).map(this::keep);
-        } else {
-            present = ofPools.flatMap(PoolCure::find)
-                    .filter(found -> !pools.isResized(found.key(), found.size()))
-                    .map(this::keep)
-                    .filter(found -> found.remedy().part() == Part.DATABASE
-                            || ofPools.orElseThrow().hasWaiters());
-        }
+        present = found.map(this::keep)
+                .filter(peak -> now.limit() == Part.HEAP
+                        || peak.remedy().part() == Part.DATABASE
+                        || ofPools.orElseThrow().hasWaiters());
+    }
+
+    private boolean isFollowed(Peak peak, Situation now) {
+        return switch (peak.remedy().part()) {
+            case HEAP ->
+                now.mostPaused()
+                        .filter(host -> host.maxHeapMib() > 1.1 * peak.size())
+                        .isPresent();
+            case DATABASE -> false;
+            default -> pools.isResized(peak.key(), peak.size());
+        };
+    }
+
+    private boolean isRefuted(Peak peak, Optional<PoolCure> ofPools) {
+        return peak.demand().filter(pools::hasServed).isPresent()
+                || (peak.remedy().part() == Part.DATABASE
+                        && ofPools.filter(cure -> cure.refutes(peak)).isPresent());
     }
 
     /** Returns what to show for the present waits. An earlier peak may raise a size or withhold it, but never names their cause. */

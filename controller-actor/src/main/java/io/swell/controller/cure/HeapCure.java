@@ -24,13 +24,13 @@ final class HeapCure {
 
     private HeapCure() {}
 
-    static Optional<Peak> find(Situation now, long nowMillis) {
+    static Optional<Peak> find(Situation now, Optional<Peak.Demand> demand, long nowMillis) {
         return now.mostPaused()
                 .filter(host -> now.isLate() && host.collectedHeap() >= FULL && host.paused() >= NOTABLE_PAUSES)
-                .map(host -> peak(host, now.nodes(), nowMillis));
+                .map(host -> peak(host, now.nodes(), demand, nowMillis));
     }
 
-    private static Peak peak(HostUse host, int nodes, long nowMillis) {
+    private static Peak peak(HostUse host, int nodes, Optional<Peak.Demand> demand, long nowMillis) {
         double liveMib = host.collectedHeap() * host.maxHeapMib();
         int heapMib = STEP_MIB * (int) Math.ceil(ROOM * liveMib / STEP_MIB);
         return new Peak(
@@ -38,6 +38,7 @@ final class HeapCure {
                 host.maxHeapMib(),
                 liveMib,
                 nowMillis,
+                demand,
                 new Remedy.LargerHeap(
                         Map.of(KEY, heapMib + "m"), nodes, host.maxHeapMib(), host.collectedHeap(), host.paused()));
     }

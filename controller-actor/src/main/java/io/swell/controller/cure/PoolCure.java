@@ -27,6 +27,14 @@ record PoolCure(
     /** One node's measurements say little about a far larger pool. */
     private static final int MOST_GROWTH = 5;
 
+    /** Of a node's CPU. From the first share on, waits for it lengthen holds. From the second, they explain any growth. */
+    private static final double BUSY_CPU = 0.6;
+
+    private static final double FULL_CPU = 0.8;
+
+    /** Of the time. A moment in which a node's CPU or heap is the limit changes no mean. */
+    private static final double NOTABLE_SHARE = 0.2;
+
     private static final int NAMED_ROUTES = 3;
 
     /** Empty unless a pool is the limit. */
@@ -50,39 +58,50 @@ record PoolCure(
     private Optional<Peak> judge(PoolLoad pool) {
         boolean areConnections = pool.part() == Part.CONNECTIONS;
         if (areConnections && isFull(pool) && recent.leaks(pool)) {
-            return Optional.of(peak(
-                    pool, 0, new Remedy.Leak(Math.round(pool.busy() - pool.explained()), Math.round(pool.total()))));
+            return passing(pool, new Remedy.Leak(Math.round(pool.busy() - pool.explained()), Math.round(pool.total())));
         }
         boolean delays = isFull(pool) && situation.isLate();
-        if (pool.hasUnexplainedUse() || !(delays || savedNodes(pool) > 0)) {
+        if (recent.shareOf(Situation::isStalled) > 0 || !(delays || savedNodes(pool) > 0)) {
             return Optional.empty();
         }
-        Optional<Comparison> times = compare(pool);
-        if (pool.setting().ofDatabase() && times.filter(Comparison::hasGrown).isPresent()) {
-            return times.map(grown -> peak(
-                    pool,
-                    pool.working() * grown.calmSeconds() / grown.seconds(),
-                    new Remedy.FullDatabase(Math.round(pool.working()), held(pool))));
+        if (pool.hasUnexplainedUse()) {
+            return unproven(pool, Doubt.OPEN_HOLDS).filter(any -> delays && areConnections);
         }
+        Optional<Comparison> grown = compare(pool).filter(Comparison::hasGrown);
+        if (grown.isEmpty()) {
+            return size(pool, delays);
+        }
+        if (recent.busiestCpu() >= FULL_CPU) {
+            return passing(pool, new Remedy.Usual(Part.CPU, Relief.LIKELY)).filter(any -> delays);
+        }
+        if (recent.busiestCpu() >= BUSY_CPU || recent.shareOf(Situation::isLimitedByNodes) >= NOTABLE_SHARE) {
+            return unproven(pool, Doubt.BUSY_NODES).filter(any -> delays);
+        }
+        return pool.setting().ofDatabase()
+                ? grown.map(times -> peak(
+                        pool,
+                        pool.working() * times.calmSeconds() / times.seconds(),
+                        new Remedy.FullDatabase(Math.round(pool.working()), held(pool))))
+                : unproven(pool, Doubt.CHANGED_HOLDS).filter(any -> delays);
+    }
+
+    private Optional<Peak> size(PoolLoad pool, boolean delays) {
         List<PoolLoad> tooSmall = Stream.concat(
                         Stream.of(pool),
                         means.pools().stream()
-                                .filter(other -> !other.equals(pool)
-                                        && need(other) > PLANNED_USE * other.size() * nodesAfter(pool)))
+                                .filter(other -> !other.equals(pool) && isTooSmall(other, nodesAfter(pool))))
                 .toList();
         if (!tooSmall.stream().allMatch(this::isFlat)) {
-            return Optional.of(peak(
-                            pool,
-                            0,
-                            unproven(
-                                    pool,
-                                    times.filter(known -> !known.isFlat()).isPresent()
-                                            ? Doubt.CHANGED_HOLDS
-                                            : Doubt.NO_CALM_TIME)))
+            boolean hasChanged = compare(pool).filter(known -> !known.isFlat()).isPresent();
+            return unproven(pool, hasChanged ? Doubt.CHANGED_HOLDS : Doubt.NO_CALM_TIME)
                     .filter(any -> delays);
         }
-        return Optional.of(peak(pool, need(pool), larger(tooSmall)))
-                .filter(any -> sizeFor(pool, nodesAfter(pool)) > pool.size());
+        // A pool that suffices for what arrives is full only while it works off an earlier queue.
+        return Optional.of(peak(pool, need(pool), larger(tooSmall))).filter(any -> isTooSmall(pool, nodesAfter(pool)));
+    }
+
+    private boolean isTooSmall(PoolLoad pool, int nodes) {
+        return need(pool) > PLANNED_USE * pool.size() * nodes;
     }
 
     /** Whether the pool has now borne the load at which its database seemed full. */
@@ -102,7 +121,14 @@ record PoolCure(
     }
 
     private Peak peak(PoolLoad pool, double load, Remedy remedy) {
-        return new Peak(pool.key(), pool.size(), load, nowMillis, remedy);
+        Optional<Peak.Demand> demand = pool.routes().stream()
+                .findFirst()
+                .map(most -> new Peak.Demand(most.route(), most.perSecond() * Math.max(1, means.overload())));
+        return new Peak(pool.key(), pool.size(), load, nowMillis, demand, remedy);
+    }
+
+    private Optional<Peak> passing(PoolLoad pool, Remedy remedy) {
+        return Optional.of(peak(pool, 0, remedy));
     }
 
     private double need(PoolLoad pool) {
@@ -155,8 +181,8 @@ record PoolCure(
                 : Burden.NONE;
     }
 
-    private Remedy unproven(PoolLoad pool, Doubt doubt) {
-        return new Remedy.UnprovenPool(pool.part(), pool.key(), doubt, held(pool));
+    private Optional<Peak> unproven(PoolLoad pool, Doubt doubt) {
+        return passing(pool, new Remedy.UnprovenPool(pool.part(), pool.key(), doubt, held(pool)));
     }
 
     private Remedy.Held held(PoolLoad pool) {

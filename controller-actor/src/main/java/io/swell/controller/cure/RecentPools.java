@@ -3,6 +3,7 @@ package io.swell.controller.cure;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.PoolReading.OfPool;
+import io.swell.shared.load.RouteUse;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -10,6 +11,9 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 
 /** The pools of one deployment on all its nodes, over the last 20 s. */
 final class RecentPools {
@@ -24,6 +28,9 @@ final class RecentPools {
     /** A larger backlog has come at once, and is no lasting load. */
     private static final double MOST_OVERLOAD = 4;
 
+    /** Readings and steps do not begin together, so even a constant rate varies by this much. */
+    private static final double SAME_RATE = 0.98;
+
     /**
      * The means of all steps.
      *
@@ -35,7 +42,32 @@ final class RecentPools {
 
     private record Latest(PoolReading reading, long atMicros) {}
 
-    private record Moment(RequestCounters counters, double cpu, List<PoolLoad> pools) {}
+    private record Moment(Situation situation, List<PoolReading> readings, List<PoolLoad> pools) {
+
+        RequestCounters counters() {
+            return situation.counters();
+        }
+
+        DoubleStream cpus() {
+            return readings.stream().mapToDouble(PoolReading::cpu);
+        }
+
+        /** A server also counts the requests that have used no pool. */
+        double perSecond(String route) {
+            double held = pools.stream()
+                    .flatMap(pool -> pool.routes().stream())
+                    .filter(holds -> holds.route().equals(route))
+                    .mapToDouble(PoolReading.Holds::perSecond)
+                    .max()
+                    .orElse(0);
+            double served = readings.stream()
+                    .flatMap(reading -> reading.routes().stream())
+                    .filter(use -> use.route().equals(route))
+                    .mapToDouble(RouteUse::requests)
+                    .sum();
+            return Math.max(held, served / PoolReading.SECONDS);
+        }
+    }
 
     private final Map<ProcessId, Latest> nodes = new HashMap<>();
     private final Deque<Moment> steps = new ArrayDeque<>();
@@ -49,7 +81,8 @@ final class RecentPools {
         nodes.remove(node);
     }
 
-    void step(RequestCounters now) {
+    void step(Situation situation) {
+        RequestCounters now = situation.counters();
         nodes.values().removeIf(node -> now.atMicros() - node.atMicros() > GONE_MICROS);
         List<PoolReading> fresh = nodes.values().stream()
                 .filter(node -> now.atMicros() - node.atMicros() <= IDLE_MICROS)
@@ -61,12 +94,10 @@ final class RecentPools {
                         .filter(pool -> pool.size() > 0)
                         .map(PoolLoad::of),
                 1);
-        if (pools.isEmpty()) {
-            steps.clear();
-            return;
+        if (!situation.isStalled()) {
+            pools.forEach(pool -> timesOf(pool).add(pool, PoolReading.SECONDS));
         }
-        pools.forEach(pool -> timesOf(pool).add(pool, PoolReading.SECONDS));
-        steps.add(new Moment(now, fresh.stream().mapToDouble(PoolReading::cpu).sum(), pools));
+        steps.add(new Moment(situation, fresh, pools));
         if (steps.size() > STEPS) {
             steps.remove();
         }
@@ -76,7 +107,7 @@ final class RecentPools {
         return times.computeIfAbsent(pool.key(), first -> new HoldTimes());
     }
 
-    /** Empty unless pools were used throughout. */
+    /** Empty for the first 20 s. It has pools only if they were used throughout. */
     Optional<Means> means() {
         if (steps.size() < STEPS) {
             return Optional.empty();
@@ -90,20 +121,53 @@ final class RecentPools {
                 seconds,
                 overload * ended / seconds,
                 overload,
-                steps.stream()
-                        .mapToInt(step -> step.counters().queued())
-                        .average()
-                        .orElseThrow(),
-                steps.stream().mapToDouble(Moment::cpu).average().orElseThrow(),
-                PoolLoad.sums(steps.stream().flatMap(step -> step.pools().stream()), STEPS)));
+                mean(step -> step.counters().queued()),
+                mean(step -> step.cpus().sum()),
+                steps.stream().anyMatch(step -> step.pools().isEmpty()) ? List.of() : meanPools()));
     }
 
-    /** A long hold is accounted for in the step in which it ends, and a leak in none. */
+    private List<PoolLoad> meanPools() {
+        return PoolLoad.sums(steps.stream().flatMap(step -> step.pools().stream()), steps.size());
+    }
+
+    private double mean(ToDoubleFunction<Moment> value) {
+        return steps.stream().mapToDouble(value).average().orElse(0);
+    }
+
+    /** The share of the steps. */
+    double shareOf(Predicate<Situation> is) {
+        return mean(step -> is.test(step.situation()) ? 1 : 0);
+    }
+
+    /** The share of its CPU that the busiest node has used. */
+    double busiestCpu() {
+        return mean(step -> step.cpus().max().orElse(0));
+    }
+
+    /** The most of a pool that open requests can have held. Only a server counts those that wait for it as queued. */
+    double mostHolders(PoolLoad pool) {
+        return mean(step -> step.counters().ongoing()
+                - step.counters().queued()
+                - (step.situation().config().isServer() ? 0 : pool.waiting()));
+    }
+
+    /** Whether as many requests have been served throughout, and in time. */
+    boolean hasServed(Peak.Demand demand) {
+        return shareOf(Situation::isInTime) == 1
+                && means().map(all -> demand.route().isEmpty()
+                                ? all.perSecond()
+                                : mean(step -> step.perSecond(demand.route())))
+                        .filter(perSecond -> perSecond >= SAME_RATE * demand.perSecond())
+                        .isPresent();
+    }
+
+    /** A long hold is accounted for in the step in which it ends, and until then its request is open. A leaked connection has neither. */
     boolean leaks(PoolLoad pool) {
-        return steps.stream()
-                .flatMap(step -> step.pools().stream())
-                .filter(each -> each.key().equals(pool.key()))
-                .allMatch(PoolLoad::hasUnexplainedUse);
+        return pool.busy() - mostHolders(pool) >= pool.total() / 4
+                && steps.stream()
+                        .flatMap(step -> step.pools().stream())
+                        .filter(each -> each.key().equals(pool.key()))
+                        .allMatch(PoolLoad::hasUnexplainedUse);
     }
 
     /** Whether nodes report this pool, and none of them with this size. */

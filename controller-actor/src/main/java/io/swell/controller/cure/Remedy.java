@@ -85,6 +85,8 @@ public sealed interface Remedy {
         public enum Doubt {
             NO_CALM_TIME,
             CHANGED_HOLDS,
+            OPEN_HOLDS,
+            BUSY_NODES,
             DATABASE_WAS_FULL
         }
 

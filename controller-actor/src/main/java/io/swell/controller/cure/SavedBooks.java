@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The form in which {@link CaseBook}s are saved for the next controller: the format's number, and then each deployment's name and book.
@@ -81,7 +82,7 @@ final class SavedBooks {
             }
             Remedy remedy = new Remedy.Worded(
                     Part.ofWords(in.readUTF()), Relief.valueOf(in.readUTF()), settings, in.readInt(), in.readUTF());
-            peaks.add(new Peak(in.readUTF(), in.readInt(), in.readDouble(), in.readLong(), remedy));
+            peaks.add(new Peak(in.readUTF(), in.readInt(), in.readDouble(), in.readLong(), Optional.empty(), remedy));
         }
         return new CaseBook.Saved(connectionsOfNode, peaks, Map.of());
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param limit the part that its requests wait for, or would wait for under more load
  * @param nodes that run it
  * @param isLate whether more requests were late than the goal allows, or there is no goal
+ * @param isStalled whether nothing is answered, or the requests of such a time are still leaving
  * @param mostPaused of its hosts
  */
 public record Situation(
@@ -18,11 +19,22 @@ public record Situation(
         Part limit,
         int nodes,
         boolean isLate,
+        boolean isStalled,
         RequestCounters counters,
         Optional<HostUse> mostPaused) {
 
     /** That would run it without any load. For a service or worker, those that run it now. */
     int fewestNodes() {
         return config.isServer() ? Math.max(1, config.autoscaling().minReplicas()) : nodes;
+    }
+
+    /** Without a goal, no request may queue. */
+    boolean isInTime() {
+        return !isStalled && (config.autoscaling().sloWait().isPresent() ? !isLate : counters.queued() == 0);
+    }
+
+    /** Whether its nodes' own CPUs or heaps are the limit, which lengthens every hold. */
+    boolean isLimitedByNodes() {
+        return limit == Part.CPU || limit == Part.HEAP;
     }
 }

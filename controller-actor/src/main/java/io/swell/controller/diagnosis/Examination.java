@@ -13,6 +13,7 @@ import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.slots.Capacity;
 import io.swell.controller.slots.ServerNodes;
+import io.swell.controller.slots.Slowdown;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -111,6 +112,7 @@ public final class Examination implements Diagnoses.Source {
                 cause.isOfNodes() ? cause.part(seen) : seen.waits().queuedAt(),
                 seen.nodes(),
                 !seen.meetsGoal(),
+                seen.slowdown() == Slowdown.STALLED,
                 new RequestCounters(turnMicros, load.ends(), load.ongoing(), load.queued()),
                 seen.hosts().mostPaused());
     }

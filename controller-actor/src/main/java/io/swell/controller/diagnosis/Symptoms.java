@@ -134,7 +134,10 @@ public record Symptoms(
     }
 
     boolean isCpuFull() {
-        return slowdown == Slowdown.CPU;
+        return slowdown == Slowdown.CPU
+                || findings.present()
+                        .filter(peak -> peak.remedy().part() == Part.CPU)
+                        .isPresent();
     }
 
     /** Hosts measure starved threads directly, so these need no plateau. */

@@ -6,6 +6,7 @@ import static io.swell.controller.throughput.MeasuredText.percent;
 import static io.swell.controller.throughput.MeasuredText.time;
 
 import io.swell.controller.cure.ConnectionBudget;
+import io.swell.controller.cure.Peak;
 import io.swell.controller.cure.Remedy;
 import io.swell.controller.diagnosis.Cause;
 import io.swell.controller.diagnosis.Diagnosis;
@@ -14,6 +15,10 @@ import io.swell.controller.diagnosis.Symptoms;
 import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ClusterStatus.Cure;
 import io.swell.shared.protocol.ClusterStatus.Remedies;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -24,6 +29,9 @@ import java.util.stream.Collectors;
  * @param target the deployment's replicas
  */
 record CureText(Diagnosis diagnosis, String unit, int target) {
+
+    private static final DateTimeFormatter CLOCK =
+            DateTimeFormatter.ofPattern("HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /** Empty if there is nothing to say. */
     Optional<Remedies> status() {
@@ -41,35 +49,44 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
                 remedy.byNodes().mayHelp(),
                 remedy.settings(),
                 evensOut ? presentNodes() : remedy.nodes(),
-                sentence(advice));
+                sentence(advice),
+                advice.peak()
+                        .filter(any -> !advice.isCurrent())
+                        .map(Peak::atMillis)
+                        .orElse(0L));
     }
 
     String sentence(Advice advice) {
         Remedy remedy = advice.remedy();
+        String time = advice.peak()
+                .map(peak -> CLOCK.format(Instant.ofEpochMilli(peak.atMillis())))
+                .orElse("");
+        String past = advice.isCurrent() ? "" : "at " + time + ", ";
         if (remedy instanceof Remedy.LargerPools pools) {
-            return larger(pools);
+            return larger(pools, time);
         } else if (remedy instanceof Remedy.UnprovenPool pool) {
             return unproven(pool);
         } else if (remedy instanceof Remedy.FullDatabase database) {
-            return database(database);
+            return past + database(database, advice.isCurrent());
         } else if (remedy instanceof Remedy.Leak leak) {
             return leak(leak);
         } else if (remedy instanceof Remedy.LargerHeap heap) {
-            return larger(heap);
+            return past + larger(heap);
         }
-        return remedy instanceof Remedy.Worded worded ? worded.sentence() : usual();
+        return remedy instanceof Remedy.Worded worded ? "as found at " + time + ": " + worded.sentence() : usual();
     }
 
-    private String larger(Remedy.LargerPools pools) {
+    private String larger(Remedy.LargerPools pools, String time) {
         Remedy.Totals totals = pools.totals();
         String noun = noun(pools.part());
         String cost = totals.savedNodes() > 0
                 ? "%d of %d nodes ran only for their %ss".formatted(totals.savedNodes(), totals.nodes(), noun)
                 : "they waited for %d %ss".formatted(totals.before(), noun);
-        return "at the last day's peak of %s %ss a second, %s. With %s, %s would do, with %s. A %s was held for %s, and for %s under low load%s%s"
+        return "at the last day's peak of %s %ss a second (%s), %s. With %s, %s would do, with %s. A %s was held for %s, and for %s under low load%s%s"
                 .formatted(
                         number(pools.perSecond()),
                         unit,
+                        time,
                         cost,
                         pools.settings().entrySet().stream()
                                 .map(each -> each.getKey() + ": " + each.getValue())
@@ -100,22 +117,31 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
                     case NO_CALM_TIME -> "Swell has not seen the same routes at half this load";
                     case CHANGED_HOLDS ->
                         "one is held for %s instead of %s".formatted(time(held.seconds()), time(held.calmSeconds()));
+                    case OPEN_HOLDS -> "many are held by work that has not ended, such as long queries, or have leaked";
+                    case BUSY_NODES ->
+                        "one is held for %s instead of %s, which a busy CPU or heap may explain"
+                                .formatted(time(held.seconds()), time(held.calmSeconds()));
                     case DATABASE_WAS_FULL -> "the database seemed full under a higher load in the last day";
                 };
         return "it is not known whether more %ss would help, since %s%s. Check what they wait for before you raise %s or add nodes"
                 .formatted(noun(pool.part()), why, holders(held), pool.key());
     }
 
-    private static String database(Remedy.FullDatabase database) {
+    private static String database(Remedy.FullDatabase database, boolean isCurrent) {
         Remedy.Held held = database.held();
-        return ("the database is probably the limit: with %d connections busy, each was held for %s instead of %s%s."
+        return ("the database %s probably the limit: with %d connections busy, each was held for %s instead of %s%s."
                         + " More connections or nodes would then only wait there: look for a hot row, a slow query, or a slow call inside a transaction")
-                .formatted(database.busy(), time(held.seconds()), time(held.calmSeconds()), holders(held));
+                .formatted(
+                        isCurrent ? "is" : "was",
+                        database.busy(),
+                        time(held.seconds()),
+                        time(held.calmSeconds()),
+                        holders(held));
     }
 
     private static String leak(Remedy.Leak leak) {
-        return ("%d of %d connections are in use and do not come back, which would fill any pool on any node:"
-                        + " look for queries that hang, and for a leak, as with HikariCP's leak-detection-threshold")
+        return ("%d of %d connections are in use by no request and do not come back, which would fill any pool on any node:"
+                        + " look for a leak or for background work that hangs, as with HikariCP's leak-detection-threshold")
                 .formatted(leak.lost(), leak.all());
     }
 

@@ -29,6 +29,12 @@ class CaseBookTest {
     private int size = 10;
     private int threads = 200;
     private int leaked;
+
+    /** Requests that hold a connection, and do not end. */
+    private int open;
+
+    private int running;
+    private boolean isStalled;
     private String key = "size";
     private boolean ofDatabase = true;
     private DeploymentConfig config = configWith("max-replicas", 10);
@@ -42,10 +48,16 @@ class CaseBookTest {
     }
 
     private void play(int seconds, String route, double perSecond, double holdSeconds) {
-        queued = 0;
+        play(seconds, route, perSecond, holdSeconds, 0);
+    }
+
+    private void play(int seconds, String route, double perSecond, double holdSeconds, double backlog) {
+        queued = backlog;
         for (long end = second + seconds; second < end; second += PoolReading.SECONDS) {
-            double served = Math.min(perSecond, nodes * (size - leaked) / holdSeconds);
+            double served =
+                    Math.min(perSecond + queued / PoolReading.SECONDS, nodes * (size - leaked - open) / holdSeconds);
             double busy = served * holdSeconds / nodes;
+            running = (int) (nodes * (busy + open));
             ended += served * PoolReading.SECONDS;
             queued += (perSecond - served) * PoolReading.SECONDS;
             List<Holds> routes = List.of(new Holds(route, served / nodes, busy));
@@ -58,7 +70,7 @@ class CaseBookTest {
                                     Part.CONNECTIONS.words(),
                                     ofDatabase,
                                     size,
-                                    busy + leaked,
+                                    busy + leaked + open,
                                     queued,
                                     busy,
                                     routes),
@@ -74,14 +86,15 @@ class CaseBookTest {
             for (int node = 0; node < nodes; node++) {
                 book.pools.take(ProcessId.of("node-" + node, 1), reading, second * 1_000_000);
             }
-            step(Part.CONNECTIONS, queued > 0, Optional.empty());
+            step(Part.CONNECTIONS, queued >= 1, Optional.empty());
         }
     }
 
     private void step(Part cause, boolean isLate, Optional<HostUse> host) {
-        RequestCounters counters = new RequestCounters(second * 1_000_000, (long) ended, (int) queued, (int) queued);
+        RequestCounters counters =
+                new RequestCounters(second * 1_000_000, (long) ended, (int) queued + running, (int) queued);
         book.step(
-                new Situation(config, cause, nodes, isLate, counters, host),
+                new Situation(config, cause, nodes, isLate, isStalled, counters, host),
                 ConnectionBudget.Rollout.BY_SWELL,
                 second * 1_000);
     }
@@ -249,5 +262,61 @@ class CaseBookTest {
 
         step(Part.CPU, false, Optional.of(new HostUse(1, 0.1, false, 290, 832, List.of(), 0.5, 0)));
         assertThat(book.ofLastDay()).isEmpty();
+    }
+
+    @Test
+    void holdsThatWaitForAFullCpuDoNotBlameTheDatabase() {
+        cpuSeconds = 0.04;
+        play(60, "GET /entities", 5, 0.045);
+        play(60, "GET /entities", 28, 0.41);
+
+        assertThat(present()).isEqualTo(new Remedy.Usual(Part.CPU, Relief.LIKELY));
+        play(60, "GET /entities", 3, 0.045);
+        assertThat(book.ofLastDay()).isEmpty();
+    }
+
+    @Test
+    void connectionsThatOpenRequestsHoldHaveNotLeaked() {
+        play(60, "GET /offers", 4, 0.5);
+        open = 5;
+        play(40, "GET /offers", 15, 0.5);
+
+        assertThat(present()).isInstanceOfSatisfying(Remedy.UnprovenPool.class, pool -> assertThat(pool.doubt())
+                .isEqualTo(Remedy.UnprovenPool.Doubt.OPEN_HOLDS));
+    }
+
+    @Test
+    void aFindingEndsOnceItsRoutesRateIsServedInTime() {
+        play(60, "POST /sell", 6, 0.045);
+        play(60, "POST /sell", 30, 0.465);
+
+        play(60, "GET /books", 200, 0.002);
+        play(60, "POST /sell", 25, 0.002);
+        assertThat(advice().part()).isEqualTo(Part.DATABASE);
+
+        play(60, "POST /sell", 30, 0.002);
+        assertThat(book.ofLastDay()).isEmpty();
+    }
+
+    @Test
+    void adviceOnASizeEndsWhenItsQueryHasBecomeQuick() {
+        riseTo(50);
+        play(60, "GET /offers", 50, 0.05);
+
+        assertThat(book.ofLastDay()).isEmpty();
+    }
+
+    @Test
+    void aQueueThatIsWorkedOffAdvisesNothing() {
+        play(60, "GET /offers", 4, 0.3);
+        play(60, "GET /offers", 18, 0.3);
+        isStalled = true;
+        play(2, "GET /offers", 18, 20, 900);
+        isStalled = false;
+
+        for (int step = 0; step < 50; step++) {
+            play(2, "GET /offers", 18, 0.3, queued);
+            assertThat(book.ofLastDay()).as("with %.0f queued", queued).isEmpty();
+        }
     }
 }

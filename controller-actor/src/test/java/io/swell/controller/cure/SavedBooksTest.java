@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SavedBooksTest {
@@ -51,6 +52,7 @@ class SavedBooksTest {
                         10,
                         25,
                         AT,
+                        Optional.of(new Peak.Demand("GET /a", 50)),
                         new Remedy.LargerPools(
                                 Part.THREADS,
                                 Map.of("threads", "40"),
@@ -59,8 +61,14 @@ class SavedBooksTest {
                                 new Remedy.Totals(2, 1, 20, 40),
                                 held,
                                 Remedy.Burden.NONE)),
-                new Peak("size", 10, 1, AT, new Remedy.FullDatabase(10, held)),
-                new Peak("-Xmx", 300, 270, AT, new Remedy.LargerHeap(Map.of("-Xmx", "832m"), 1, 300, 0.9, 0.5)));
+                new Peak("size", 10, 1, AT, Optional.empty(), new Remedy.FullDatabase(10, held)),
+                new Peak(
+                        "-Xmx",
+                        300,
+                        270,
+                        AT,
+                        Optional.empty(),
+                        new Remedy.LargerHeap(Map.of("-Xmx", "832m"), 1, 300, 0.9, 0.5)));
         byte[] saved = SavedBooks.write(Map.of(
                 SHOP,
                 CaseBook.of(new CaseBook.Saved(10, peaks, Map.of("GET /a", new UsualRoutes.Usual(0.5, 0.7, 0))))));
@@ -68,10 +76,10 @@ class SavedBooksTest {
         assertThat(read(saved).ofLastDay()).isEqualTo(peaks);
         assertThat(new String(saved, StandardCharsets.UTF_8).replace("\"", ""))
                 .endsWith("{connectionsOfNode:10,peaks:["
-                        + "{key:threads,size:10,load:25.0,atMillis:1800000000000,remedy:{kind:pools,part:THREADS,settings:{threads:40},nodes:1,perSecond:50.0,"
+                        + "{key:threads,size:10,load:25.0,atMillis:1800000000000,demand:{route:GET /a,perSecond:50.0},remedy:{kind:pools,part:THREADS,settings:{threads:40},nodes:1,perSecond:50.0,"
                         + "totals:{nodes:2,savedNodes:1,before:20,after:40},held:{seconds:0.5,calmSeconds:0.4,holders:[{route:GET /a,perSecond:2.0,busy:1.0}]},burden:{inRollout:0,atMaxReplicas:0}}},"
-                        + "{key:size,size:10,load:1.0,atMillis:1800000000000,remedy:{kind:database,busy:10,held:{seconds:0.5,calmSeconds:0.4,holders:[{route:GET /a,perSecond:2.0,busy:1.0}]}}},"
-                        + "{key:-Xmx,size:300,load:270.0,atMillis:1800000000000,remedy:{kind:heap,settings:{-Xmx:832m},nodes:1,heapMib:300,live:0.9,paused:0.5}}],"
+                        + "{key:size,size:10,load:1.0,atMillis:1800000000000,demand:null,remedy:{kind:database,busy:10,held:{seconds:0.5,calmSeconds:0.4,holders:[{route:GET /a,perSecond:2.0,busy:1.0}]}}},"
+                        + "{key:-Xmx,size:300,load:270.0,atMillis:1800000000000,demand:null,remedy:{kind:heap,settings:{-Xmx:832m},nodes:1,heapMib:300,live:0.9,paused:0.5}}],"
                         + "routes:{GET /a:{seconds:0.5,longestSeconds:0.7,slowSinceMillis:0}}}");
     }
 

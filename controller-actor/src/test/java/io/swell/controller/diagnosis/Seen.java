@@ -50,7 +50,7 @@ public final class Seen {
 
     /** At 08:00 UTC. */
     public static Peak peak(Remedy remedy) {
-        return new Peak("size", 10, 1, 1_800_000_000_000L, remedy);
+        return new Peak("size", 10, 1, 1_800_000_000_000L, Optional.empty(), remedy);
     }
 
     public Symptoms symptoms() {

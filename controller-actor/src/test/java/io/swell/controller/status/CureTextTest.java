@@ -35,7 +35,7 @@ class CureTextTest {
 
         assertThat(cures().get(0).sentence())
                 .isEqualTo(
-                        "at the last day's peak of 52 requests a second, 3 of 4 nodes ran only for their connections. With size: 40, 1 node would do,"
+                        "at the last day's peak of 52 requests a second (08:00 UTC), 3 of 4 nodes ran only for their connections. With size: 40, 1 node would do,"
                                 + " with the same 40 connections. A connection was held for 501 ms, and for 505 ms under low load; most were held by GET /offers (500 ms each)."
                                 + " At max-replicas, the database could get 400 connections");
     }
@@ -54,7 +54,8 @@ class CureTextTest {
     @Test
     void pastAdviceThatContradictsThePresentOneIsLeftOut() {
         seen.ofLastDay = List.of(Seen.peak(new Remedy.FullDatabase(10, Seen.HELD)));
-        assertThat(cures()).extracting(Cure::cause).containsExactly("database");
+        assertThat(cures().get(0).sentence()).startsWith("at 08:00 UTC, the database was probably the limit");
+        assertThat(cures()).extracting(Cure::current, Cure::at).containsExactly(tuple(false, 1_800_000_000_000L));
 
         seen.misses = Seen.missing(200, 0);
         assertThat(cures()).extracting(Cure::cause).containsExactly("limit");

@@ -466,6 +466,7 @@ public record ClusterStatus(
      * @param settings the advised values by their keys, or by a description if they are set in code; may be empty
      * @param nodes that would do after the cure; 0 if that is not predicted
      * @param sentence the evidence, the cure and the gain in words
+     * @param at the time of the peak that has shown it, in milliseconds since 1970; 0 if it is current, or from a controller of version 0.8
      */
     public record Cure(
             String cause,
@@ -473,7 +474,23 @@ public record ClusterStatus(
             boolean nodesHelp,
             Map<String, String> settings,
             int nodes,
-            String sentence) {}
+            String sentence,
+            long at) {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public Cure {}
+
+        /** Without a time. */
+        public Cure(
+                String cause,
+                boolean current,
+                boolean nodesHelp,
+                Map<String, String> settings,
+                int nodes,
+                String sentence) {
+            this(cause, current, nodesHelp, settings, nodes, sentence, 0);
+        }
+    }
 
     /**
      * How a deployment has answered in the last 20 s or so, and what limits it. Times are means over answered and failed requests.
