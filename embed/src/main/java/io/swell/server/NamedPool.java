@@ -9,6 +9,7 @@ import io.swell.shared.load.PoolUse;
 import io.swell.shared.load.SizedPool;
 import io.swell.shared.load.SizedPool.Setting;
 import io.swell.shared.trace.ParentRequest;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -50,6 +51,12 @@ public final class NamedPool {
     /** The same for a pool that tells when each connection is {@link #returned}. */
     public static NamedPool ofTimedDatabase(String key, Supplier<Usage> usage) {
         return new NamedPool(Setting.database(key), usage, true);
+    }
+
+    /** Names a setting that its size must not exceed, such as an executor's maximum. Advice then raises both. Returns this pool. */
+    public NamedPool withMaximum(String key, IntSupplier size) {
+        pool.limitBy(key, size);
+        return this;
     }
 
     /** Makes it a pool of this server. Services and workers need no such call: their pools are those to which they return connections. */

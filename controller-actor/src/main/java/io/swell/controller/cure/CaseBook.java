@@ -24,10 +24,12 @@ final class CaseBook {
 
     private final DayPeaks peaks = new DayPeaks();
     private Optional<Peak> present = Optional.empty();
+    private double callsOfNode = Double.POSITIVE_INFINITY;
     private Open connections = Open.ofEach(0);
 
     void step(Situation now, Rollout rollout, long nowMillis) {
         pools.step(now);
+        callsOfNode = pools.callsOfNode();
         connections = pools.connections().orElse(Open.ofEach(connections.most()));
         ConnectionBudget budget = new ConnectionBudget(
                 connections, now.config().autoscaling().more().maxConnections(), rollout);
@@ -75,6 +77,10 @@ final class CaseBook {
                     new UnprovenPool(larger.part(), found.key(), UnprovenPool.Doubt.DATABASE_WAS_FULL, larger.held()));
         }
         return highest.remedy().settings().isEmpty() ? found : highest;
+    }
+
+    double callsOfNode() {
+        return callsOfNode;
     }
 
     Optional<Peak> present() {

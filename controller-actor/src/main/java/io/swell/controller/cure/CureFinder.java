@@ -101,8 +101,8 @@ public final class CureFinder {
     public Findings of(DeploymentConfig config) {
         CaseBook book = books.get(config.id());
         return book == null
-                ? new Findings(Optional.empty(), List.of(), budget(config))
-                : new Findings(book.present(), book.ofLastDay(), budget(config));
+                ? new Findings(Optional.empty(), List.of(), budget(config), Double.POSITIVE_INFINITY)
+                : new Findings(book.present(), book.ofLastDay(), budget(config), book.callsOfNode());
     }
 
     /** For {@link #restore}; empty if nothing has changed since the last call. */

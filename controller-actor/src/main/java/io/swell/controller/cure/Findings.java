@@ -9,14 +9,16 @@ import java.util.OptionalInt;
  *
  * @param present about the waits of this moment
  * @param ofLastDay the highest peak of each kind
+ * @param callsOfNode that its pools of connections serve at a time; infinite if calls use none
  */
-public record Findings(Optional<Peak> present, List<Peak> ofLastDay, ConnectionBudget connections) {
+public record Findings(Optional<Peak> present, List<Peak> ofLastDay, ConnectionBudget connections, double callsOfNode) {
 
     public static final Findings NONE = new Findings(
             Optional.empty(),
             List.of(),
             new ConnectionBudget(
-                    ConnectionBudget.Open.ofEach(0), OptionalInt.empty(), ConnectionBudget.Rollout.BY_SWELL));
+                    ConnectionBudget.Open.ofEach(0), OptionalInt.empty(), ConnectionBudget.Rollout.BY_SWELL),
+            Double.POSITIVE_INFINITY);
 
     /** Whether the present finding is of this kind. */
     public boolean shows(Class<? extends Remedy> kind) {

@@ -3,6 +3,7 @@ package io.swell.controller.cure;
 import static io.swell.controller.throughput.MeasuredText.nodes;
 
 import io.swell.shared.protocol.hosts.HostUse;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,6 +23,12 @@ final class HeapCure {
 
     private static final int STEP_MIB = 64;
 
+    /** No key is known for it, since it belongs to the platform. */
+    private static final String MEMORY = "the memory limit of its container";
+
+    /** Beside the heap, for classes, threads and buffers. A container that has less than this today is taken to need no more. */
+    private static final int AMPLE_ROOM_MIB = 512;
+
     private HeapCure() {}
 
     static Optional<Peak> find(Situation now, Optional<Peak.Demand> demand, long nowMillis) {
@@ -33,6 +40,11 @@ final class HeapCure {
     private static Peak peak(HostUse host, int nodes, Optional<Peak.Demand> demand, long nowMillis) {
         double liveMib = host.collectedHeap() * host.maxHeapMib();
         int heapMib = STEP_MIB * (int) Math.ceil(ROOM * liveMib / STEP_MIB);
+        Map<String, String> settings = new LinkedHashMap<>(Map.of(KEY, heapMib + "m"));
+        int room = Math.min(Math.max(0, host.memoryMib() - host.maxHeapMib()), Math.max(AMPLE_ROOM_MIB, heapMib / 2));
+        if (host.memoryMib() > 0 && heapMib + room > host.memoryMib()) {
+            settings.put(MEMORY, (heapMib + room) + "Mi");
+        }
         return new Peak(
                 KEY,
                 host.maxHeapMib(),
@@ -40,6 +52,6 @@ final class HeapCure {
                 nowMillis,
                 demand,
                 new Remedy.LargerHeap(
-                        Map.of(KEY, heapMib + "m"), nodes, host.maxHeapMib(), host.collectedHeap(), host.paused()));
+                        settings, nodes, host.maxHeapMib(), host.collectedHeap(), host.paused(), host.memoryMib()));
     }
 }

@@ -157,20 +157,29 @@ record PoolCure(
         PoolLoad pool = pools.get(0);
         int nodes = nodesAfter(pool);
         Map<String, String> settings = new LinkedHashMap<>();
-        pools.forEach(each -> settings.put(each.key(), Integer.toString(sizeFor(each, nodes))));
+        pools.forEach(each -> settings.putAll(recent.settingsFor(each, sizeFor(each, nodes))));
+        Burden burden = burden(pools, nodes);
+        if (burden.inRollout() > 0) {
+            settings.put(
+                    "swell.deployments." + situation.config().id() + ".autoscaling.max-connections",
+                    Long.toString(burden.inRollout()));
+        }
         Remedy.Totals totals = new Remedy.Totals(
                 situation.nodes(), savedNodes(pool), pool.size() * situation.nodes(), sizeFor(pool, nodes) * nodes);
-        return new Remedy.LargerPools(
-                pool.part(), settings, nodes, means.perSecond(), totals, held(pool), burden(pool, nodes));
+        return new Remedy.LargerPools(pool.part(), settings, nodes, means.perSecond(), totals, held(pool), burden);
     }
 
     /** Further nodes would open the larger pool too. */
-    private Burden burden(PoolLoad pool, int nodes) {
-        if (!pool.setting().ofDatabase()) {
+    private Burden burden(List<PoolLoad> pools, int nodes) {
+        int more = pools.stream()
+                .filter(pool -> pool.setting().ofDatabase())
+                .mapToInt(pool -> sizeFor(pool, nodes) - pool.size())
+                .sum();
+        if (more == 0) {
             return Burden.NONE;
         }
         AutoscalingConfig scaling = situation.config().autoscaling();
-        ConnectionBudget after = budget.plus(sizeFor(pool, nodes) - pool.size());
+        ConnectionBudget after = budget.plus(more);
         if (after.limitsNodes()) {
             return after.inRollout(nodes) > after.limit().getAsInt()
                     ? new Burden(after.inRollout(nodes), 0)

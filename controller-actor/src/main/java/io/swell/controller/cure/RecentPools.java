@@ -1,6 +1,7 @@
 package io.swell.controller.cure;
 
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.Part;
 import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.PoolReading.OfPool;
 import io.swell.shared.load.RouteUse;
@@ -8,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,11 +125,9 @@ final class RecentPools {
                 overload,
                 mean(step -> step.counters().queued()),
                 mean(step -> step.cpus().sum()),
-                steps.stream().anyMatch(step -> step.pools().isEmpty()) ? List.of() : meanPools()));
-    }
-
-    private List<PoolLoad> meanPools() {
-        return PoolLoad.sums(steps.stream().flatMap(step -> step.pools().stream()), steps.size());
+                steps.stream().anyMatch(step -> step.pools().isEmpty())
+                        ? List.of()
+                        : PoolLoad.sums(steps.stream().flatMap(step -> step.pools().stream()), STEPS)));
     }
 
     private double mean(ToDoubleFunction<Moment> value) {
@@ -168,6 +168,29 @@ final class RecentPools {
                         .flatMap(step -> step.pools().stream())
                         .filter(each -> each.key().equals(pool.key()))
                         .allMatch(PoolLoad::hasUnexplainedUse);
+    }
+
+    /** What must be set so that this pool has this size on every node. */
+    Map<String, String> settingsFor(PoolLoad pool, int size) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        steps.stream()
+                .flatMap(step -> step.readings().stream())
+                .flatMap(reading -> reading.pools().stream())
+                .filter(each -> each.key().equals(pool.key()))
+                .forEach(each -> settings.putAll(each.settingsFor(size)));
+        return settings;
+    }
+
+    /** The calls that a node can run at a time before one of its pools of connections is full; infinite if they use none. */
+    double callsOfNode() {
+        List<Moment> used =
+                steps.stream().filter(step -> !step.pools().isEmpty()).toList();
+        return PoolLoad.sums(used.stream().flatMap(step -> step.pools().stream()), used.size()).stream()
+                .filter(pool -> pool.part() == Part.CONNECTIONS && pool.explained() > 0)
+                .mapToDouble(
+                        pool -> pool.size() * Math.max(1, mostHolders(pool) / Math.max(pool.busy(), pool.explained())))
+                .min()
+                .orElse(Double.POSITIVE_INFINITY);
     }
 
     /** Whether nodes report this pool, and none of them with this size. */

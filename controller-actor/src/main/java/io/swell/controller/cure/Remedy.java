@@ -119,8 +119,9 @@ public sealed interface Remedy {
      *
      * @param live share of the heap
      * @param paused share of the time
+     * @param memoryMib of its container; 0 if that is not known
      */
-    record LargerHeap(Map<String, String> settings, int nodes, int heapMib, double live, double paused)
+    record LargerHeap(Map<String, String> settings, int nodes, int heapMib, double live, double paused, int memoryMib)
             implements Remedy {
 
         @Override

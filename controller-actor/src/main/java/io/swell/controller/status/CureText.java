@@ -103,7 +103,8 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
 
     private static String burden(Remedy.Burden burden) {
         if (burden.inRollout() > 0) {
-            return ". That needs max-connections = " + burden.inRollout() + ", with a rollout";
+            return ". First check that the database accepts " + burden.inRollout()
+                    + " connections, which a rollout may open";
         }
         return burden.atMaxReplicas() > 0
                 ? ". At max-replicas, the database could get " + burden.atMaxReplicas() + " connections"
@@ -147,12 +148,17 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
 
     private static String larger(Remedy.LargerHeap heap) {
         return ("live data filled %s of a heap of %d MiB, and the garbage collector stopped the JVM for %s of the time."
-                        + " With -Xmx%s and a memory limit to match, %s would do. If that heap fills too, look for a leak in a heap dump")
+                        + " With %s, %s would do. If that heap fills too, look for a leak in a heap dump")
                 .formatted(
                         percent(heap.live()),
                         heap.heapMib(),
                         percent(heap.paused()),
-                        heap.settings().get("-Xmx"),
+                        heap.settings().entrySet().stream()
+                                        .map(each -> each.getKey()
+                                                + (each.getKey().startsWith("-") ? "" : " at ")
+                                                + each.getValue())
+                                        .collect(Collectors.joining(" and "))
+                                + (heap.memoryMib() == 0 ? " and a memory limit to match" : ""),
                         nodes(heap.nodes()));
     }
 

@@ -200,8 +200,7 @@ final class DeploymentStatuses {
                     ServerText.reason(diagnosis, size),
                     specific.map(cures(diagnosis)::sentence).orElseGet(() -> ServerText.slowStart(size)));
         }
-        SlotText text =
-                new SlotText(seen.config(), scaler.account(), scaler.queue().worker());
+        SlotText text = new SlotText(seen, scaler.account(), scaler.queue().worker());
         boolean isBehindHandler = diagnosis.bottleneck().equals(Optional.of(Bottleneck.BEHIND_HANDLER));
         return new ClusterStatus.ReplicaSizing(
                 slots,

@@ -5,12 +5,14 @@ import static io.swell.controller.throughput.MeasuredText.number;
 import io.swell.controller.account.LoadAccount;
 import io.swell.controller.decision.ReplicaNeed;
 import io.swell.controller.decision.WorkerTraits;
+import io.swell.controller.diagnosis.Symptoms;
 import io.swell.controller.slots.AutoSlots;
 import io.swell.controller.slots.CallProfile;
 import io.swell.controller.slots.Capacity;
 import io.swell.controller.throughput.Window;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.protocol.hosts.ActorUse;
+import java.time.Duration;
 
 /** Explains a replica's slots to operators, and says where a fixed number costs much. */
 final class SlotText {
@@ -26,6 +28,7 @@ final class SlotText {
 
     private static final double LEAST_SECONDS = 15;
 
+    private final Symptoms seen;
     private final DeploymentConfig config;
     private final LoadAccount account;
     private final Capacity slots;
@@ -33,10 +36,11 @@ final class SlotText {
     private final WorkerTraits worker;
     private final String unit;
 
-    SlotText(DeploymentConfig config, LoadAccount account, WorkerTraits worker) {
+    SlotText(Symptoms seen, LoadAccount account, WorkerTraits worker) {
+        this.seen = seen;
         this.worker = worker;
         this.unit = worker.jobOr("call");
-        this.config = config;
+        this.config = seen.config();
         this.account = account;
         this.slots = account.capacity();
         this.calls = account.calls().profile();
@@ -86,6 +90,15 @@ final class SlotText {
         boolean isTooFew = fitting >= (long) FAR_OFF * slots.present();
         int partitions = partitions();
         int useful = Math.min(fitting, partitions);
+        int ofPools = servedByPools(running, nodeCpu, hosts);
+        if (isTooFew && isListener()) {
+            // The other cure, auto, finds these limits by itself.
+            int wanted = Math.min(ofPools, needed(recent));
+            if (wanted <= slots.present()) {
+                return "";
+            }
+            useful = Math.min(useful, wanted);
+        }
         String cost = isTooFew
                 ? ofTooFew(recent, useful, running, target, nodeCpu, hosts)
                 : ofTooMany(recent, fitting, running);
@@ -94,7 +107,8 @@ final class SlotText {
         }
         String finding = times() + ", but a replica takes " + slots.present() + cost + ": ";
         String cure = isListener()
-                ? "set the listener's concurrency to " + (isTooFew ? "at most " : "") + useful
+                ? "set the listener's concurrency to " + useful
+                        + (useful == ofPools ? ", the most that its connection pool serves" : "")
                 : "set swell.deployments." + config.id() + ".max-ongoing-requests = auto";
         if (!isTooFew) {
             return finding + cure;
@@ -134,6 +148,31 @@ final class SlotText {
         return config.autoscaling().sloWait().map(wait -> wait.toNanos() / 1e9).orElse(Double.POSITIVE_INFINITY);
     }
 
+    /** The slots of a replica that find a connection, even if its node gets all the replicas that fit. */
+    private int servedByPools(int running, double nodeCpu, int hosts) {
+        double cpu = account.config().cpu();
+        double fit = cpu == 0 ? 1 : Math.min(config.autoscaling().maxReplicas(), Math.floor(nodeCpu / cpu));
+        double ofNode = Math.max(Math.max(1, fit), Math.ceil((double) running / Math.max(1, hosts)));
+        return (int) (seen.findings().callsOfNode() / ofNode);
+    }
+
+    /** The slots with which the fewest replicas keep up with the arrivals, and work off the queue in time. */
+    private int needed(Window recent) {
+        double patienceSeconds = Math.max(
+                1,
+                config.autoscaling()
+                        .backlog()
+                        .drainWithin()
+                        .or(config.autoscaling()::sloWait)
+                        .orElse(Duration.ofMinutes(1))
+                        .toSeconds());
+        double perSecond = (recent.arrivals() + recent.waitedSeconds() / patienceSeconds) / recent.seconds();
+        return (int) Math.ceil(perSecond
+                * recent.work()
+                / USUAL_USE
+                / Math.max(1, config.autoscaling().minReplicas()));
+    }
+
     private boolean isListener() {
         return worker.kind() == WorkerTraits.Kind.LISTENER;
     }
@@ -164,7 +203,7 @@ final class SlotText {
         // A proportional policy would keep its replicas with any number of slots.
         boolean wastes = full > 0.25 && target > 2 * enough && !ReplicaNeed.isProportional(config.autoscaling());
         int saved = Math.min(hosts, nodes(target, nodeCpu)) - nodes(enough, nodeCpu);
-        return (queues(recent, running) ? ", so " + unit + "s queue while the CPU is idle" : "")
+        return (queues(recent, running) && !seen.meetsGoal() ? ", so " + unit + "s queue while the CPU is idle" : "")
                 + (wastes && saved > 0
                         ? "; about " + enough + " of its " + target + " replicas would do, which saves " + saved
                                 + (saved == 1 ? " node" : " nodes")

@@ -28,6 +28,7 @@ class CaseBookTest {
     private int nodes = 1;
     private int size = 10;
     private int threads = 200;
+    private int mostThreads = 200;
     private int leaked;
 
     /** Requests that hold a connection, and do not end. */
@@ -82,7 +83,8 @@ class CaseBookTest {
                                     Math.min(threads, busy + queued),
                                     0,
                                     busy,
-                                    routes)));
+                                    routes,
+                                    Optional.of(new PoolReading.Maximum("most threads", mostThreads)))));
             for (int node = 0; node < nodes; node++) {
                 book.pools.take(ProcessId.of("node-" + node, 1), reading, second * 1_000_000);
             }
@@ -146,7 +148,7 @@ class CaseBookTest {
         config = configWith("max-connections", 50);
         riseTo(50);
 
-        assertThat(((Remedy.LargerPools) advice()).burden().inRollout()).isEqualTo(80);
+        assertThat(advice().settings()).containsEntry("swell.deployments.shop.autoscaling.max-connections", "80");
     }
 
     @Test
@@ -318,5 +320,32 @@ class CaseBookTest {
             play(2, "GET /offers", 18, 0.3, queued);
             assertThat(book.ofLastDay()).as("with %.0f queued", queued).isEmpty();
         }
+    }
+
+    @Test
+    void aLowerMaximumIsRaisedWithTheSize() {
+        threads = 20;
+        mostThreads = 30;
+        riseTo(50);
+
+        assertThat(present().settings()).isEqualTo(Map.of("size", "40", "threads", "40", "most threads", "40"));
+    }
+
+    @Test
+    void aHeapBeyondItsContainerKeepsTheRoomBesideIt() {
+        HostUse host = new HostUse(1, 1, true, 290, 300, List.of(), 0.9, 0.5);
+        step(Part.HEAP, true, Optional.of(host.withMemory(512)));
+        assertThat(present().settings())
+                .isEqualTo(Map.of("-Xmx", "832m", "the memory limit of its container", "1044Mi"));
+
+        step(Part.HEAP, true, Optional.of(host.withMemory(4_096)));
+        assertThat(present().settings()).containsOnlyKeys("-Xmx");
+    }
+
+    @Test
+    void knowsTheCallsThatANodesPoolServes() {
+        play(10, "job", 4, 1);
+
+        assertThat(book.callsOfNode()).isEqualTo(10);
     }
 }

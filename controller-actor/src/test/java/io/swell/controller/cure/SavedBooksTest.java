@@ -68,7 +68,7 @@ class SavedBooksTest {
                         270,
                         AT,
                         Optional.empty(),
-                        new Remedy.LargerHeap(Map.of("-Xmx", "832m"), 1, 300, 0.9, 0.5)));
+                        new Remedy.LargerHeap(Map.of("-Xmx", "832m"), 1, 300, 0.9, 0.5, 2048)));
         byte[] saved = SavedBooks.write(Map.of(
                 SHOP,
                 CaseBook.of(new CaseBook.Saved(10, peaks, Map.of("GET /a", new UsualRoutes.Usual(0.5, 0.7, 0))))));
@@ -79,7 +79,7 @@ class SavedBooksTest {
                         + "{key:threads,size:10,load:25.0,atMillis:1800000000000,demand:{route:GET /a,perSecond:50.0},remedy:{kind:pools,part:THREADS,settings:{threads:40},nodes:1,perSecond:50.0,"
                         + "totals:{nodes:2,savedNodes:1,before:20,after:40},held:{seconds:0.5,calmSeconds:0.4,holders:[{route:GET /a,perSecond:2.0,busy:1.0}]},burden:{inRollout:0,atMaxReplicas:0}}},"
                         + "{key:size,size:10,load:1.0,atMillis:1800000000000,demand:null,remedy:{kind:database,busy:10,held:{seconds:0.5,calmSeconds:0.4,holders:[{route:GET /a,perSecond:2.0,busy:1.0}]}}},"
-                        + "{key:-Xmx,size:300,load:270.0,atMillis:1800000000000,demand:null,remedy:{kind:heap,settings:{-Xmx:832m},nodes:1,heapMib:300,live:0.9,paused:0.5}}],"
+                        + "{key:-Xmx,size:300,load:270.0,atMillis:1800000000000,demand:null,remedy:{kind:heap,settings:{-Xmx:832m},nodes:1,heapMib:300,live:0.9,paused:0.5,memoryMib:2048}}],"
                         + "routes:{GET /a:{seconds:0.5,longestSeconds:0.7,slowSinceMillis:0}}}");
     }
 

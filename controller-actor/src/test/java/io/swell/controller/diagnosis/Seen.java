@@ -31,6 +31,7 @@ public final class Seen {
     public ProcessorUse hosts = new ProcessorUse(SHOP);
     public Optional<String> overloaded = Optional.empty();
     public boolean lacksConnections;
+    public double callsOfNode = Double.POSITIVE_INFINITY;
     public Optional<Peak> present = Optional.empty();
     public List<Peak> ofLastDay = List.of();
 
@@ -71,7 +72,7 @@ public final class Seen {
                 plateau,
                 hosts,
                 Optional.of(server).filter(any -> config.isServer()),
-                new Findings(present, ofLastDay, Findings.NONE.connections()));
+                new Findings(present, ofLastDay, Findings.NONE.connections(), callsOfNode));
     }
 
     public Diagnosis diagnosis() {

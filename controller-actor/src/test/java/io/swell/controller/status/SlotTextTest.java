@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.account.LoadAccount;
 import io.swell.controller.decision.WorkerTraits;
+import io.swell.controller.diagnosis.Seen;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.controller.throughput.Totals;
@@ -23,6 +24,7 @@ class SlotTextTest {
 
     private WorkerTraits worker = WorkerTraits.NONE;
     private ActorUse actor = ActorUse.NONE;
+    private final Seen seen = new Seen();
     private Window recent = Window.EMPTY;
 
     /** After 20 s with 100 calls a second. Times are in milliseconds. */
@@ -49,7 +51,8 @@ class SlotTextTest {
         account.watch(start, 0, null);
         account.watch(end, 0, null);
         recent = Window.between(start, end, false);
-        return new SlotText(config, account, worker);
+        seen.config = config;
+        return new SlotText(seen.symptoms(), account, worker);
     }
 
     @Test
@@ -115,9 +118,9 @@ class SlotTextTest {
             quoteCharacter = '"',
             value = {
                 "WORKER | 0 | 5 | set swell.deployments.it.max-ongoing-requests = auto",
-                "LISTENER | 0 | 5 | set the listener's concurrency to at most 200",
-                "LISTENER | 0 | 1 | set the listener's concurrency to at most 200; more than one consumer ends the queue's order",
-                "LISTENER | 24 | 1 | set the listener's concurrency to at most 24; each of its 24 partitions runs one job at a time",
+                "LISTENER | 0 | 5 | set the listener's concurrency to 9",
+                "LISTENER | 0 | 1 | set the listener's concurrency to 9; more than one consumer ends the queue's order",
+                "LISTENER | 24 | 1 | set the listener's concurrency to 9; each of its 24 partitions runs one job at a time",
                 "LISTENER | 10 | 8 | add partitions, since each of its 10 partitions runs one job at a time",
                 "WORKER | 10 | 5 | add partitions, since each of its 10 partitions runs one job at a time"
             })
@@ -127,6 +130,27 @@ class SlotTextTest {
                         .advice(recent, 2, 2, 2, 2))
                 .isEqualTo("a job computes for 1 ms and waits for 99 ms, but a replica takes " + slots
                         + ", so jobs queue while the CPU is idle: " + cure);
+    }
+
+    @Test
+    void aListenerGetsNoMoreSlotsThanItsPoolServes() {
+        worker = new WorkerTraits(WorkerTraits.Kind.LISTENER, "", false, 0);
+        seen.callsOfNode = 14;
+        assertThat(text("replicas = 2, max-ongoing-requests = 5", 1, 0, 99, 400).advice(recent, 2, 2, 2, 1))
+                .endsWith("concurrency to 7, the most that its connection pool serves");
+
+        seen.callsOfNode = 10;
+        assertThat(text("replicas = 2, max-ongoing-requests = 5", 1, 0, 99, 400).advice(recent, 2, 2, 2, 1))
+                .isEmpty();
+    }
+
+    @Test
+    void aQueueThatMeetsItsGoalNeedsNoAdvice() {
+        String keys = "autoscaling { min-replicas = 2, max-replicas = 2, slo.wait = 2m }";
+        assertThat(text(keys, 1, 0, 99, 400).advice(recent, 2, 2, 2, 2)).isEmpty();
+
+        seen.misses = Seen.missing(200, 0);
+        assertThat(text(keys, 1, 0, 99, 400).advice(recent, 2, 2, 2, 2)).contains("calls queue while the CPU is idle");
     }
 
     @Test

@@ -132,7 +132,8 @@ final class HostGauges {
         HostUse use = processors
                 .check(cpu -> context.getSystem().eventStream().tell(new EventStream.Publish<>(cpu)))
                 .withCollectedHeap(memory.map(HostMemory::fill).orElse(0.0))
-                .withPauses(PauseWatch.share(), PauseWatch.longestMillis());
+                .withPauses(PauseWatch.share(), PauseWatch.longestMillis())
+                .withMemory(ProcessGauge.MEMORY_MIB);
         context.getSystem().eventStream().tell(new EventStream.Publish<>(use)); // for a recording
         tell(metrics.used(use));
         readPools(use.cpu() / use.processors());

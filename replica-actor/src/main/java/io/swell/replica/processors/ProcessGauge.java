@@ -15,6 +15,12 @@ public final class ProcessGauge {
     private static final boolean HAS_MANAGEMENT =
             ModuleLayer.boot().findModule("jdk.management").isPresent();
 
+    /** The memory limit of this container at its start, or else the machine's memory; 0 if that is not known. */
+    public static final int MEMORY_MIB =
+            HAS_MANAGEMENT && ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                    ? (int) Math.min(Integer.MAX_VALUE, system.getTotalMemorySize() >> 20)
+                    : 0;
+
     /** A container's limit may change while it runs. */
     private static final int READINGS_PER_LIMIT = 10;
 

@@ -85,7 +85,8 @@ public final class PoolGauge {
                             ? (now.nanos() - before.nanos()) / 1e9 / seconds
                             : ofRequests.stream().mapToDouble(Holds::busy).sum(),
                     (pool.isTimed ? holds.take(seconds) : ofRequests)
-                            .stream().limit(REPORTED_ROUTES).toList());
+                            .stream().limit(REPORTED_ROUTES).toList(),
+                    pool.maximum.get());
             before = now;
             samples.clear();
             return reading;

@@ -5,7 +5,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.id.DeploymentId;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * How one deployment has used the {@linkplain SizedPool pools} of one node, as means of about {@link #SECONDS}.
@@ -41,6 +44,7 @@ public record PoolReading(
      * @param part the words of a {@link Part}
      * @param explained the threads or connections that finished work accounts for. A leaked connection is only busy
      * @param routes those that held most
+     * @param maximum empty unless another setting limits the size
      */
     public record OfPool(
             String key,
@@ -50,7 +54,37 @@ public record PoolReading(
             double busy,
             double waiting,
             double explained,
-            List<Holds> routes) {}
+            List<Holds> routes,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Maximum> maximum) {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public OfPool {}
+
+        /** Without a maximum. */
+        public OfPool(
+                String key,
+                String part,
+                boolean ofDatabase,
+                int size,
+                double busy,
+                double waiting,
+                double explained,
+                List<Holds> routes) {
+            this(key, part, ofDatabase, size, busy, waiting, explained, routes, Optional.empty());
+        }
+
+        /** All settings that must change together to give it this size, by their keys. */
+        public Map<String, String> settingsFor(int larger) {
+            Map<String, String> settings = new LinkedHashMap<>();
+            settings.put(key, Integer.toString(larger));
+            maximum.filter(most -> most.size() < larger)
+                    .ifPresent(most -> settings.put(most.key(), Integer.toString(larger)));
+            return settings;
+        }
+    }
+
+    /** A setting that the size of a pool must not exceed. */
+    public record Maximum(String key, int size) {}
 
     /** A route, method or job has taken {@code perSecond} threads or connections, and has kept so many {@code busy}. */
     public record Holds(String route, double perSecond, double busy) {

@@ -1,6 +1,8 @@
 package io.swell.shared.load;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** A pool of threads or connections whose size the application sets. Several deployments of a JVM may share it. Thread-safe. */
@@ -29,6 +31,7 @@ public final class SizedPool {
     final Setting setting;
     final Supplier<PoolUse> use;
     final boolean isTimed;
+    volatile Supplier<Optional<PoolReading.Maximum>> maximum = Optional::empty;
     private final LongAdder nanos = new LongAdder();
     private final LongAdder byOthers = new LongAdder();
     private final LongAdder othersNanos = new LongAdder();
@@ -47,6 +50,11 @@ public final class SizedPool {
     /** Any other pool. A request is taken to use it for all its time without known waits. */
     public static SizedPool untimed(Setting setting, Supplier<PoolUse> use) {
         return new SizedPool(setting, use, false);
+    }
+
+    /** Names a setting that its size must not exceed. */
+    public void limitBy(String key, IntSupplier size) {
+        maximum = () -> Optional.of(new PoolReading.Maximum(key, size.getAsInt()));
     }
 
     /** A connection is back. If a request has held it, its {@link PoolGauge} must be told too. */

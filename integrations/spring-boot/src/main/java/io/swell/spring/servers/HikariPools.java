@@ -86,7 +86,7 @@ final class HikariPools implements Adapter {
         Timing timing = started.computeIfAbsent(
                 source,
                 first -> timingOf(
-                        new PoolSettings(beans).hikari(bean, source.getPoolName()),
+                        new PoolSettings(beans).hikari(bean, source, source.getPoolName(), source.getMaximumPoolSize()),
                         () -> usageOf(pool, source.getMaximumPoolSize())));
         IMetricsTracker present = trackerOf(pool);
         if (!(present instanceof Waits)) {

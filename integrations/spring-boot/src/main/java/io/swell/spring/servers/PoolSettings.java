@@ -1,28 +1,90 @@
 package io.swell.spring.servers;
 
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
 
-/** Finds what sets the size of a pool, so that advice can name it. Spring Boot's keys have no effect on an application's own beans. */
+/**
+ * Finds what sets the size of a pool, so that advice can name it. A key counts only if it reaches that pool: Spring Boot's keys have no
+ * effect on an application's own beans, a prefix none on a pool behind a proxy, and code may overrule either. Otherwise a description stands
+ * for the key.
+ */
 record PoolSettings(ConfigurableListableBeanFactory beans) {
 
+    private static final int HIKARI_DEFAULT = 10;
+    private static final int EXECUTOR_DEFAULT = 8;
+
+    /** The keys of an executor's size and of its maximum. */
+    record OfExecutor(String core, String maximum) {}
+
     /** @param bean empty if the pool is none */
-    String hikari(String bean, String poolName) {
-        ConfigurationProperties bound = beans.containsBeanDefinition(bean)
-                ? beans.findAnnotationOnBean(bean, ConfigurationProperties.class)
-                : null;
-        return bound == null ? "maximumPoolSize of " + poolName : bound.prefix() + ".maximum-pool-size";
+    String hikari(String bean, Object pool, String poolName, int size) {
+        return prefixOf(bean, pool)
+                .map(prefix -> prefix + "maximum-pool-size")
+                .filter(explains(size, !isOfSpringBoot(bean) || size == HIKARI_DEFAULT))
+                .orElse("maximumPoolSize of " + poolName);
     }
 
+    /** Spring Boot refuses its own keys for the pool beside a URL that asks for one. The properties override that URL's options. */
     String r2dbc(int number, int pools) {
-        return pools == 1 && isOfSpringBoot("connectionFactory")
-                ? "spring.r2dbc.pool.max-size"
-                : "maxSize of R2DBC pool " + number;
+        if (pools > 1 || !isOfSpringBoot("connectionFactory")) {
+            return "maxSize of R2DBC pool " + number;
+        }
+        return environment().getProperty("spring.r2dbc.url", "").contains(":pool:")
+                ? "spring.r2dbc.properties.maxSize"
+                : "spring.r2dbc.pool.max-size";
     }
 
-    String executor(String bean) {
-        return isOfSpringBoot(bean) ? "spring.task.execution.pool.core-size" : "corePoolSize of the bean " + bean;
+    OfExecutor executor(String bean, Object executor, int coreSize) {
+        boolean isOfBoot = isOfSpringBoot(bean);
+        Optional<OfExecutor> keys = isOfBoot
+                ? Optional.of(
+                        new OfExecutor("spring.task.execution.pool.core-size", "spring.task.execution.pool.max-size"))
+                : prefixOf(bean, executor)
+                        .map(prefix -> new OfExecutor(prefix + "core-pool-size", prefix + "max-pool-size"));
+        return keys.filter(found -> explains(coreSize, !isOfBoot || coreSize == EXECUTOR_DEFAULT)
+                        .test(found.core()))
+                .orElse(new OfExecutor("corePoolSize of the bean " + bean, "maxPoolSize of the bean " + bean));
+    }
+
+    /** With its dot. Spring binds the object that the bean's method has returned, before any post-processor wraps it. */
+    private Optional<String> prefixOf(String bean, Object pool) {
+        if (!beans.containsBeanDefinition(bean)) {
+            return Optional.empty();
+        }
+        Object singleton = beans.getSingleton(bean);
+        Class<?> declared =
+                beans.getMergedBeanDefinition(bean).getResolvableType().toClass();
+        boolean isPool = pool.equals(singleton)
+                || (singleton != null && pool.equals(AopProxyUtils.getSingletonTarget(singleton)))
+                || pool.getClass().isAssignableFrom(declared);
+        return Optional.ofNullable(beans.findAnnotationOnBean(bean, ConfigurationProperties.class))
+                .filter(any -> isPool)
+                .map(bound -> bound.prefix().isEmpty() ? "" : bound.prefix() + ".");
+    }
+
+    /** Whether a key that is set has given the pool its size. */
+    private Predicate<String> explains(int size, boolean ifUnset) {
+        return key -> {
+            try {
+                return Binder.get(environment())
+                        .bind(key, Integer.class)
+                        .map(set -> set == size)
+                        .orElse(ifUnset);
+            } catch (BindException e) {
+                return false; // a value that the pool has got would have stopped the start
+            }
+        };
+    }
+
+    private Environment environment() {
+        return beans.getBean("environment", Environment.class);
     }
 
     private boolean isOfSpringBoot(String bean) {

@@ -244,7 +244,7 @@ final class ServletRequests implements Filter, Adapter {
         undecided.forEach(Exchange::decide);
         TomcatConnectors connectors = tomcat;
         if (connectors != null) {
-            connectors.update(load());
+            connectors.update(load(), configuredThreads);
             // Tomcat counts a WebSocket only after the filter has returned, so the last second's is checked.
             if (connectors.hasNoWebSocket() && newestUpgrade.compareAndSet(earlierUpgrade, null)) {
                 endUpgrade(earlierUpgrade);

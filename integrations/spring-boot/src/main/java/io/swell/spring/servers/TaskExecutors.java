@@ -38,7 +38,10 @@ final class TaskExecutors implements Adapter {
                 if ((target == null ? bean : target) instanceof ThreadPoolTaskExecutor executor
                         && watched.add(executor)) {
                     watch(executor, load.get());
-                    NamedPool.ofExecutor(new PoolSettings(beans).executor(name), () -> usageOf(executor))
+                    PoolSettings.OfExecutor keys =
+                            new PoolSettings(beans).executor(name, executor, executor.getCorePoolSize());
+                    NamedPool.ofExecutor(keys.core(), () -> usageOf(executor))
+                            .withMaximum(keys.maximum(), executor::getMaxPoolSize)
                             .addTo(load.get());
                 }
             }

@@ -114,8 +114,12 @@ final class TomcatConnectors {
                         handler instanceof AbstractHttp11Protocol<?> http ? Stream.of(http) : Stream.empty());
     }
 
-    /** To be called once a second. */
-    void update(ServerLoad load) {
+    /**
+     * To be called once a second.
+     *
+     * @param configuredThreads by Spring Boot's key, which does not reach an executor of another size
+     */
+    void update(ServerLoad load, int configuredThreads) {
         Map<Integer, Executor> found = new HashMap<>();
         for (Connector connector : connectors()) {
             Executor executor = connector.getProtocolHandler().getExecutor();
@@ -128,8 +132,10 @@ final class TomcatConnectors {
             }
             if (executor instanceof ThreadPoolExecutor pool && !executors.containsValue(pool)) {
                 load.watchThreads(pool, () -> usageOf(pool), pool::getCompletedTaskCount);
-                NamedPool.ofThreads("server.tomcat.threads.max", () -> usageOf(pool))
-                        .addTo(load);
+                String key = pool.getMaximumPoolSize() == configuredThreads
+                        ? "server.tomcat.threads.max"
+                        : "maxThreads of Tomcat's executor";
+                NamedPool.ofThreads(key, () -> usageOf(pool)).addTo(load);
             }
         }
         executors = found;
