@@ -32,6 +32,9 @@ public interface ServerRequest {
     /** The request is meant to wait, as a long poll is. However long it takes, it is neither stuck nor unexplained. */
     default void waitsOnPurpose() {}
 
+    /** It moves so much data that its caller decides how long it takes, as an upload or an export does. Its time then degrades nothing. */
+    default void pacedByCaller() {}
+
     /** Adds a wait for a connection during which the request had no thread. */
     default void waitedForConnection(long nanos) {}
 

@@ -14,6 +14,7 @@ public final class RecentMisses {
     /**
      * The sums.
      *
+     * @param ofCallers those of the unexplained ones whose time their callers may have caused. They miss no goal
      * @param areSlowOnesInTheWay whether requests that took much longer than usual have held most of the busy slots or threads
      * @param isLasting whether most of the time had misses, unlike a cold start or one burst
      * @param latest names the route of the unexplained requests
@@ -22,12 +23,13 @@ public final class RecentMisses {
             long requests,
             long late,
             long unexplained,
+            long ofCallers,
             boolean areSlowOnesInTheWay,
             boolean isLasting,
             Optional<Unexplained> latest) {
 
         public long missed() {
-            return late + unexplained;
+            return late + unexplained - ofCallers;
         }
 
         public double missedShare() {
@@ -42,6 +44,7 @@ public final class RecentMisses {
     private final long[] ended = new long[STEPS];
     private final long[] late = new long[STEPS];
     private final long[] unexplained = new long[STEPS];
+    private final long[] ofCallers = new long[STEPS];
     private final long[] slowMicros = new long[STEPS];
     private final long[] workedMicros = new long[STEPS];
     private Optional<Unexplained> latest = Optional.empty();
@@ -67,6 +70,7 @@ public final class RecentMisses {
             latest = Optional.of(found);
         }
         unexplained[at] += found.requests();
+        ofCallers[at] += found.ofCallers();
         slowMicros[at] += Math.round(1e6 * found.seconds() * (double) (found.requests() + found.late()));
     }
 
@@ -78,7 +82,7 @@ public final class RecentMisses {
         // A call or job is late when it begins, and may end much later.
         long requests = Math.max(LongStream.of(ended).sum(), allLate + allUnexplained);
         long stepsWithMisses = IntStream.range(0, STEPS)
-                .filter(i -> late[i] + unexplained[i] > 0)
+                .filter(i -> late[i] + unexplained[i] > ofCallers[i])
                 .count();
         return requests == 0
                 ? Optional.empty()
@@ -86,6 +90,7 @@ public final class RecentMisses {
                         requests,
                         allLate,
                         allUnexplained,
+                        LongStream.of(ofCallers).sum(),
                         2 * LongStream.of(slowMicros).sum()
                                 > LongStream.of(workedMicros).sum(),
                         2 * stepsWithMisses > STEPS,
@@ -100,6 +105,7 @@ public final class RecentMisses {
             ended[next] = 0;
             late[next] = 0;
             unexplained[next] = 0;
+            ofCallers[next] = 0;
             slowMicros[next] = 0;
             workedMicros[next] = 0;
         }

@@ -145,9 +145,11 @@ public record Symptoms(
         return hosts.isStarved() || (plateau.isPresent() && (hosts.hasBusyHosts() || isCpuFull()));
     }
 
-    /** Whether more requests are unexplained than late. */
+    /** Whether more requests are unexplained than late. Those that their callers have slowed down count only if none is late. */
     boolean areMostMissesSlow() {
-        return misses.filter(counts -> counts.unexplained() > counts.late()).isPresent();
+        return misses.filter(counts ->
+                        counts.missed() > 2 * counts.late() || (counts.late() == 0 && counts.unexplained() > 0))
+                .isPresent();
     }
 
     /** Whether requests queue only since far slower ones than usual hold the slots or threads. */

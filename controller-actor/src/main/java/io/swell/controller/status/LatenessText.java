@@ -37,7 +37,9 @@ final class LatenessText {
                 counts.requests(),
                 late,
                 unexplained,
-                counts.missed() == 0 ? "" : diagnosis.part().code(),
+                counts.late() + counts.unexplained() == 0
+                        ? ""
+                        : diagnosis.part().code(),
                 diagnosis.evidence().missesGoal(),
                 counts.latest()
                         .map(found -> (late == 0 ? "" : ofLate + "; ") + unexplained(unexplained, found))

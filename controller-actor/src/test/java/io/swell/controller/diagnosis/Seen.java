@@ -46,7 +46,7 @@ public final class Seen {
 
     /** Of 1,000 requests. */
     public static Optional<Counts> missing(int late, int unexplained) {
-        return Optional.of(new Counts(1_000, late, unexplained, false, true, Optional.empty()));
+        return Optional.of(new Counts(1_000, late, unexplained, 0, false, true, Optional.empty()));
     }
 
     /** At 08:00 UTC. */

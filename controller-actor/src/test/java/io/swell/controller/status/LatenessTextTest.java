@@ -6,11 +6,14 @@ import io.swell.controller.account.RecentMisses;
 import io.swell.controller.diagnosis.Seen;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.Part;
+import io.swell.shared.load.RouteTimes;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ClusterStatus.Lateness;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LatenessTextTest {
 
@@ -76,5 +79,32 @@ class LatenessTextTest {
 
         seen.hosts.add(1, new HostUse(1, 0.2, false, 0, 0, List.of()).withPauses(0.05, 900));
         assertThat(play(20, 6, 0, 0).cause()).isEqualTo("heap");
+    }
+
+    /** A minute of quick requests, and then 20 s with these, as a node judges them. */
+    private Lateness afterSlowOnes(int slowOfTen, boolean arePacedByCaller) {
+        RouteTimes times = new RouteTimes();
+        for (int second = 0; second < 80; second++) {
+            for (int request = 0; request < 10; request++) {
+                long nanos = second >= 60 && request < slowOfTen ? 3_000_000_000L : 20_000_000;
+                times.judge(new RouteTimes.Ended("POST /a", 0, nanos, true, arePacedByCaller), 500_000_000);
+            }
+            micros += 1_000_000;
+            ended += 10;
+            misses.watch(ended, 0, micros, micros);
+            times.everySecond(SHOP).ifPresent(found -> misses.take(found, micros));
+        }
+        seen.misses = misses.counts(micros);
+        return LatenessText.of(seen.diagnosis(), "request").orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, false, false", "3, false, false", "10, true, false", "10, false, true"})
+    void slowRequestsShowButMissTheGoalOnlyIfNoCallerCanHaveCausedThem(
+            int slowOfTen, boolean arePacedByCaller, boolean missesGoal) {
+        Lateness lateness = afterSlowOnes(slowOfTen, arePacedByCaller);
+
+        assertThat(lateness.sentence()).contains("POST /a takes 3 s instead of 20 ms");
+        assertThat(lateness.missesGoal()).isEqualTo(missesGoal);
     }
 }

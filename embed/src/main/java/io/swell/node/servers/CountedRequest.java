@@ -37,6 +37,7 @@ final class CountedRequest implements ServerRequest {
     private State state = State.OPEN;
     private volatile boolean hasLeftItsThread;
     private volatile boolean isOnPurpose;
+    private volatile boolean isPacedByCaller;
 
     /** Since it began; 0 unless the adapter has told. */
     private volatile long respondedAfterNanos;
@@ -139,6 +140,15 @@ final class CountedRequest implements ServerRequest {
     @Override
     public void waitsOnPurpose() {
         isOnPurpose = true;
+    }
+
+    @Override
+    public void pacedByCaller() {
+        isPacedByCaller = true;
+    }
+
+    boolean isPacedByCaller() {
+        return isPacedByCaller;
     }
 
     boolean isOnPurpose() {

@@ -245,7 +245,11 @@ final class CountedServer implements ServerLoad, PoolGauge.Owner {
         boolean isUnexplained = !request.isOnPurpose()
                 && times.judge(
                         new RouteTimes.Ended(
-                                context.method(), waitedNanos, tookNanos, outcome instanceof RequestOutcome.Completed),
+                                context.method(),
+                                waitedNanos,
+                                tookNanos,
+                                outcome instanceof RequestOutcome.Completed,
+                                request.isPacedByCaller()),
                         lateAfterNanos);
         to.registry()
                 .answered(new AnsweredRequest(

@@ -28,12 +28,19 @@ public final class RouteTimes {
      *
      * @param route a server's route, a service's method, or the class of a handler's request
      * @param waitedNanos the known waits within {@code tookNanos}
+     * @param isPacedByCaller whether it has moved so much data that its caller decides how long it takes
      */
-    public record Ended(String route, long waitedNanos, long tookNanos, boolean hasSucceeded) {}
+    public record Ended(String route, long waitedNanos, long tookNanos, boolean hasSucceeded, boolean isPacedByCaller) {
+
+        public Ended(String route, long waitedNanos, long tookNanos, boolean hasSucceeded) {
+            this(route, waitedNanos, tookNanos, hasSucceeded, false);
+        }
+    }
 
     private final Map<String, RouteTime> routes = new ConcurrentHashMap<>();
     private final Map<String, LongSummaryStatistics> found = new HashMap<>();
     private long foundLate;
+    private long foundOfCallers;
 
     /** Learns from a request, and returns whether it is unexplained. A late one is not. */
     public boolean judge(Ended request, long lateAfterNanos) {
@@ -49,17 +56,21 @@ public final class RouteTimes {
         boolean isLate = request.waitedNanos() > lateAfterNanos;
         if (request.hasSucceeded() && !isLate) { // long waits are measured less exactly
             route.add(own, excess > lateAfterNanos);
-            route.count(own);
+            if (!request.isPacedByCaller()) {
+                route.count(own);
+            }
         }
         // Of a late request, a small excess may be the error in its waits.
         boolean isSlow = isLate
                 ? excess > Math.max(route.usualNanos(), lateAfterNanos / 4)
                 : request.waitedNanos() + excess > lateAfterNanos;
+        boolean isOfRoute = !request.isPacedByCaller() && route.areMostSlowWith(isSlow);
         if (isSlow) {
             synchronized (found) {
                 found.computeIfAbsent(request.route(), first -> new LongSummaryStatistics())
                         .accept(own);
                 foundLate += isLate ? 1 : 0;
+                foundOfCallers += isLate || isOfRoute ? 0 : 1;
             }
         }
         return isSlow && !isLate;
@@ -95,9 +106,11 @@ public final class RouteTimes {
                             foundLate,
                             ShortText.of(most.getKey(), LONGEST_NAME),
                             most.getValue().getAverage() / 1e9,
-                            Objects.requireNonNull(routes.get(most.getKey())).usualNanos() / 1e9));
+                            Objects.requireNonNull(routes.get(most.getKey())).usualNanos() / 1e9,
+                            foundOfCallers));
             found.clear();
             foundLate = 0;
+            foundOfCallers = 0;
             return news;
         }
     }

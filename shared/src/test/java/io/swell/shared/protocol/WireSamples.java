@@ -148,7 +148,7 @@ final class WireSamples {
                                         new ControllerCommand.CanaryCounts(
                                                 directory, ECHO, 4, new Calls(7, 3), Calls.NONE),
                                         -5)),
-                                List.of(new Unexplained(ECHO, 3, 2, "GET /books", 1.5, 0.02)),
+                                List.of(new Unexplained(ECHO, 3, 2, "GET /books", 1.5, 0.02, 1)),
                                 List.of(new PoolReading(
                                         ECHO,
                                         0.2,

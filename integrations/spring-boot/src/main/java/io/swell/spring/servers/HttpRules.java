@@ -3,6 +3,7 @@ package io.swell.spring.servers;
 import io.swell.spring.settings.SpringSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
@@ -19,8 +20,25 @@ final class HttpRules {
     private static final List<String> STREAMS = List.of(
             EVENTS, "application/x-ndjson", "application/jsonl", "application/stream+", "multipart/x-mixed-replace");
 
+    /** Bodies of these types are taken to be large if their length is not known. */
+    private static final List<String> FILES = List.of(
+            "multipart/",
+            "image/",
+            "audio/",
+            "video/",
+            "text/csv",
+            "application/octet-stream",
+            "application/pdf",
+            "application/zip");
+
     /** A client can send any word as the method. */
     private static final int LONGEST_METHOD = 10;
+
+    /** A smaller body arrives with the first round trips of a connection. */
+    private static final long LARGE_REQUEST_BYTES = 32 * 1_024;
+
+    /** A smaller response fits into the buffers on its way, however slowly its client reads. */
+    private static final long LARGE_RESPONSE_BYTES = 1_024 * 1_024;
 
     private final List<String> probes = new ArrayList<>();
     private final List<String> longPolls = new ArrayList<>();
@@ -55,6 +73,28 @@ final class HttpRules {
             }
         }
         return false;
+    }
+
+    /** @param bytes negative if unknown */
+    static boolean isUpload(long bytes, @Nullable String contentType) {
+        return bytes >= LARGE_REQUEST_BYTES || (bytes < 0 && beginsWithAny(contentType, FILES));
+    }
+
+    /** @param header of the response, by its name */
+    static boolean isExport(UnaryOperator<@Nullable String> header) {
+        String length = header.apply("Content-Length");
+        return beginsWithAny(header.apply("Content-Disposition"), List.of("attachment"))
+                || (length == null
+                        ? beginsWithAny(header.apply("Content-Type"), FILES)
+                        : isAtLeast(length, LARGE_RESPONSE_BYTES));
+    }
+
+    private static boolean isAtLeast(String number, long least) {
+        try {
+            return Long.parseLong(number) >= least;
+        } catch (NumberFormatException e) {
+            return false; // the application may set any text
+        }
     }
 
     static boolean isStream(@Nullable String contentType) {

@@ -109,6 +109,12 @@ final class ReactiveRequests implements HttpHandlerDecoratorFactory, Adapter, Or
         }
 
         private void commits() {
+            if (HttpRules.isUpload(
+                            request.getHeaders().getContentLength(),
+                            request.getHeaders().getFirst("Content-Type"))
+                    || HttpRules.isExport(response.getHeaders()::getFirst)) {
+                counted.pacedByCaller();
+            }
             if (HttpRules.isStream(response.getHeaders().getFirst("Content-Type"))) {
                 counted.streams();
             }

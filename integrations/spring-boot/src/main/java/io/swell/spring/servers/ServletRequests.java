@@ -209,6 +209,10 @@ final class ServletRequests implements Filter, Adapter {
                 }
                 undecided.remove(this);
             }
+            if (HttpRules.isUpload(request.getContentLengthLong(), request.getContentType())
+                    || HttpRules.isExport(response::getHeader)) {
+                counted.pacedByCaller();
+            }
             counted.ended(failure);
         }
 
