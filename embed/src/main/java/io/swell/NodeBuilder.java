@@ -2,6 +2,8 @@ package io.swell;
 
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -18,7 +20,9 @@ import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.RequestInterceptor;
+import io.swell.replica.Routee;
 import io.swell.replica.host.OwnWork;
+import io.swell.replica.running.RouteeHandler;
 import io.swell.service.ExceptionPolicy;
 import io.swell.service.ServiceDescription;
 import io.swell.service.ServiceFactory;
@@ -116,6 +120,37 @@ public final class NodeBuilder {
      */
     public NodeBuilder handler(String deployment, RequestHandlerFactory factory) {
         return add(handlers, deployment, factory);
+    }
+
+    /**
+     * Registers an actor with its own protocol: each of the deployment's replicas in this process spawns one. {@link Swell#router} sends it
+     * messages.
+     *
+     * @param deployment must be declared under {@code swell.deployments}
+     * @param messageType of the messages that callers send
+     * @param behavior called for each actor, as in {@code Tax::create}
+     * @throws IllegalArgumentException if the deployment already has a factory
+     */
+    public <M> NodeBuilder actor(String deployment, Class<? extends M> messageType, Supplier<Behavior<M>> behavior) {
+        Objects.requireNonNull(behavior, "the behavior must not be null");
+        return actor(deployment, messageType, Behaviors.<M>setup(context -> behavior.get()));
+    }
+
+    /** The same with one behavior for all actors. It must create its mutable state in {@code Behaviors.setup}, or they would share it. */
+    public <M> NodeBuilder actor(String deployment, Class<? extends M> messageType, Behavior<M> behavior) {
+        return actor(deployment, messageType, Routee.of(behavior));
+    }
+
+    /** The same for a classic actor, which sees the {@code sender()} of each message. */
+    public NodeBuilder actor(String deployment, Class<?> messageType, akka.actor.Props props) {
+        return actor(deployment, messageType, Routee.ofClassic(props));
+    }
+
+    /** The same for an actor that replies later, has a stop message, or also serves group routers. */
+    public <M> NodeBuilder actor(String deployment, Class<? extends M> messageType, Routee<M> routee) {
+        Objects.requireNonNull(messageType, "the type of the messages must not be null");
+        Objects.requireNonNull(routee, "the routee must not be null");
+        return handler(deployment, replica -> new RouteeHandler<>(messageType, routee, replica.system()));
     }
 
     /**

@@ -11,7 +11,9 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.handle.ActorHandle;
 import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
+import io.swell.handle.RouterOptions;
 import io.swell.handle.SpawnedHandle;
+import io.swell.handle.SpawnedRouter;
 import io.swell.node.Leaving;
 import io.swell.node.Libraries;
 import io.swell.node.PodDefaults;
@@ -48,6 +50,7 @@ import io.swell.worker.ScaleTarget;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -262,6 +265,24 @@ public final class Swell implements Extension, AutoCloseable {
         for (Class<?> type : messageClasses) {
             PayloadFormat.get(node.system()).codecs().accept(type);
         }
+    }
+
+    /**
+     * A handle with the protocol of the deployment's actor, to be spawned in place of {@code Routers.group(key)}. Messages travel as they are,
+     * and replies go straight to their {@code replyTo}. A message runs at most once, those that reach the same actor keep their order, and one
+     * that is given up goes to the dead letters. The behavior can be spawned any number of times.
+     *
+     * @param deployment whose actor {@link NodeBuilder#actor} has registered
+     */
+    public <M> Behavior<M> router(String deployment, Class<M> messageType) {
+        return router(deployment, messageType, RouterOptions.defaults());
+    }
+
+    /** The same with a timeout, or with the key of a group router's routees. */
+    public <M> Behavior<M> router(String deployment, Class<M> messageType, RouterOptions options) {
+        DeploymentId checked = new DeploymentId(deployment);
+        Objects.requireNonNull(options, "the options must not be null");
+        return SpawnedRouter.create(() -> handle(checked.name(), messageType, Object.class), options);
     }
 
     /**

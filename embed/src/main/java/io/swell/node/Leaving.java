@@ -54,6 +54,9 @@ public final class Leaving {
      */
     static final Duration IF_REMOVED = Duration.ofSeconds(1);
 
+    /** For a router to send what waits in it. */
+    private static final Duration HAND_OVER_LIMIT = Duration.ofSeconds(5);
+
     /** For aborted replicas to run their {@code stop}. */
     private static final Duration ABORT_LIMIT = Duration.ofSeconds(10);
 
@@ -114,6 +117,25 @@ public final class Leaving {
                 .exceptionally(late -> null);
     }
 
+    /**
+     * Puts the messages that wait in routers into the mailboxes of replicas, as a group router would have done at once.
+     *
+     * @param patience for which they may still wait for slots
+     */
+    CompletionStage<Done> handOverMessages(Duration patience) {
+        Duration limit = patience.plus(shorter(HAND_OVER_LIMIT, leavingLimit.dividedBy(10)));
+        return AskPattern.ask(parts.pusher(), MetricsPusherActor.GetHandles::new, ASK_LIMIT, system.scheduler())
+                .thenCompose(handles -> CompletableFuture.allOf(handles.refs().stream()
+                        .map(handle -> AskPattern.<HandleCommand, Done>ask(
+                                        handle,
+                                        replyTo -> new HandleActor.HandOver(patience, replyTo),
+                                        limit,
+                                        system.scheduler())
+                                .toCompletableFuture())
+                        .toArray(CompletableFuture[]::new)))
+                .handle((done, failure) -> Done.getInstance());
+    }
+
     /** Leaves within the configured time. */
     public CompletionStage<Done> leave() {
         return leaveOnce(leavingLimit);
@@ -130,7 +152,10 @@ public final class Leaving {
     /** Ends what still runs once the node is out of the cluster, where no call can finish. */
     synchronized CompletionStage<Done> close() {
         if (left == null) {
-            left = makeWay().handle((done, failure) -> Done.getInstance()).thenCompose(done -> sayGoodbye());
+            left = handOverMessages(Duration.ZERO)
+                    .thenCompose(done -> makeWay())
+                    .handle((done, failure) -> Done.getInstance())
+                    .thenCompose(done -> sayGoodbye());
         }
         return left;
     }
@@ -245,7 +270,7 @@ public final class Leaving {
      *
      * <ol>
      *   <li>The replicas are replaced and drain. Meanwhile the HTTP port answers the calls that it has, and the program's own work finishes.
-     *   <li>The program's handles accept no more requests, and answer theirs.
+     *   <li>Routers hand their messages over. The program's handles accept no more requests, and answer theirs.
      *   <li>Streams that pass through this node finish.
      *   <li>The recorder writes the rest, and the pusher tells the controller.
      * </ol>
@@ -255,6 +280,7 @@ public final class Leaving {
         Supplier<Duration> rest = begin(limit);
         return closePort(limit, rest)
                 .thenCombine(finishOwnWork(limit), (done, also) -> done)
+                .thenCompose(drained -> limit.compareTo(IF_REMOVED) > 0 ? handOverMessages(patience(rest.get())) : DONE)
                 .thenCompose(drained -> AskPattern.ask(
                         parts.pusher(), MetricsPusherActor.GetHandles::new, ASK_LIMIT, system.scheduler()))
                 .thenCompose(handles ->
@@ -266,6 +292,11 @@ public final class Leaving {
                 .thenCompose(done -> finishRecording())
                 .handle((done, failure) -> Done.getInstance())
                 .thenCompose(done -> sayGoodbye());
+    }
+
+    /** Half of the time is left for the replicas' drain, which would cut a long mailbox off. */
+    private Duration patience(Duration rest) {
+        return parts.host().isPresent() || othersRunReplicas() ? rest.dividedBy(2) : Duration.ZERO;
     }
 
     private CompletionStage<Done> sayGoodbye() {

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * <pre>
  * phase                              the program          Swell
  * before-service-unbind                                   tells the other nodes
- * service-requests-done              its own tasks        hands the replicas over, and waits for the calls that are open
+ * service-requests-done              its own tasks        hands the replicas over, waits for the calls that are open, and empties routers
  * cluster-sharding-shutdown-region   entities stop
  * cluster-exiting                    singletons stop
  * cluster-exiting-done                                    closes the handles
@@ -110,6 +110,7 @@ final class ShutdownPhases {
     private CompletionStage<Done> keepReplicas(Supplier<Duration> rest) {
         keepsReplicas = true;
         return leaving.finishOpenCallsInPlace()
+                .thenCompose(done -> leaving.handOverMessages(Duration.ZERO))
                 .thenCompose(done -> announce(Stop.CALLS_ENDED))
                 .thenCompose(done -> awaitOthers(rest.get(), others -> !others.awaitCalls()))
                 .thenApply(any -> Done.done());
@@ -119,6 +120,7 @@ final class ShutdownPhases {
         return leaving.handOverReplicas(rest)
                 .thenCompose(done -> announce(Stop.REPLICAS_ENDED))
                 .thenCompose(done -> finishCalls(rest))
+                .thenCompose(done -> leaving.isClosing() ? DONE : leaving.handOverMessages(Duration.ZERO))
                 .thenCompose(done -> announce(Stop.CALLS_ENDED));
     }
 

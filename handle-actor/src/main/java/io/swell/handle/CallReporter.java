@@ -27,7 +27,9 @@ record CallReporter(DeploymentId deployment, HandleRegistry registry, Supplier<R
         long waitedNanos = queuedNanos + atReplicaNanos;
         RunningReplicas running = replicas.get();
         Optional<Duration> goal = running.limits().sloWait();
-        String route = context.method().isEmpty() ? call.content().getClass().getSimpleName() : context.method();
+        String route = context.method().isEmpty()
+                ? RoutedMessage.requestOf(call.content()).getClass().getSimpleName()
+                : context.method();
         boolean isUnexplained = goal.isPresent()
                 && registry.judge(
                         deployment,

@@ -128,6 +128,10 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         return deployment;
     }
 
+    HandleLink link() {
+        return link;
+    }
+
     /** Calls the deployment with the configured timeout. */
     public CompletionStage<Res> call(Req request) {
         return call(request, defaultTimeout);

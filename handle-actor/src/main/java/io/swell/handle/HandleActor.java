@@ -33,6 +33,7 @@ import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.HandleCommand.SlotOffered;
 import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Completed;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;
 import io.swell.shared.protocol.service.JsonMethodCall;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes one caller's calls to a deployment.
@@ -70,6 +72,14 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
      * @param replicasRemain whether another node runs replicas; otherwise all handles refuse, and waiting requests fail at once
      */
     public record StopAccepting(boolean replicasRemain, ActorRef<Done> replyTo) implements HandleCommand.Local {}
+
+    /**
+     * The process stops, so a router's messages go into the mailboxes of replicas, also later ones. Answered when none waits that a replica
+     * could take.
+     *
+     * @param patience for which those that wait now may still wait for slots
+     */
+    public record HandOver(Duration patience, ActorRef<Done> replyTo) implements HandleCommand.Local {}
 
     /** Asks how many calls and streams have been open for at least that time. */
     public record CountOpen(Duration age, boolean withStreams, ActorRef<Integer> replyTo)
@@ -110,6 +120,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     private final OngoingRequests ongoing;
     private final RequestDispatcher dispatcher;
     private final ReplicaReplies replies;
+    /** Null unless it is the handle of a router. */
+    private @Nullable RouterHandle router;
+
     private boolean hasOwner;
     private boolean leaving;
     private boolean waitsInVain;
@@ -191,10 +204,13 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         } else if (!onReply(command, now) && !onLocal(command, now)) {
             return Behaviors.unhandled();
         }
+        if (router != null) {
+            router.advance(now);
+        }
         if (waitsInVain) {
-            ongoing.failWaiting(notRunning(LEAVING), now);
+            failWaiting(LEAVING, now);
         } else if (ongoing.hasWaiting()) {
-            replicas().whyNotRunning().ifPresent(why -> ongoing.failWaiting(notRunning(why), now));
+            ongoing.whyNotRunning().ifPresent(why -> failWaiting(why, now));
         }
         dispatcher.nextDue().ifPresent(due -> timer.fireBy(due, now));
         reportIfAllAreAnswered();
@@ -216,11 +232,19 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             call.waitedAtPort(PauseWatch.pauses(now).likelyWaitOfArrival(now));
         }
         message.ticket().setNote(call);
-        Optional<String> why = leaving ? Optional.of(LEAVING) : replicas().whyNotRunning();
-        if (why.isPresent()) {
-            ongoing.reject(call, notRunning(why.get()), now);
+        refusal().ifPresentOrElse(why -> ongoing.reject(call, why, now), () -> dispatcher.call(call, now));
+    }
+
+    /** Why it takes no new requests; empty if it does. */
+    private Optional<RequestOutcome.Failure> refusal() {
+        return (leaving ? Optional.of(LEAVING) : ongoing.whyNotRunning()).map(this::notRunning);
+    }
+
+    private void failWaiting(String why, long now) {
+        if (router == null) {
+            ongoing.failWaiting(notRunning(why), now);
         } else {
-            dispatcher.call(call, now);
+            router.routing().rejectWaiting(notRunning(why), now);
         }
     }
 
@@ -249,7 +273,18 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     }
 
     private boolean onLocal(HandleCommand command, long now) {
-        if (command instanceof RoutesChanged changed) {
+        if (command instanceof RouterHandle.Command routed) {
+            if (router == null) {
+                router = new RouterHandle(getContext(), ongoing, dispatcher);
+            }
+            router.onCommand(routed, refusal(), now);
+        } else if (command instanceof HandOver order) {
+            if (router == null) {
+                order.replyTo().tell(Done.getInstance());
+            } else {
+                router.handOver(order);
+            }
+        } else if (command instanceof RoutesChanged changed) {
             onRoutesChanged(changed, now);
         } else if (command instanceof ReplicaEnded ended) {
             onReplicaEnded(ended, now);
@@ -291,10 +326,13 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     private void onRoutesChanged(RoutesChanged changed, long now) {
         replicaMessages.use(changed.routes());
         dispatcher.use(changed.routes().replicas());
-        replicas().whyNotRunning().ifPresent(why -> {
+        if (router != null) {
+            router.routing().forgetEndedReplicas();
+        }
+        ongoing.whyNotRunning().ifPresent(why -> {
             if (ongoing.hasWaiting()) {
                 HandleLog.notRunning(id, why);
-                ongoing.failWaiting(notRunning(why), now);
+                failWaiting(why, now);
             }
         });
         dispatcher.dispatch(now);
@@ -326,7 +364,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     }
 
     private Behavior<HandleCommand> onPostStop() {
-        HandleLog.stopped(id, ongoing.unanswered());
+        if (router == null) { // a router's messages run on at their replicas, or are logged as dead letters
+            HandleLog.stopped(id, ongoing.unanswered());
+        }
         timer.cancel();
         dispatcher.stop(
                 begun -> new NotRunning(id.deployment(), "the handle has stopped", begun), nanoTime.getAsLong());

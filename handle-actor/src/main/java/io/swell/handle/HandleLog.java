@@ -1,5 +1,6 @@
 package io.swell.handle;
 
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.LogText;
@@ -30,6 +31,15 @@ final class HandleLog {
                 handle,
                 replica,
                 requests);
+    }
+
+    static void deadLetter(DeploymentId deployment, Object message, String why, long leftOut) {
+        LOG.warn(
+                "Router gave a message to the dead letters; see docs/calls/actors.md. deployment={} message={} why={} notLogged={}",
+                deployment,
+                message.getClass().getName(),
+                LogText.oneLine(why),
+                leftOut);
     }
 
     static void refused(HandleId handle, ReplicaId replica, boolean draining) {

@@ -7,6 +7,7 @@ import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.EndCallbacks;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -37,6 +38,10 @@ final class InterceptedCall implements OutgoingCall {
         }
         call.isClosed = true;
         return call;
+    }
+
+    Optional<RuntimeException> refusal() {
+        return Optional.ofNullable(refusal);
     }
 
     /** Sends the call, unless an interceptor has refused it. One that opens a stream ends with that. */

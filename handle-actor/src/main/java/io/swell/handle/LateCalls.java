@@ -57,6 +57,8 @@ final class LateCalls implements Extension {
             Optional.ofNullable(spawned.get(letter.recipient())).ifPresent(deployment -> refuse(call, deployment));
         } else if (letter.message() instanceof HandleActor.StopAccepting stop) {
             stop.replyTo().tell(Done.getInstance());
+        } else if (letter.message() instanceof HandleActor.HandOver order) {
+            order.replyTo().tell(Done.getInstance());
         } else if (letter.message() instanceof HandleActor.CountOpen count) {
             count.replyTo().tell(0);
         }

@@ -13,6 +13,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.ReplicaCommand.Routed;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
@@ -28,6 +29,9 @@ import java.util.function.LongSupplier;
 
 /** Sends a handle's messages to replicas and decodes their answers. Only messages to other JVMs are encoded. */
 final class ReplicaMessages implements ReplicaSender {
+
+    /** An actor may take any time for a router's message. */
+    private static final Duration NO_DEADLINE = Duration.ofDays(3_650);
 
     private final HandleId id;
     private final Serialization serialization;
@@ -59,10 +63,11 @@ final class ReplicaMessages implements ReplicaSender {
             return noRoom();
         }
         try {
-            Payload payload = Payload.of(call.content());
+            Object request = RoutedMessage.requestOf(call.content());
+            Payload payload = Payload.of(request);
             int bytes = 0;
             if (replica.path().address().hasLocalScope()) {
-                payload = format.local(call.content());
+                payload = format.local(request);
             } else {
                 payload = payload.encode(serialization);
                 bytes = payload.encodedSize() + call.context().bytes();
@@ -79,17 +84,24 @@ final class ReplicaMessages implements ReplicaSender {
             }
             Payload content = payload;
             long requestId = attempt.id();
+            Optional<Routed> routed = call.content() instanceof RoutedMessage message
+                    ? Optional.of(
+                            new Routed(attempt.afterId(), attempt.isForced(), Optional.ofNullable(message.sender())))
+                    : Optional.empty();
             BooleanSupplier withdraw = channel.send(
                     bytes,
                     () -> new Execute(
                             requestId,
                             content,
-                            Duration.ofNanos(call.remainingNanos(nanoTime.getAsLong())),
+                            routed.isEmpty()
+                                    ? Duration.ofNanos(call.remainingNanos(nanoTime.getAsLong()))
+                                    : NO_DEADLINE,
                             self,
                             1 + waitedNanos / 1_000,
                             nextWaitedNanos == 0 ? 0 : 1 + nextWaitedNanos / 1_000,
                             call.context(),
-                            attempt.isRepeat() ? call.chain().again() : call.chain()),
+                            attempt.isRepeat() ? call.chain().again() : call.chain(),
+                            routed),
                     replica);
             if (withdraw != null) {
                 attempt.waitsToBeSent(withdraw);
@@ -120,6 +132,17 @@ final class ReplicaMessages implements ReplicaSender {
         HandleLog.abandoned(id, replica, attempt.id());
         ReplicaCommand.Abandon order = new ReplicaCommand.Abandon(attempt.id(), self, attempt.isSuperseded());
         routes.find(replica).ifPresent(ref -> channel.sendIfRoom(order, ref));
+    }
+
+    @Override
+    public void inquire(Attempt attempt) {
+        routes.find(attempt.replica().replica())
+                .ifPresent(ref -> channel.sendIfRoom(new ReplicaCommand.Inquire(attempt.id(), self), ref));
+    }
+
+    @Override
+    public boolean reaches(ReplicaId replica) {
+        return routes.find(replica).isPresent();
     }
 
     /** The response, or why it cannot be decoded. */

@@ -28,7 +28,7 @@ final class RenameRules {
      */
     RenameRules(Collection<String> artifacts) {
         String parts = artifacts.stream()
-                .filter(artifact -> artifact.startsWith("swell-"))
+                .filter(artifact -> artifact.startsWith("swell-") && !artifact.startsWith("swell-pekko"))
                 .map(artifact -> artifact.substring("swell-".length()))
                 .collect(Collectors.joining("|"));
         rules = List.of(

@@ -27,8 +27,10 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
 import io.swell.handle.ActorHandle;
 import io.swell.handle.CallOptions;
+import io.swell.handle.RouterOptions;
 import io.swell.replica.BehaviorRequest;
 import io.swell.replica.RequestHandler;
+import io.swell.replica.Routee;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -40,14 +42,21 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * An Akka application whose entities, singleton and stream ask for each fare twice: through a group router, and through a handle. It prints
- * each outcome, as in {@code handle answered entity 17}.
+ * An Akka application whose entities, singleton and stream ask for each fare in three ways: through a group router, a handle, and Swell's
+ * router. Through both routers they also punch a ticket, which has no reply. It prints each outcome, as in {@code handle answered entity 17}.
+ *
+ * <p>With {@code office.swell = off} it is the version before a change-over: it has no handle, and its third way is a second group router.
  */
 public final class TicketOffice {
 
-    public record GetFare(int zones, ActorRef<StatusReply<Integer>> replyTo) {}
+    public interface Command {}
 
-    private static final ServiceKey<GetFare> ROUTEES = ServiceKey.create(GetFare.class, "fares");
+    public record GetFare(int zones, ActorRef<StatusReply<Integer>> replyTo) implements Command {}
+
+    public record Punch(String way, String ticket) implements Command {}
+
+    private static final ServiceKey<Command> ROUTEES = ServiceKey.create(Command.class, "fares");
+    private static final ServiceKey<Command> CHANGING = ServiceKey.create(Command.class, "changing");
     private static final EntityTypeKey<String> TRAVELLERS = EntityTypeKey.create(String.class, "traveller");
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration TICK = Duration.ofMillis(250);
@@ -57,23 +66,46 @@ public final class TicketOffice {
     private static final String ANSWERED = "answered";
 
     private final ActorSystem<Void> system;
-    private final Swell swell;
-    private final ActorRef<GetFare> router;
+    private final boolean hasSwell;
+    private final ActorRef<Command> router;
+    private final ActorRef<Command> thirdWay;
     private final ActorRef<ActorHandle<Integer, Integer>> sharedHandle;
     private final AtomicLong lastCall = new AtomicLong();
 
     private TicketOffice(ActorSystem<Void> system) {
         this.system = system;
-        this.swell = Swell.node(system)
-                .handler("fares", replica -> RequestHandler.ofBehavior(replica()))
-                .start();
+        this.hasSwell = system.settings().config().getBoolean("office.swell");
+        this.thirdWay = system.systemActorOf(hasSwell ? startSwell() : withoutSwell(), "third-way", Props.empty());
         this.router = system.systemActorOf(Routers.group(ROUTEES), "router", Props.empty());
         this.sharedHandle = system.systemActorOf(handle(), "handle", Props.empty());
-        ActorRef<GetFare> routee = system.systemActorOf(fares(), "routee", Props.empty());
-        system.receptionist().tell(Receptionist.register(ROUTEES, routee));
-        CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseClusterLeave(), "deregister", () -> {
-            system.receptionist().tell(Receptionist.deregister(ROUTEES, routee));
-            return CompletableFuture.completedFuture(Done.done());
+        spawnRoutee(ROUTEES, CoordinatedShutdown.PhaseClusterLeave(), Duration.ZERO);
+    }
+
+    private Behavior<Command> startSwell() {
+        boolean changesOver = system.settings().config().getBoolean("office.changes-over");
+        Routee<Command> fares = Routee.of(fares())
+                .withReplyTo(GetFare.class, GetFare::replyTo, (get, to) -> new GetFare(get.zones(), to));
+        Swell swell = Swell.node(system)
+                .handler("fares", replica -> RequestHandler.ofBehavior(replica()))
+                .actor("routed", Command.class, changesOver ? fares.withServiceKey(CHANGING) : fares)
+                .start();
+        return changesOver
+                ? swell.router("routed", Command.class, RouterOptions.defaults().withServiceKey(CHANGING))
+                : swell.router("routed", Command.class);
+    }
+
+    /** Its routee withdraws early, so that a message which the third way loses is Swell's fault. */
+    private Behavior<Command> withoutSwell() {
+        spawnRoutee(CHANGING, CoordinatedShutdown.PhaseServiceUnbind(), Duration.ofSeconds(4));
+        return Routers.group(CHANGING);
+    }
+
+    private void spawnRoutee(ServiceKey<Command> key, String lastPhase, Duration notice) {
+        ActorRef<Command> routee = system.systemActorOf(fares(), "routee-" + key.id(), Props.empty());
+        system.receptionist().tell(Receptionist.register(key, routee));
+        CoordinatedShutdown.get(system).addTask(lastPhase, "deregister", () -> {
+            system.receptionist().tell(Receptionist.deregister(key, routee));
+            return Patterns.after(notice, system, () -> CompletableFuture.completedFuture(Done.done()));
         });
     }
 
@@ -86,7 +118,7 @@ public final class TicketOffice {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             if (line.equals("crash")) {
-                office.askBoth("crash", office.sharedHandle, 0, Duration.ofSeconds(3));
+                office.askAll("crash", office.sharedHandle, 0, Duration.ofSeconds(3));
             } else {
                 office.scale(Integer.parseInt(line));
             }
@@ -95,9 +127,14 @@ public final class TicketOffice {
     }
 
     /** Zero zones restart it, which loses that request. */
-    private static Behavior<GetFare> fares() {
-        return Behaviors.supervise(Behaviors.<GetFare>receive((context, get) -> {
-                    context.scheduleOnce(Duration.ofMillis(50), get.replyTo(), StatusReply.success(600 / get.zones()));
+    private static Behavior<Command> fares() {
+        return Behaviors.supervise(Behaviors.<Command>receive((context, message) -> {
+                    if (message instanceof GetFare get) {
+                        context.scheduleOnce(
+                                Duration.ofMillis(50), get.replyTo(), StatusReply.success(600 / get.zones()));
+                    } else if (message instanceof Punch punch) {
+                        System.out.println(punch.way() + " punched " + punch.ticket());
+                    }
                     return Behaviors.same();
                 }))
                 .onFailure(SupervisorStrategy.restart().withLoggingEnabled(false));
@@ -105,7 +142,7 @@ public final class TicketOffice {
 
     private static Behavior<BehaviorRequest<Integer, Integer>> replica() {
         return Behaviors.setup(context -> {
-            ActorRef<GetFare> fares = context.spawn(fares(), "fares");
+            ActorRef<Command> fares = context.spawn(fares(), "fares");
             return Behaviors.receiveMessage(call -> {
                 fares.tell(new GetFare(call.request(), call.replyTo()));
                 return Behaviors.same();
@@ -114,7 +151,7 @@ public final class TicketOffice {
     }
 
     private Behavior<ActorHandle<Integer, Integer>> handle() {
-        return swell.handleBehavior("fares", Integer.class, Integer.class);
+        return hasSwell ? Swell.get(system).handleBehavior("fares", Integer.class, Integer.class) : Behaviors.ignore();
     }
 
     /** The stream keeps the other callers busy. At shutdown it still has a second's elements to call for. */
@@ -131,7 +168,7 @@ public final class TicketOffice {
                     singleton.tell(BUY);
                     return Patterns.after(Duration.ofSeconds(1), system, () -> CompletableFuture.completedFuture(tick));
                 })
-                .mapAsyncUnordered(64, tick -> askBoth("stream", sharedHandle, 2, TIMEOUT))
+                .mapAsyncUnordered(64, tick -> askAll("stream", sharedHandle, 2, TIMEOUT))
                 .toMat(Sink.ignore(), Keep.both())
                 .run(system);
         CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseServiceRequestsDone(), "drain", () -> {
@@ -156,20 +193,31 @@ public final class TicketOffice {
             }
             boolean isLast = message.equals(STOP);
             context.pipeToSelf(
-                    askBoth(isLast ? "stopping " + kind : kind, handle, 2, TIMEOUT), (done, failure) -> ANSWERED);
+                    askAll(isLast ? "stopping " + kind : kind, handle, 2, TIMEOUT), (done, failure) -> ANSWERED);
             return calling(kind, handle, open + 1, isLast);
         });
     }
 
-    /** Completes with the handle's outcome. A message that the router loses would hold a caller up for the whole timeout. */
-    private CompletionStage<Done> askBoth(
+    /** Completes with Swell's outcomes. A message that the group router loses would hold a caller up for the whole timeout. */
+    private CompletionStage<Done> askAll(
             String caller, ActorRef<ActorHandle<Integer, Integer>> handle, int zones, Duration timeout) {
         String call = caller + " " + lastCall.incrementAndGet();
-        print(
-                "router",
+        ask("router", router, call, zones, timeout);
+        CompletionStage<Done> routed = ask("swell", thirdWay, call, zones, timeout);
+        return hasSwell ? routed.thenCombine(askHandle(handle, call, zones, timeout), (done, also) -> done) : routed;
+    }
+
+    private CompletionStage<Done> ask(String way, ActorRef<Command> fares, String call, int zones, Duration timeout) {
+        fares.tell(new Punch(way, call + " of " + ProcessHandle.current().pid()));
+        return print(
+                way,
                 call,
-                AskPattern.<GetFare, Integer>askWithStatus(
-                        router, replyTo -> new GetFare(zones, replyTo), timeout, system.scheduler()));
+                AskPattern.<Command, Integer>askWithStatus(
+                        fares, replyTo -> new GetFare(zones, replyTo), timeout, system.scheduler()));
+    }
+
+    private CompletionStage<Done> askHandle(
+            ActorRef<ActorHandle<Integer, Integer>> handle, String call, int zones, Duration timeout) {
         return print(
                 "handle",
                 call,
@@ -190,13 +238,15 @@ public final class TicketOffice {
 
     /** Repeats the override, which a new controller refuses at first, until so many replicas run. */
     private void scale(int replicas) {
+        Swell swell = Swell.get(system);
         swell.orders()
                 .scale("fares", replicas, Optional.empty())
+                .thenCompose(accepted -> swell.orders().scale("routed", replicas, Optional.empty()))
                 .thenCompose(accepted -> swell.status(Duration.ofSeconds(5)))
                 .whenComplete((status, failure) -> {
                     if (failure == null
                             && status.deployments().stream()
-                                    .anyMatch(fares -> fares.running() == replicas && fares.draining() == 0)) {
+                                    .allMatch(fares -> fares.running() == replicas && fares.draining() == 0)) {
                         System.out.println("replicas: " + replicas);
                     } else {
                         system.scheduler()

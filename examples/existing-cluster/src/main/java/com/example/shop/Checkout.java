@@ -4,35 +4,18 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import com.example.shop.Shop.Price;
-import io.swell.Swell;
-import io.swell.handle.ActorHandle;
-import io.swell.handle.CallOptions;
-import java.time.Duration;
 
-/** An actor that prints one invoice. It gets the price from the deployment tax, through a handle that is its child. */
+/** Prints one invoice. It does not know whether its reference is a tax actor, a group router or Swell's. */
 final class Checkout {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private Checkout() {}
 
-    record Total(String text) {}
-
-    static Behavior<Total> create(int invoice, Price net) {
+    static Behavior<Price> create(int invoice, Price net, ActorRef<Tax.Add> tax) {
         return Behaviors.setup(context -> {
-            Swell swell = Swell.get(context.getSystem());
-            ActorRef<ActorHandle<Price, Price>> tax =
-                    context.spawn(swell.handleBehavior("tax", Price.class, Price.class), "tax");
-
-            CallOptions options = CallOptions.idempotent().withTimeout(TIMEOUT);
-            context.askWithStatus(
-                    Price.class,
-                    tax,
-                    TIMEOUT.plusSeconds(1),
-                    replyTo -> new ActorHandle.Call<>(net, options, replyTo),
-                    (gross, failure) -> new Total(failure == null ? gross.cents() + " cents" : failure.getMessage()));
-
-            return Behaviors.receiveMessage(total -> {
-                System.out.println("invoice " + invoice + ": " + total.text());
-                return Behaviors.stopped(); // stops the handle too
+            tax.tell(new Tax.Add(net, context.getSelf()));
+            return Behaviors.receiveMessage(gross -> {
+                System.out.println("invoice " + invoice + ": " + gross.cents() + " cents");
+                return Behaviors.stopped();
             });
         });
     }

@@ -12,7 +12,7 @@ import io.swell.replica.RequestHandler;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
-/** A node of the shop. It prints one invoice, with a number from its singleton and a price from a deployment of Swell. */
+/** A node of the shop. It prints one invoice and one quote, with a number from its singleton and prices from replicas. */
 public final class Shop {
 
     /** Includes the time to join the cluster. */
@@ -20,11 +20,21 @@ public final class Shop {
 
     record Price(long cents) {}
 
-    /** Starts a checkout for each invoice number. */
+    /** Starts a checkout and a quote for each invoice number. */
     private static Behavior<Integer> checkouts() {
-        return Behaviors.receive((context, invoice) -> {
-            context.spawnAnonymous(Checkout.create(invoice, new Price(1000)));
-            return Behaviors.same();
+        return Behaviors.setup(context -> {
+            Swell swell = Swell.node(context.getSystem())
+                    .actor("tax", Tax.Add.class, Tax::create)
+                    .handler("quotes", replica -> RequestHandler.ofBehavior(Price.class, Price.class, Tax.create(), Tax.Add::new))
+                    .start();
+
+            ActorRef<Tax.Add> tax = context.spawn(swell.router("tax", Tax.Add.class), "tax");
+
+            return Behaviors.receiveMessage(invoice -> {
+                context.spawnAnonymous(Checkout.create(invoice, new Price(1000), tax));
+                context.spawnAnonymous(Quote.create(invoice, new Price(1000)));
+                return Behaviors.same();
+            });
         });
     }
 
@@ -32,9 +42,6 @@ public final class Shop {
         ActorSystem<Integer> system = ActorSystem.create(checkouts(), "shop");
         ActorRef<Invoices.NextNumber> invoices =
                 ClusterSingleton.get(system).init(SingletonActor.of(Invoices.from(1), "invoices"));
-        Swell.node(system)
-                .handler("tax", replica -> RequestHandler.ofBehavior(Price.class, Price.class, Tax.create(), Tax.Add::new))
-                .start();
 
         CompletionStage<Integer> number =
                 AskPattern.ask(invoices, Invoices.NextNumber::new, TIMEOUT, system.scheduler());

@@ -17,7 +17,10 @@ final class Admission {
 
     /** Queues or refuses the call, and returns whether it waits. */
     static boolean admit(Call call, OngoingRequests ongoing, WaitingMemory memory, long nowNanos) {
-        int max = ongoing.replicas().limits().maxQueuedRequests();
+        // A router's messages come in bursts that the provisional limit would cut.
+        int max = call.isMessage() && ongoing.replicas().version() == 0
+                ? -1
+                : ongoing.replicas().limits().maxQueuedRequests();
         if (max >= 0 && ongoing.attempts.queue().size() >= max && !displace(call, ongoing, nowNanos)) {
             ongoing.listener.happened(CallEvent.REFUSED_QUEUE_FULL);
             ongoing.reject(call, rejection(ongoing, "", nowNanos), nowNanos);

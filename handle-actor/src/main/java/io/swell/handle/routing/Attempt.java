@@ -35,6 +35,8 @@ public final class Attempt {
         /** It no longer waits for the replica of its key. */
         ANY_REPLICA,
         HEDGE,
+        /** The replica is asked about a router's message, which has no deadline that would reveal its loss. */
+        INQUIRY,
         DEADLINE,
         /** The replica is told that no caller waits for an answer, and replies if it does not have the request. */
         REMINDER
@@ -54,6 +56,8 @@ public final class Attempt {
     private boolean isDeferred;
     private boolean neverBegan;
     private boolean isSetAside;
+    private boolean isForced;
+    private long afterId;
     private int encodedBytes;
     private @Nullable ReplicaLoad replica;
     private RequestOutcome.@Nullable Failure failure;
@@ -109,6 +113,24 @@ public final class Attempt {
     boolean takeBack() {
         neverBegan = unsent != null && unsent.getAsBoolean();
         return neverBegan;
+    }
+
+    /** For a router's message: the id of the attempt that its replica must have taken before; 0 for none. */
+    public long afterId() {
+        return afterId;
+    }
+
+    void follows(long earlierId) {
+        afterId = earlierId;
+    }
+
+    /** Whether its replica must take it, even if that is full or drains. */
+    public boolean isForced() {
+        return isForced;
+    }
+
+    void force() {
+        isForced = true;
     }
 
     /** The size of its request in a message; 0 until it was encoded. */
@@ -226,6 +248,8 @@ public final class Attempt {
     void waitsAgain() {
         move(Stage.SENT, Stage.WAITING);
         replica = null;
+        isForced = false;
+        unsent = null;
     }
 
     /** No caller waits for it any more, but its replica still works: it is {@code STREAMING} or {@code ORPHANED}. */

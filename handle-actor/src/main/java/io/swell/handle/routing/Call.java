@@ -52,6 +52,11 @@ public final class Call {
     /** Whether it has waited for its key's replica as long as it may. */
     private boolean takesAnyReplica;
 
+    /** Null unless it is a router's message. */
+    private @Nullable MessageOrder order;
+
+    private long number;
+
     /** A call that arrives now. */
     public Call(
             Object content,
@@ -73,6 +78,26 @@ public final class Call {
     /** Sets the key by which it prefers a replica; null for none. */
     public void keyedBy(@Nullable String given) {
         key = given;
+    }
+
+    void orderedBy(MessageOrder ofRouter, long place) {
+        order = ofRouter;
+        number = place;
+    }
+
+    /** Whether it is a router's message; see {@link MessageRouting}. */
+    public boolean isMessage() {
+        return order != null;
+    }
+
+    @Nullable
+    MessageOrder order() {
+        return order;
+    }
+
+    /** A message's place among those of its router, from 1. */
+    long number() {
+        return number;
     }
 
     /** A pause of this JVM has kept it in the socket of an HTTP port. */

@@ -120,6 +120,6 @@ final class CallQueue {
 
     private static boolean isShort(Attempt attempt, long neededNanos, long nowNanos) {
         Call call = attempt.call();
-        return call.remainingNanos(nowNanos) < neededNanos && call.timeoutNanos() > neededNanos;
+        return !call.isMessage() && call.remainingNanos(nowNanos) < neededNanos && call.timeoutNanos() > neededNanos;
     }
 }

@@ -12,6 +12,7 @@ import io.swell.shared.protocol.RequestOutcome.Cancelled;
 import io.swell.shared.protocol.RequestOutcome.Expired;
 import io.swell.shared.protocol.RequestOutcome.Failure;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,6 +37,7 @@ public final class OngoingRequests {
     private final LoadMeter meter;
     private RunningReplicas running = RunningReplicas.NOT_KNOWN_YET;
     private int unanswered;
+    private boolean isOfRouter;
 
     public OngoingRequests(DeploymentId deployment, LoadMeter meter, CallListener listener) {
         this.deployment = deployment;
@@ -54,6 +56,15 @@ public final class OngoingRequests {
     void use(RunningReplicas newer) {
         running = newer;
         attempts.queue().unpark();
+    }
+
+    void routesMessages() {
+        isOfRouter = true;
+    }
+
+    /** Why requests should not wait for a replica; empty if they should. No sender of a message could try again, so it outwaits failing starts. */
+    public Optional<String> whyNotRunning() {
+        return isOfRouter && running.isOfDeployment() ? Optional.empty() : running.whyNotRunning();
     }
 
     /** Calls whose callers still wait. */
@@ -317,6 +328,12 @@ public final class OngoingRequests {
         }
     }
 
+    /** Ends a waiting attempt without an outcome, since its call is served elsewhere. */
+    void withdraw(Attempt waiting, long nowNanos) {
+        attempts.end(waiting, nowNanos);
+        unanswered--;
+    }
+
     public void failWaiting(Failure why, long nowNanos) {
         CallQueue queue = attempts.queue();
         for (Attempt attempt = queue.first(); attempt != null; attempt = queue.first()) {
@@ -333,7 +350,7 @@ public final class OngoingRequests {
         failWaiting(why.apply(false), nowNanos);
         for (Attempt attempt : attempts.withSlots()) {
             if (attempt.stage() == Stage.SENT) {
-                fail(attempt, why.apply(true), nowNanos);
+                fail(attempt, why.apply(!(attempt.call().isMessage() && attempt.takeBack())), nowNanos);
             } else {
                 attempts.end(attempt, nowNanos);
             }
@@ -352,7 +369,7 @@ public final class OngoingRequests {
         if (RetryPolicy.awaitsOthers(attempt, failure)) {
             attempt.failed(failure);
             attempts.end(attempt, nowNanos);
-        } else if (call.remainingNanos(nowNanos) <= 0) {
+        } else if (call.remainingNanos(nowNanos) <= 0 && !call.isMessage()) {
             // The handler's own calls time out together with this one, and their failure may arrive before the timer.
             finish(attempt, new Expired(deployment, call.timeout(), failure.begun()), nowNanos);
         } else {

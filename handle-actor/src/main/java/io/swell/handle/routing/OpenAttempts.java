@@ -67,6 +67,11 @@ final class OpenAttempts {
         }
         withSlots.put(attempt.id(), attempt);
         meter.assigned(nowNanos, late);
+        MessageOrder order = attempt.call().order();
+        if (order != null) {
+            attempt.follows(order.sent(attempt, nowNanos));
+            schedule(attempt, Due.INQUIRY, nowNanos + RequestDispatcher.INQUIRY_NANOS);
+        }
     }
 
     /** The attempt returns its slot and is no load any more, but can still be answered. */
@@ -92,6 +97,10 @@ final class OpenAttempts {
     void giveBack(Attempt attempt, long nowNanos) {
         restoreSlot(attempt, nowNanos);
         releaseSlot(attempt);
+        MessageOrder order = attempt.call().order();
+        if (order != null) {
+            order.refused(attempt);
+        }
         attempt.waitsAgain();
         schedule(attempt, Due.DEADLINE, attempt.call().deadlineNanos());
         queue.add(attempt);
@@ -112,6 +121,10 @@ final class OpenAttempts {
         restoreSlot(attempt, nowNanos);
         streaming -= attempt.stage() == Stage.STREAMING ? 1 : 0;
         attempt.ended();
+        MessageOrder order = attempt.call().order();
+        if (order != null) {
+            order.ended(attempt);
+        }
         dueTimes.remove(attempt);
         if (hadSlot) {
             releaseSlot(attempt);

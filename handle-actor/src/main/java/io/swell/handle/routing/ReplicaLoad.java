@@ -39,6 +39,7 @@ public final class ReplicaLoad {
     private volatile BooleanSupplier connectionHasRoom = () -> true;
     private volatile NodeState nodeState = NodeState.REACHABLE;
     private volatile boolean draining;
+    private volatile boolean ended;
     private volatile boolean listed = true;
 
     /** Null for a replica in this process. */
@@ -143,7 +144,7 @@ public final class ReplicaLoad {
         return false;
     }
 
-    /** Reserves a slot for a request that the replica already has. That may exceed the limit. */
+    /** Reserves a slot for a request that the replica already has, or must take. That may exceed the limit. */
     void reserveAgain() {
         reserved.incrementAndGet();
         countCall();
@@ -230,6 +231,19 @@ public final class ReplicaLoad {
     /** The replica accepts no new requests any more. */
     public void drains() {
         draining = true;
+    }
+
+    /** It has drained, so that even a forced message is refused. */
+    void ends() {
+        ended = true;
+    }
+
+    boolean hasEnded() {
+        return ended;
+    }
+
+    boolean isConnectionFree() {
+        return connectionHasRoom.getAsBoolean();
     }
 
     /** Whether the controller lists the replica, so that it may get further requests. */

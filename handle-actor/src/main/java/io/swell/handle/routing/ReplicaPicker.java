@@ -100,6 +100,11 @@ final class ReplicaPicker {
             chosen = outlier();
         }
         if (chosen == null) {
+            MessageOrder order = call.order();
+            ReplicaLoad keeper = order == null ? null : order.keeperOf(call);
+            if (keeper != null && running.hasRoom(nowNanos)) {
+                return new WaitFor(List.of(keeper));
+            }
             return call.isRepeated() && running.hasRoom(nowNanos)
                     ? new WaitFor(
                             running.replicas().stream().filter(this::mayUse).toList())
@@ -177,7 +182,10 @@ final class ReplicaPicker {
     }
 
     private boolean mayUse(ReplicaLoad replica) {
-        return replica != spared && !replica.node().equals(sparedNode) && !call.hasTried(replica);
+        MessageOrder order = call.order();
+        return order != null
+                ? order.allows(call, replica, nowNanos)
+                : replica != spared && !replica.node().equals(sparedNode) && !call.hasTried(replica);
     }
 
     private boolean fits(ReplicaLoad replica) {

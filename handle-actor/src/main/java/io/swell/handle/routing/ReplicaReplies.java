@@ -82,23 +82,32 @@ public final class ReplicaReplies {
         }
         if (reply.draining()) {
             attempt.replica().drains();
+            if (attempt.isForced()) {
+                attempt.replica().ends();
+            }
         } else if (reply.inLine()) {
             attempt.replica().leaveLine(); // may use an offer that was missed
             attempt.replica().pause().queued(now, longestPause());
         }
         dispatcher.tryLater(attempt, now);
-        ongoing.replicas()
-                .whyNotRunning()
-                .ifPresent(why -> ongoing.failWaiting(new RequestOutcome.NotRunning(ongoing.deployment, why), now));
+        if (!attempt.call().isMessage()) {
+            ongoing.whyNotRunning()
+                    .ifPresent(why -> ongoing.failWaiting(new RequestOutcome.NotRunning(ongoing.deployment, why), now));
+        }
         dispatcher.slotFreed(now);
         return true;
     }
 
-    /** The request has no slot at the replica. That only ends an attempt for which no caller waits. */
+    /** The request has no slot at the replica. That ends a router's message, or an attempt for which no caller waits. */
     public boolean unknown(RequestUnknown reply, long now) {
         Attempt attempt = attemptOf(reply.requestId());
         if (attempt != null && attempt.isOpen() && reply.setAside()) {
             ongoing.attempts.setAside(attempt, now);
+            dispatcher.slotFreed(now);
+            return true;
+        }
+        if (attempt != null && attempt.call().isMessage()) { // it has ended there, and the answer was lost
+            ongoing.answered(attempt, () -> new RequestOutcome.Completed(reply), now);
             dispatcher.slotFreed(now);
             return true;
         }

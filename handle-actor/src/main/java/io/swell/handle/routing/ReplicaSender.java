@@ -19,6 +19,12 @@ public interface ReplicaSender {
     /** Tells the replica that no caller waits for the attempt's answer. */
     void abandon(Attempt attempt);
 
+    /** Asks the replica what has become of a router's message. */
+    void inquire(Attempt attempt);
+
+    /** Whether it has the address of the replica, which may drain. */
+    boolean reaches(ReplicaId replica);
+
     /** Returns a slot that the replica has reserved: this process has no request for it. */
     void declineSlot(ReplicaId replica);
 }

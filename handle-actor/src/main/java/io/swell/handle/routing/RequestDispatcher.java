@@ -25,6 +25,12 @@ public final class RequestDispatcher {
     /** A call waits for the replica of its key for a tenth of the time that it has waited for any. */
     private static final int KEY_WAIT_DIVISOR = 10;
 
+    /** How long a router's message is at a replica before each question about it. */
+    static final long INQUIRY_NANOS = 5_000_000_000L;
+
+    /** A question would overtake a large message, which is given the time of 100 kB a second. */
+    private static final long NANOS_PER_BYTE = 10_000;
+
     /** What follows from one look at the front of the queue. */
     private enum Step {
         /** An attempt was sent, parked or ended, or the handle has only now joined the line and must look again. */
@@ -39,7 +45,7 @@ public final class RequestDispatcher {
     final HandleSettings settings;
     private final CallQueue queue;
     private final WaitingMemory memory;
-    private final ReplicaSender sender;
+    final ReplicaSender sender;
     private final RandomGenerator random;
     private final WaitingLine.Waiter turn;
     private OptionalLong nextTry = OptionalLong.empty();
@@ -152,6 +158,7 @@ public final class RequestDispatcher {
             switch (due.dueEntry.due()) {
                 case ANY_REPLICA -> endWaitForKey(due);
                 case HEDGE -> hedge(due, now);
+                case INQUIRY -> inquire(due, now);
                 case DEADLINE -> timeOut(due, now);
                 case REMINDER -> remind(due, now);
             }
@@ -172,6 +179,11 @@ public final class RequestDispatcher {
         if (queue.hasOnlyParked() && line().isTurnOf(turn) && replicas.hasRoom(now)) {
             // The free slot is of no use here, so the turn goes to the next handle.
             nextTry = replicas.nextTry(queue.parked(), now);
+            return Step.LEAVE_LINE;
+        }
+        if (first().call().isMessage() && line().isTurnOf(turn) && replicas.hasRoom(now)) {
+            // The same while the order of its messages keeps it from that slot.
+            nextTry = OptionalLong.of(now + ReplicaPause.SHORTEST_NANOS);
             return Step.LEAVE_LINE;
         }
         if (joinLine()) {
@@ -264,7 +276,7 @@ public final class RequestDispatcher {
         return ReplicaPicker.pick(ongoing.replicas(), call, now, random);
     }
 
-    private void send(Attempt attempt, ReplicaLoad replica, long now) {
+    void send(Attempt attempt, ReplicaLoad replica, long now) {
         ongoing.assign(attempt, replica, now);
         long waited = seniority(attempt, now);
         Attempt next = queue.first();
@@ -305,6 +317,13 @@ public final class RequestDispatcher {
         } else {
             free.release();
             line().slotFreed(turn);
+        }
+    }
+
+    private void inquire(Attempt attempt, long now) {
+        ongoing.attempts.schedule(attempt, Due.INQUIRY, now + INQUIRY_NANOS);
+        if (now - attempt.sentNanos() >= NANOS_PER_BYTE * attempt.encodedBytes()) {
+            sender.inquire(attempt);
         }
     }
 

@@ -40,6 +40,7 @@ final class RetryPolicy {
     static boolean allows(Attempt attempt, CallEvent reason, RunningReplicas running, long nowNanos) {
         Call call = attempt.call();
         if (call.remainingNanos(nowNanos) <= 0
+                || call.isMessage()
                 || call.chain().repeated()
                 || running.limits().routing().retryBudget() == 0
                 || call.openBeside(attempt).stream().anyMatch(other -> other.stage() == Stage.WAITING || runs(other))) {
@@ -113,6 +114,7 @@ final class RetryPolicy {
     }
 
     private static boolean isIdempotent(Call call, RunningReplicas running) {
-        return call.isIdempotent() || running.limits().routing().idempotent();
+        return !call.isMessage()
+                && (call.isIdempotent() || running.limits().routing().idempotent());
     }
 }

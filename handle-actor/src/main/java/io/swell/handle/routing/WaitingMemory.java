@@ -30,6 +30,9 @@ public final class WaitingMemory {
     /** What a call needs beside its request: its future, timer, context and attempt. */
     static final long BYTES_PER_CALL = 1_024;
 
+    /** A router's message has no ask and no timer. */
+    private static final long BYTES_PER_MESSAGE = 512;
+
     /** The headers of two strings and their arrays, and their places in the map of the baggage. */
     private static final long BYTES_PER_ENTRY = 96;
 
@@ -74,7 +77,8 @@ public final class WaitingMemory {
     synchronized boolean hold(DeploymentId deployment, Call call, Size size) {
         Account account =
                 new Account(deployment, 1 + Integer.signum(call.chain().priority()));
-        long more = BYTES_PER_CALL + size.bytes();
+        long ownBytes = (call.isMessage() ? BYTES_PER_MESSAGE : BYTES_PER_CALL) + size.bytes();
+        long more = ownBytes;
         for (Part part : size.largeParts()) {
             more += parts.containsKey(part.object()) ? 0 : part.bytes();
         }
@@ -84,14 +88,14 @@ public final class WaitingMemory {
         if (!isFirst && (own + more) / TIMES_THE_FREE_ROOM > limit - used - more) {
             return false;
         }
-        add(account, BYTES_PER_CALL + size.bytes());
+        add(account, ownBytes);
         for (Part part : size.largeParts()) {
             Held held = parts.computeIfAbsent(part.object(), object -> new Held(account, part.bytes()));
             if (held.calls++ == 0) {
                 add(account, held.bytes);
             }
         }
-        call.whenAnswered(() -> release(account, size));
+        call.whenAnswered(() -> release(account, ownBytes, size));
         return true;
     }
 
@@ -99,8 +103,8 @@ public final class WaitingMemory {
         return used;
     }
 
-    private synchronized void release(Account account, Size size) {
-        add(account, -BYTES_PER_CALL - size.bytes());
+    private synchronized void release(Account account, long ownBytes, Size size) {
+        add(account, -ownBytes);
         for (Part part : size.largeParts()) {
             Held held = Objects.requireNonNull(parts.get(part.object()));
             if (--held.calls == 0) {

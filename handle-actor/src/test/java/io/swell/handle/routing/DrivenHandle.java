@@ -83,6 +83,14 @@ class DrivenHandle implements ReplicaSender, CallListener {
     }
 
     @Override
+    public void inquire(Attempt attempt) {}
+
+    @Override
+    public boolean reaches(ReplicaId replica) {
+        return true;
+    }
+
+    @Override
     public void declineSlot(ReplicaId replica) {}
 
     @Override

@@ -126,6 +126,10 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
         }
     }
 
+    boolean hasEnded() {
+        return stopped.isDone();
+    }
+
     /** Sends the stop message, and completes when the actor has ended. Without such a message, the actor ends with its replica. */
     CompletionStage<Void> stop() {
         isStopping = true;

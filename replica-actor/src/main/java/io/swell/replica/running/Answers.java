@@ -212,6 +212,13 @@ public final class Answers {
         channel.sendIfRoom(new RequestUnknown(order.requestId()), order.replyTo());
     }
 
+    /** The same for a router's message, which has either ended or never arrived. */
+    void isNotRunning(ReplicaCommand.Inquire question, boolean isMissing) {
+        long id = question.requestId();
+        channel.sendIfRoom(
+                isMissing ? new RequestRefused(id, replica, false, false) : new RequestUnknown(id), question.replyTo());
+    }
+
     /** If this is lost, the handle counts the slot as taken until the request ends. */
     void setAside(Execute execute) {
         channel.send(new RequestUnknown(execute.requestId(), false, true), execute.replyTo());

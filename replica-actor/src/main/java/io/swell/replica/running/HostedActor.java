@@ -65,6 +65,14 @@ public final class HostedActor<M> implements AskingHandler {
         return ready;
     }
 
+    ActorRef<Object> ref() {
+        return life.actor();
+    }
+
+    boolean hasEnded() {
+        return life.hasEnded();
+    }
+
     /** Delivers a message whose request is over when the actor's {@code receive} returns. The stage fails with what that throws. */
     public CompletionStage<Done> tell(M message, RequestContext request) {
         Delivery<Done> delivery = new Delivery<>(message, request, Done.done());

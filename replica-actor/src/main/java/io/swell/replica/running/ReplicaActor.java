@@ -187,7 +187,11 @@ public final class ReplicaActor {
 
     private Behavior<ReplicaCommand> draining(boolean startPending) {
         return phase(startPending)
-                .onMessage(Execute.class, execute -> refuse(execute, true))
+                .onMessage(
+                        Execute.class,
+                        execute -> execute.routed().isEmpty() || startPending || hasDrained
+                                ? refuse(execute, true)
+                                : toWork(execute))
                 .onMessage(StartEnded.class, ended -> draining(false)) // whether it started or failed
                 .onMessageEquals(Order.DRAIN, this::beginDeadline)
                 .onMessageEquals(TimeIsOver.FOR_DRAINING, this::onDeadline)

@@ -54,6 +54,10 @@ final class RunningRequests {
         return requests.containsKey(keyOf(execute));
     }
 
+    boolean contains(ActorRef<HandleCommand> handle, long requestId) {
+        return requests.containsKey(new Key(handle, requestId));
+    }
+
     /** Whether its caller has given up already. */
     boolean wasGivenUp(Execute execute) {
         return !givenUp.isEmpty() && givenUp.remove(keyOf(execute));

@@ -108,6 +108,9 @@ final class ServedCalls implements Work {
     private final SlotLine line = new SlotLine();
     private final ReplicaMailbox.Link mailbox = new ReplicaMailbox.Link(this::onAbandonArrives);
 
+    private final MessageDoor door;
+
+    private boolean hasBegun;
     private boolean isDraining;
     private boolean isRecoveryPlanned;
     private boolean hasReportedCycle;
@@ -143,10 +146,12 @@ final class ServedCalls implements Work {
         this.graph = CallGraph.of(site.system());
         this.interceptors = Interceptors.get(site.system()).of(RequestInterceptor.class);
         this.streamThreads = handler.streamThreads();
+        this.door = new MessageDoor(timers, answers, handler.asActor() instanceof RouteeHandler);
     }
 
     @Override
     public void begin() {
+        hasBegun = true;
         context.getSelf().tell(mailbox);
         recovery.begin(System.nanoTime());
         site.gauge().whenAllowedMore(() -> context.getSelf().tell(Signal.MORE_ALLOWED));
@@ -163,6 +168,12 @@ final class ServedCalls implements Work {
             if (!requests.abandon(order)) {
                 answers.doesNotHave(order);
             }
+        } else if (message instanceof ReplicaCommand.Inquire question) {
+            if (!requests.contains(question.replyTo(), question.requestId())) {
+                door.answer(question);
+            }
+        } else if (message == MessageDoor.Signal.LINGERING_IS_OVER) {
+            door.close();
         } else if (message instanceof StreamEnded stream) {
             requests.streamEnded(stream.actor()).forEach(this::streamsEnded);
             useFreeSlots();
@@ -206,7 +217,14 @@ final class ServedCalls implements Work {
         if (requests.wasGivenUp(execute)) {
             return; // its handle was told that it does not begin
         }
+        if (door.refuses(execute)) {
+            return;
+        }
         long nowNanos = System.nanoTime();
+        if (execute.routed().filter(ReplicaCommand.Routed::forced).isPresent()) {
+            run(execute, nowNanos);
+            return;
+        }
         CallChain chain = graph.add(execute.chain(), replica.deployment().name(), nowNanos);
         if (requests.hasUnsentAnswers() && answers.areTooMany()) {
             answers.refuse(execute, false, false);
@@ -247,6 +265,7 @@ final class ServedCalls implements Work {
             request.interceptWith(interceptors);
         }
         requests.begin(request);
+        door.taken(execute);
         boolean isChecked = localChecks.begins(execute, nowNanos);
         blockingCalls.begins(isChecked ? System.nanoTime() : request.begunNanos());
         request.waits().enter(nowNanos);
@@ -370,13 +389,14 @@ final class ServedCalls implements Work {
     @Override
     public void drain() {
         isDraining = true;
+        door.drain(hasBegun);
         timers.cancel(Signal.HOLD_IS_OVER);
         useFreeSlots();
     }
 
     @Override
     public boolean isIdle() {
-        return requests.isEmpty();
+        return requests.isEmpty() && !door.lingers();
     }
 
     @Override
@@ -386,6 +406,7 @@ final class ServedCalls implements Work {
 
     @Override
     public void drainTimedOut() {
+        door.close();
         failAll(
                 "did not finish it within graceful-shutdown-timeout, "
                         + site.gauge().gracefulShutdownTimeout().toMillis() + " ms",

@@ -36,6 +36,7 @@ final class ProtocolCoverageTest {
                 .isEqualTo(Set.of(
                         ReplicaCommand.Execute.class,
                         ReplicaCommand.Abandon.class,
+                        ReplicaCommand.Inquire.class,
                         ReplicaCommand.DeclineSlot.class,
                         ReplicaCommand.Local.class));
     }

@@ -14,6 +14,7 @@ import io.swell.shared.trace.OutsideCaller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Everything a {@code ReplicaActor} accepts. */
 public sealed interface ReplicaCommand {
@@ -29,6 +30,7 @@ public sealed interface ReplicaCommand {
      * @param waitedMicros how long the request has waited, at least 1
      * @param nextWaitedMicros how long the next request of the process has waited; 0 if none waits
      * @param callId the id for people, see {@link CallContext#requestId()}
+     * @param routed empty unless it is a router's message
      */
     record Execute(
             long requestId,
@@ -47,7 +49,8 @@ public sealed interface ReplicaCommand {
             @JsonInclude(Include.NON_DEFAULT) int priority,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> baggage,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String callerName,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> callerHeaders)
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> callerHeaders,
+            @JsonInclude(Include.NON_ABSENT) Optional<Routed> routed)
             implements ReplicaCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
@@ -71,6 +74,28 @@ public sealed interface ReplicaCommand {
                     replyTo,
                     waitedMicros,
                     nextWaitedMicros,
+                    context,
+                    chain,
+                    Optional.empty());
+        }
+
+        public Execute(
+                long requestId,
+                Payload request,
+                Duration remaining,
+                ActorRef<HandleCommand> replyTo,
+                long waitedMicros,
+                long nextWaitedMicros,
+                CallContext context,
+                CallChain chain,
+                Optional<Routed> routed) {
+            this(
+                    requestId,
+                    request,
+                    remaining,
+                    replyTo,
+                    waitedMicros,
+                    nextWaitedMicros,
                     context.requestId(),
                     context.traceparent(),
                     context.tracestate(),
@@ -81,7 +106,8 @@ public sealed interface ReplicaCommand {
                     chain.priority(),
                     context.baggage(),
                     context.caller().name(),
-                    context.caller().headers());
+                    context.caller().headers(),
+                    routed);
         }
 
         /** The caller's context. */
@@ -112,9 +138,32 @@ public sealed interface ReplicaCommand {
                     priority,
                     baggage,
                     callerName,
-                    callerHeaders);
+                    callerHeaders,
+                    routed);
         }
     }
+
+    /**
+     * What a router's message has beyond a request.
+     *
+     * @param after the id of the handle's request that the replica must have taken, or else it refuses this one; 0 for none
+     * @param forced whether the replica takes it even if it is full or drains
+     * @param sender for a classic actor
+     */
+    record Routed(
+            @JsonInclude(Include.NON_DEFAULT) long after,
+            @JsonInclude(Include.NON_DEFAULT) boolean forced,
+            @JsonInclude(Include.NON_ABSENT) Optional<ActorRef<Object>> sender) {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public Routed {}
+    }
+
+    /**
+     * Asks about a router's message that has not been answered. If it has not arrived, it never begins and is answered with {@link
+     * HandleCommand.RequestRefused}. If it has ended, the answer is {@link HandleCommand.RequestUnknown}; while it runs, there is none.
+     */
+    record Inquire(long requestId, ActorRef<HandleCommand> replyTo) implements ReplicaCommand, WireMessage {}
 
     /**
      * The caller of this request no longer waits. Answered with {@link HandleCommand.RequestUnknown} if the replica has

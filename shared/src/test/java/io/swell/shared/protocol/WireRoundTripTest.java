@@ -93,7 +93,8 @@ class WireRoundTripTest {
                             "callers",
                             "cycle",
                             "repeated",
-                            "priority")),
+                            "priority",
+                            "routed")),
             Map.entry(ReplicaCommand.Abandon.class, List.of("superseded")),
             Map.entry(NotableRequests.class, List.of("waits", "counts")),
             Map.entry(ControllerCommand.HostReport.class, List.of("node", "handlers")),
@@ -218,7 +219,8 @@ class WireRoundTripTest {
                         prefix
                                 + "ReplicaCommand$Execute[requestId, request, remaining, replyTo, waitedMicros,"
                                 + " nextWaitedMicros, callId, traceparent, tracestate, method, callers, cycle, repeated, priority,"
-                                + " baggage, callerName, callerHeaders]",
+                                + " baggage, callerName, callerHeaders, routed]",
+                        prefix + "ReplicaCommand$Inquire[requestId, replyTo]",
                         prefix + "ReplicaCommand$Abandon[requestId, replyTo, superseded]",
                         prefix + "SeedCommand$AskCluster[asker, members, replyTo, founded, standing]",
                         prefix + "SeedCommand$TellCluster[answerer, members, founded, standing, isStranger]",

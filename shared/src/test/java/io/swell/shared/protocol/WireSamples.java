@@ -301,7 +301,9 @@ final class WireSamples {
                         -1,
                         Map.of("tenant", "acme"),
                         "shop",
-                        Map.of("accept-language", "de")),
+                        Map.of("accept-language", "de"),
+                        Optional.of(new ReplicaCommand.Routed(5, true, Optional.of(handle.unsafeUpcast())))),
+                new ReplicaCommand.Inquire(6, handle),
                 new ReplicaCommand.Abandon(7, handle, true),
                 new SeedCommand.AskCluster(
                         PROCESS,

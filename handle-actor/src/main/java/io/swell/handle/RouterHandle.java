@@ -1,0 +1,116 @@
+package io.swell.handle;
+
+import akka.Done;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.receptionist.Receptionist;
+import akka.actor.typed.receptionist.ServiceKey;
+import io.swell.handle.routing.Call;
+import io.swell.handle.routing.MessageRouting;
+import io.swell.handle.routing.OngoingRequests;
+import io.swell.handle.routing.RequestDispatcher;
+import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.trace.CallContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The part of a {@link HandleActor} that only the handle of a {@link SpawnedRouter} has. It connects {@link MessageRouting} with Akka. */
+final class RouterHandle {
+
+    sealed interface Command extends HandleCommand.Local {}
+
+    /** @param ending runs on the handle's thread */
+    record Route(RoutedMessage message, CallContext context, long timeoutNanos, Consumer<RequestOutcome> ending)
+            implements Command {}
+
+    /** The first message of a router. */
+    record Open(Optional<ServiceKey<?>> key) implements Command {}
+
+    private record Listed(ListedRoutees routees) implements Command {}
+
+    private enum Signal implements Command {
+        PATIENCE_IS_OVER,
+        TRY_AGAIN
+    }
+
+    /** No message announces that a connection has room again. */
+    private static final Duration PAUSE = Duration.ofMillis(10);
+
+    private final ActorContext<HandleCommand> context;
+    private final OngoingRequests ongoing;
+    private final MessageRouting routing;
+    private final List<ActorRef<Done>> awaitingHandOver = new ArrayList<>(0);
+
+    private boolean isHandingOver;
+    private boolean triesAgain;
+
+    RouterHandle(ActorContext<HandleCommand> context, OngoingRequests ongoing, RequestDispatcher dispatcher) {
+        this.context = context;
+        this.ongoing = ongoing;
+        this.routing = new MessageRouting(dispatcher);
+    }
+
+    MessageRouting routing() {
+        return routing;
+    }
+
+    /** @param refusal why the handle takes no messages; empty if it does */
+    void onCommand(Command command, Optional<RequestOutcome.Failure> refusal, long now) {
+        if (command instanceof Route route) {
+            Call message =
+                    routing.newMessage(route.message(), route.context(), route.ending(), now, route.timeoutNanos());
+            refusal.ifPresentOrElse(why -> routing.reject(message, why, now), () -> routing.route(message, now));
+        } else if (command instanceof Open open) {
+            open.key().ifPresent(this::subscribe);
+        } else if (command instanceof Listed listed) {
+            routing.shareWith(listed.routees());
+        } else if (command == Signal.PATIENCE_IS_OVER) {
+            beginHandOver();
+        } else if (command == Signal.TRY_AGAIN) {
+            triesAgain = false;
+        }
+    }
+
+    private <T> void subscribe(ServiceKey<T> key) {
+        ActorRef<Receptionist.Listing> subscriber = context.messageAdapter(
+                Receptionist.Listing.class,
+                listing -> new Listed(new ListedRoutees(context.getSystem(), listing.getServiceInstances(key))));
+        context.getSystem().receptionist().tell(Receptionist.subscribe(key, subscriber));
+    }
+
+    void handOver(HandleActor.HandOver order) {
+        awaitingHandOver.add(order.replyTo());
+        if (order.patience().isZero() || !ongoing.hasWaiting()) {
+            beginHandOver();
+        } else {
+            context.scheduleOnce(order.patience(), context.getSelf(), Signal.PATIENCE_IS_OVER);
+        }
+    }
+
+    private void beginHandOver() {
+        isHandingOver = true;
+        routing.handOver();
+    }
+
+    /** To be called after each message of the handle. */
+    void advance(long now) {
+        routing.advance(now);
+        if (!awaitingHandOver.isEmpty() && !ongoing.hasWaiting()) {
+            beginHandOver();
+        }
+        if (!isHandingOver) {
+            return;
+        }
+        if (!routing.canHandOverMore()) {
+            awaitingHandOver.forEach(replyTo -> replyTo.tell(Done.getInstance()));
+            awaitingHandOver.clear();
+        } else if (!triesAgain) {
+            triesAgain = true;
+            context.scheduleOnce(PAUSE, context.getSelf(), Signal.TRY_AGAIN);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.swell.handle;
+
+import akka.actor.typed.receptionist.ServiceKey;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Options of {@code Swell.router}. Immutable. */
+public final class RouterOptions {
+
+    private static final RouterOptions DEFAULTS = new RouterOptions(null, null);
+
+    final @Nullable Duration timeout;
+    final @Nullable ServiceKey<?> key;
+
+    private RouterOptions(@Nullable Duration timeout, @Nullable ServiceKey<?> key) {
+        this.timeout = timeout;
+        this.key = key;
+    }
+
+    /** Messages wait for any time, and go only to replicas. */
+    public static RouterOptions defaults() {
+        return DEFAULTS;
+    }
+
+    /**
+     * A message that has waited so long for a replica goes to the dead letters. Once an actor has it, it may take any time.
+     *
+     * @throws IllegalArgumentException unless it is positive
+     */
+    public RouterOptions withTimeout(Duration longestWait) {
+        if (longestWait.isNegative() || longestWait.isZero()) {
+            throw new IllegalArgumentException("timeout must be positive, was: " + longestWait);
+        }
+        return new RouterOptions(longestWait, key);
+    }
+
+    /**
+     * For a change-over from a group router, or back to one: the routees that run outside of Swell under this key get messages that find no
+     * free replica, up to the share that a group router gives them.
+     */
+    public RouterOptions withServiceKey(ServiceKey<?> ofRoutees) {
+        return new RouterOptions(timeout, Objects.requireNonNull(ofRoutees, "the key must not be null"));
+    }
+}

@@ -1,0 +1,196 @@
+package io.swell.handle.routing;
+
+import io.swell.shared.id.ReplicaId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the messages of one router in order at each replica, although replicas refuse some. Akka's typed messages have no sender, so all
+ * count as from one.
+ *
+ * <ol>
+ *   <li>A message goes only to a replica that has not had a later one.
+ *   <li>It names the open message before it at that replica, which refuses it unless it has taken that one (go-back-N, as in TCP).
+ *   <li>A replica that has refused a message is its <i>keeper</i>: it gets no later one until that message has been sent again. So one
+ *       replica always remains for it, even if all others have moved on.
+ * </ol>
+ *
+ * <p>Waiting for each acknowledgement would be simpler, but would allow one message per round trip, and a paused node would stop them all.
+ */
+final class MessageOrder {
+
+    /** What a replica gets before it could have refused any. Each that it refuses may have to wait for this replica alone. */
+    private static final int FIRST_BURST = 4;
+
+    private static final int LONGEST_BURST = 1 << 20;
+
+    /** The messages for one replica. */
+    private static final class Track {
+        final ReplicaLoad replica;
+        final NavigableSet<Attempt> open = new TreeSet<>(Comparator.comparingLong(Attempt::id));
+        final NavigableSet<Attempt> kept = new TreeSet<>(Comparator.comparingLong(MessageOrder::numberOf));
+
+        /** The number of the latest message that has ended there. */
+        long ended;
+
+        /** Open attempts with ids in this range follow a refused one, and will be refused too. */
+        long refusedId;
+
+        long doomedId;
+
+        /** How many messages may be under way that the replica has had no time to refuse, and how many are. */
+        int burst = FIRST_BURST;
+
+        int recent;
+        long sentNanos;
+
+        Track(ReplicaLoad replica) {
+            this.replica = replica;
+        }
+
+        boolean awaitsRefusals() {
+            Attempt doomed = open.isEmpty() ? null : open.last();
+            return doomed != null && doomed.id() > refusedId && doomed.id() <= doomedId;
+        }
+
+        /** The latest message that it has or may have taken. */
+        long latest() {
+            long latest = ended;
+            for (Attempt attempt : open.descendingSet()) {
+                if (attempt.id() <= refusedId || attempt.id() > doomedId) {
+                    return Math.max(latest, numberOf(attempt));
+                }
+            }
+            return latest;
+        }
+
+        boolean hasSettled(long nowNanos) {
+            return nowNanos - sentNanos >= ReplicaPause.SHORTEST_NANOS;
+        }
+    }
+
+    private final Map<ReplicaId, Track> tracks = new HashMap<>();
+    private final Map<Call, Track> keepers = new HashMap<>();
+
+    private static long numberOf(Attempt attempt) {
+        return attempt.call().number();
+    }
+
+    /** Whether the replica may get the message now, in the course of ordinary routing. */
+    boolean allows(Call message, ReplicaLoad replica, long nowNanos) {
+        Track track = tracks.get(replica.replica());
+        return track == null
+                || (isNextAt(message, replica) && (track.recent < track.burst || track.hasSettled(nowNanos)));
+    }
+
+    /** Whether the message would arrive in order if it were sent now. */
+    boolean isNextAt(Call message, ReplicaLoad replica) {
+        Track track = tracks.get(replica.replica());
+        return track == null
+                || (!track.awaitsRefusals()
+                        && track.latest() < message.number()
+                        && (track.kept.isEmpty() || numberOf(track.kept.first()) >= message.number()));
+    }
+
+    /** The replica that remains for a message that was refused; null for other messages. */
+    @Nullable
+    ReplicaLoad keeperOf(Call message) {
+        Track keeper = keepers.get(message);
+        return keeper == null ? null : keeper.replica;
+    }
+
+    /** The waiting messages whose keepers take no requests, each keeper's in order. */
+    List<Attempt> stranded() {
+        if (keepers.isEmpty()) {
+            return List.of();
+        }
+        List<Attempt> stranded = new ArrayList<>();
+        for (Track track : tracks.values()) {
+            if (!track.replica.isUsable() || !track.replica.isListed()) {
+                stranded.addAll(track.kept);
+            }
+        }
+        return stranded;
+    }
+
+    /** Makes the replica the keeper of a waiting message, unless it has had a later one. Returns whether it did. */
+    boolean keepAt(Attempt waiting, ReplicaLoad replica) {
+        Track track = trackOf(replica);
+        if (track.latest() > numberOf(waiting)) {
+            return false;
+        }
+        release(waiting);
+        keep(waiting, track);
+        return true;
+    }
+
+    /** The attempt has a slot. Returns the id of the open one before it at its replica; 0 for none. */
+    long sent(Attempt attempt, long nowNanos) {
+        release(attempt);
+        Track track = trackOf(attempt.replica());
+        if (track.hasSettled(nowNanos)) {
+            track.burst = track.recent < track.burst ? track.burst : Math.min(LONGEST_BURST, 2 * track.burst);
+            track.recent = 0;
+        }
+        track.recent++;
+        track.sentNanos = nowNanos;
+        long after = track.open.isEmpty() ? 0 : track.open.last().id();
+        track.open.add(attempt);
+        return after;
+    }
+
+    /** The replica has not taken the attempt, which is about to wait again. */
+    void refused(Attempt attempt) {
+        Track track = trackOf(attempt.replica());
+        track.refusedId = track.awaitsRefusals() ? Math.min(track.refusedId, attempt.id()) : attempt.id();
+        track.doomedId = track.open.last().id();
+        track.open.remove(attempt);
+        track.burst = 1;
+        track.recent = 0;
+        keep(attempt, track);
+    }
+
+    /** The attempt ends, in any stage. */
+    void ended(Attempt attempt) {
+        release(attempt);
+        if (attempt.hasReplica()) {
+            Track track = trackOf(attempt.replica());
+            track.open.remove(attempt);
+            if (!attempt.neverBegan()) {
+                track.ended = Math.max(track.ended, numberOf(attempt));
+            }
+            track.burst = track.recent < track.burst ? track.burst : Math.min(LONGEST_BURST, track.burst + 1);
+            track.recent = Math.max(0, track.recent - 1);
+        }
+    }
+
+    /** Forgets the replicas that {@code isGone} names, as far as they have no messages. */
+    void forget(Predicate<ReplicaId> isGone) {
+        tracks.values()
+                .removeIf(
+                        track -> track.open.isEmpty() && track.kept.isEmpty() && isGone.test(track.replica.replica()));
+    }
+
+    private void keep(Attempt waiting, Track track) {
+        track.kept.add(waiting);
+        keepers.put(waiting.call(), track);
+    }
+
+    private void release(Attempt attempt) {
+        Track keeper = keepers.isEmpty() ? null : keepers.remove(attempt.call());
+        if (keeper != null) {
+            keeper.kept.remove(attempt);
+        }
+    }
+
+    private Track trackOf(ReplicaLoad replica) {
+        return tracks.computeIfAbsent(replica.replica(), id -> new Track(replica));
+    }
+}

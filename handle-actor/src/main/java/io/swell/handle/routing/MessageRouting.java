@@ -1,0 +1,184 @@
+package io.swell.handle.routing;
+
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.RequestOutcome.Failure;
+import io.swell.shared.protocol.RequestOutcome.NotRunning;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the handle of a router does beyond its {@link RequestDispatcher}. A message is a {@link Call} that is never repeated, keeps its
+ * {@linkplain MessageOrder order}, and has no deadline once a replica has it. It has two more ways out of the queue than a free slot:
+ *
+ * <ul>
+ *   <li>It is <i>forced</i> into an actor's mailbox, if its node stops, or if only a draining replica can take it in order.
+ *   <li>It goes to one of the {@link OtherRoutees}. Those get only what would have to wait, and no more than a group router gives them.
+ * </ul>
+ */
+public final class MessageRouting {
+
+    /** The outcome of a message that another routee has got. */
+    private static final RequestOutcome PASSED_ON = new RequestOutcome.Completed("passed on");
+
+    /** Unused shares are saved up for no more than this many messages. */
+    private static final double MOST_CREDIT = 2;
+
+    private final RequestDispatcher dispatcher;
+    private final OngoingRequests ongoing;
+    private final CallQueue queue;
+    private final MessageOrder order = new MessageOrder();
+
+    private OtherRoutees others = OtherRoutees.NONE;
+    private double credit;
+    private long latestAtOthers;
+    private long lastNumber;
+    private long lastArrivalNanos;
+    private boolean isHandingOver;
+
+    public MessageRouting(RequestDispatcher dispatcher) {
+        this.dispatcher = dispatcher;
+        this.ongoing = dispatcher.ongoing;
+        this.queue = ongoing.attempts.queue();
+        ongoing.routesMessages();
+    }
+
+    public void shareWith(OtherRoutees routees) {
+        others = routees;
+    }
+
+    /** The next message. It has no priority, and arrives later than the one before it, since the queue is sorted by both. */
+    public Call newMessage(
+            Object content, CallContext context, Consumer<RequestOutcome> ending, long now, long timeoutNanos) {
+        lastArrivalNanos = lastNumber > 0 && now - lastArrivalNanos <= 0 ? lastArrivalNanos + 1 : now;
+        Call message = new Call(content, context, CallChain.NONE, false, ending, lastArrivalNanos, timeoutNanos);
+        message.orderedBy(order, ++lastNumber);
+        return message;
+    }
+
+    /** Sends, queues or refuses a new message. {@link #advance} must follow. */
+    public void route(Call message, long now) {
+        credit = Math.min(MOST_CREDIT, credit + others.share());
+        dispatcher.call(message, now);
+    }
+
+    /** Gives a new message that Swell cannot take to another routee, or else refuses it. */
+    public void reject(Call message, Failure why, long now) {
+        if (others.share() > 0) {
+            passOn(message);
+        } else {
+            ongoing.reject(message, why, now);
+        }
+    }
+
+    /** The same for the waiting messages. */
+    public void rejectWaiting(Failure why, long now) {
+        for (Attempt first = queue.first(); first != null; first = queue.first()) {
+            if (others.share() == 0 || !passOn(first, now)) {
+                ongoing.fail(first, why, now);
+            }
+        }
+    }
+
+    /** From now on, messages wait for no slot. */
+    public void handOver() {
+        isHandingOver = true;
+    }
+
+    /** Whether messages wait that only a full connection or their order holds back from a hand-over. */
+    public boolean canHandOverMore() {
+        return queue.size() > 0 && ongoing.replicas().replicas().stream().anyMatch(ReplicaLoad::isUsable);
+    }
+
+    /** To be called when the routes have changed. */
+    public void forgetEndedReplicas() {
+        order.forget(replica -> !dispatcher.sender.reaches(replica));
+    }
+
+    /** Takes the messages out of the queue that need not, or cannot, wait for a slot. To be called after each event. */
+    public void advance(long now) {
+        int before = queue.size();
+        boolean hasNewKeepers = false;
+        for (Attempt stranded : order.stranded()) {
+            hasNewKeepers |= rescue(stranded, now);
+        }
+        if (hasNewKeepers || (isHandingOver && before > 0)) {
+            queue.unpark();
+        }
+        Attempt next = queue.next();
+        while (next != null && (shareOut(next, now) || (isHandingOver && forceAnywhere(next, now)))) {
+            next = queue.next();
+        }
+        if (hasNewKeepers || queue.size() != before) {
+            dispatcher.slotFreed(now);
+        }
+    }
+
+    /** For a message whose keeper takes no more requests. Returns whether it has another keeper. */
+    private boolean rescue(Attempt waiting, long now) {
+        RunningReplicas running = ongoing.replicas();
+        if (running.replicas().stream().anyMatch(it -> it.isUsable() && order.keepAt(waiting, it))) {
+            return true;
+        }
+        ReplicaLoad keeper = Objects.requireNonNull(order.keeperOf(waiting.call()));
+        if (!keeper.hasEnded() && dispatcher.sender.reaches(keeper.replica())) {
+            if (keeper.isReachable() && order.isNextAt(waiting.call(), keeper)) {
+                force(waiting, keeper, now);
+            }
+        } else if (others.share() > 0
+                ? !passOn(waiting, now)
+                : running.replicas().stream().anyMatch(ReplicaLoad::isUsable)) {
+            String why = "replica " + keeper.replica() + " has ended, and all others have had later messages";
+            ongoing.fail(waiting, new NotRunning(ongoing.deployment, why), now);
+        }
+        return false;
+    }
+
+    private boolean shareOut(Attempt waiting, long now) {
+        double share = others.share();
+        if (share == 0 || (share < 1 && credit < 1) || !passOn(waiting, now)) {
+            return false;
+        }
+        credit = Math.max(0, credit - 1);
+        return true;
+    }
+
+    private boolean passOn(Attempt waiting, long now) {
+        if (waiting.call().number() < latestAtOthers) {
+            return false;
+        }
+        ongoing.withdraw(waiting, now);
+        passOn(waiting.call());
+        return true;
+    }
+
+    private void passOn(Call message) {
+        latestAtOthers = message.number();
+        others.tell(message.content());
+        message.answer(PASSED_ON);
+    }
+
+    private boolean forceAnywhere(Attempt waiting, long now) {
+        ReplicaLoad replica = leastBusyFor(waiting.call());
+        if (replica != null) {
+            force(waiting, replica, now);
+        }
+        return waiting.stage() != Attempt.Stage.WAITING;
+    }
+
+    private @Nullable ReplicaLoad leastBusyFor(Call message) {
+        return ongoing.replicas().replicas().stream()
+                .filter(it -> it.isUsable() && it.isConnectionFree() && order.isNextAt(message, it))
+                .min(Comparator.comparingInt(ReplicaLoad::reserved))
+                .orElse(null);
+    }
+
+    private void force(Attempt waiting, ReplicaLoad replica, long now) {
+        waiting.force();
+        replica.reserveAgain();
+        dispatcher.send(waiting, replica, now);
+    }
+}

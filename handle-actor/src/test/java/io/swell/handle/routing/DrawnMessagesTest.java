@@ -1,0 +1,340 @@
+package io.swell.handle.routing;
+
+import static io.swell.handle.routing.DrivenHandle.MILLI;
+import static io.swell.handle.routing.DrivenHandle.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.HandleCommand.RequestRefused;
+import io.swell.shared.protocol.HandleCommand.RequestUnknown;
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.trace.CallContext;
+import io.swell.shared.transport.MessageArrivals;
+import io.swell.testsupport.Seeds;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** A router in virtual time, with replicas that other processes fill, that move and that die, behind a network that delays and loses. */
+class DrawnMessagesTest {
+
+    private enum Seen {
+        REFUSED_AS_FULL,
+        REFUSED_FOR_ORDER,
+        FORCED_INTO_DRAIN,
+        HANDED_OVER,
+        FOUND_MISSING,
+        PASSED_ON,
+        GIVEN_UP
+    }
+
+    private final Set<Seen> seen = EnumSet.noneOf(Seen.class);
+
+    @Test
+    void everyMessageRunsOnceAndInOrderThroughRefusalsAndMoves() {
+        Seeds.check(300, random -> {
+            Day day = new Day(random, false).play();
+            assertThat(day.givenUp).isEmpty();
+            assertThat(day.handled()).isEqualTo(day.all());
+        });
+        assertThat(seen)
+                .contains(
+                        Seen.REFUSED_AS_FULL,
+                        Seen.REFUSED_FOR_ORDER,
+                        Seen.FORCED_INTO_DRAIN,
+                        Seen.HANDED_OVER,
+                        Seen.PASSED_ON);
+    }
+
+    @Test
+    void withCrashesAndLossesNoMessageRunsTwiceOrOutOfOrderOrVanishes() {
+        Seeds.check(300, random -> {
+            Day day = new Day(random, true).play();
+            assertThat(day.handled()).doesNotHaveDuplicates();
+            assertThat(Stream.concat(day.handled().stream(), day.givenUp.stream())
+                            .distinct()
+                            .sorted()
+                            .toList())
+                    .isEqualTo(day.all());
+        });
+        assertThat(seen).contains(Seen.FOUND_MISSING, Seen.GIVEN_UP);
+    }
+
+    private record Event(long nanos, long number, Runnable action) {}
+
+    private static final class Actor {
+        final ReplicaLoad load;
+        final MessageArrivals<String> arrivals = new MessageArrivals<>();
+        final List<Integer> received = new ArrayList<>();
+        final Set<Long> running = new HashSet<>();
+        long inboundNanos;
+        long outboundNanos;
+        long lastUsedNanos;
+        boolean drains;
+        boolean hasEnded;
+        boolean isRouted = true;
+
+        Actor(int number) {
+            this.load = Loads.replica(number);
+        }
+    }
+
+    private final class Day extends DrivenHandle implements OtherRoutees {
+        private static final int MESSAGES = 300;
+        private static final long LINGER = 2 * SECOND;
+
+        private final SplittableRandom random;
+        private final boolean hasFaults;
+        private final int slots;
+        private final double fullShare;
+        private final double othersShare;
+        private final long workNanos;
+        private final MessageRouting routing = new MessageRouting(dispatcher);
+        private final PriorityQueue<Event> agenda =
+                new PriorityQueue<>(Comparator.comparingLong(Event::nanos).thenComparingLong(Event::number));
+        private final Map<ReplicaId, Actor> actors = new HashMap<>();
+        private final List<Actor> listed = new ArrayList<>();
+        private final List<Integer> atOthers = new ArrayList<>();
+        private final List<Integer> givenUp = new ArrayList<>();
+        private long now;
+        private long lastEvent;
+
+        Day(SplittableRandom random, boolean hasFaults) {
+            this.random = random;
+            this.hasFaults = hasFaults;
+            this.slots = Seeds.between(random, 1, 20);
+            this.fullShare = random.nextDouble(0.6);
+            this.othersShare = random.nextInt(4) == 0 ? random.nextDouble(0.5) : 0;
+            this.workNanos = Seeds.between(random, 1, 50) * MILLI;
+        }
+
+        Day play() {
+            routing.shareWith(this);
+            IntStream.range(0, Seeds.between(random, 1, 4)).forEach(any -> start());
+            long time = 0;
+            for (int message : all()) {
+                time += random.nextInt(3) == 0 ? random.nextLong(10 * MILLI) : 0;
+                at(time, () -> send(message));
+            }
+            for (int moves = random.nextInt(12); moves > 0; moves--) {
+                at(random.nextLong(2 * time), this::move);
+            }
+            if (random.nextInt(4) == 0) {
+                at(random.nextLong(2 * time), routing::handOver);
+            }
+            while ((!agenda.isEmpty() || ongoing.unanswered() > 0) && now < 3_600 * SECOND) {
+                step();
+            }
+            assertThat(ongoing.unanswered()).as("messages that are stuck").isZero();
+            assertThat(atOthers).isSorted();
+            for (Actor actor : actors.values()) {
+                assertThat(actor.received).isSorted();
+                assertThat(actor.load.reserved()).isZero();
+            }
+            assertThat(memory.used()).isZero();
+            return this;
+        }
+
+        private void step() {
+            long due = Math.max(now + 1, dispatcher.nextDue().orElse(Long.MAX_VALUE));
+            if (agenda.isEmpty() || due < agenda.element().nanos()) {
+                now = due;
+                dispatcher.dispatch(now);
+            } else {
+                Event next = agenda.remove();
+                now = Math.max(now, next.nanos());
+                next.action().run();
+            }
+            routing.advance(now);
+        }
+
+        List<Integer> all() {
+            return IntStream.range(0, MESSAGES).boxed().toList();
+        }
+
+        List<Integer> handled() {
+            return Stream.concat(atOthers.stream(), actors.values().stream().flatMap(actor -> actor.received.stream()))
+                    .sorted()
+                    .toList();
+        }
+
+        private void send(int number) {
+            Call message = routing.newMessage(
+                    number,
+                    CallContext.NONE,
+                    outcome -> {
+                        if (outcome instanceof RequestOutcome.Failure) {
+                            seen.add(Seen.GIVEN_UP);
+                            givenUp.add(number);
+                        }
+                    },
+                    now,
+                    Nanos.LONGEST);
+            routing.route(message, now);
+        }
+
+        private void start() {
+            Actor actor = new Actor(actors.size());
+            actors.put(actor.load.replica(), actor);
+            listed.add(actor);
+            publish();
+        }
+
+        /** The replica learns of its drain before or after the router does. */
+        private void move() {
+            Actor old = listed.get(random.nextInt(listed.size()));
+            if (listed.size() == 1 || random.nextBoolean()) {
+                start();
+            }
+            boolean crashes = hasFaults && random.nextBoolean();
+            at(now + random.nextLong(20 * MILLI), () -> {
+                old.drains = true;
+                old.hasEnded |= crashes;
+                old.lastUsedNanos = now;
+                endWhenQuiet(old);
+            });
+            at(now + random.nextLong(20 * MILLI), () -> {
+                if (listed.size() == 1) {
+                    start();
+                }
+                listed.remove(old);
+                old.load.setListed(false);
+                publish();
+            });
+        }
+
+        private void endWhenQuiet(Actor actor) {
+            if (!actor.hasEnded && (!actor.running.isEmpty() || now - actor.lastUsedNanos < LINGER)) {
+                at(now + SECOND, () -> endWhenQuiet(actor));
+                return;
+            }
+            actor.hasEnded = true;
+            at(now + SECOND, () -> {
+                actor.isRouted = false;
+                publish();
+                ongoing.replicaEnded(actor.load.replica(), now);
+            });
+        }
+
+        private void publish() {
+            route(Loads.table(slots, listed.stream().map(actor -> actor.load).toList()), now);
+            routing.forgetEndedReplicas();
+        }
+
+        @Override
+        public Optional<RequestOutcome.Failure> execute(Attempt attempt, long waitedNanos, long nextWaitedNanos) {
+            Actor actor = actorOf(attempt);
+            long id = attempt.id();
+            long after = attempt.afterId();
+            boolean isForced = attempt.isForced();
+            int message = (Integer) attempt.call().content();
+            Runnable arrival = () -> arrive(actor, id, after, isForced, message);
+            if (random.nextInt(30) == 0) { // a large message, which others overtake
+                at(now + random.nextLong(30 * MILLI), arrival);
+            } else {
+                toReplica(actor, arrival);
+            }
+            return Optional.empty();
+        }
+
+        private void arrive(Actor actor, long id, long after, boolean isForced, int message) {
+            actor.lastUsedNanos = now;
+            if (actor.hasEnded || (actor.drains && !isForced)) {
+                refuse(actor, id, true);
+            } else if (!actor.arrivals.isInOrder("router", id, after)) {
+                seen.add(Seen.REFUSED_FOR_ORDER);
+                refuse(actor, id, false);
+            } else if (!isForced && random.nextDouble() < fullShare) {
+                seen.add(Seen.REFUSED_AS_FULL);
+                refuse(actor, id, false);
+            } else {
+                if (isForced) {
+                    seen.add(actor.drains ? Seen.FORCED_INTO_DRAIN : Seen.HANDED_OVER);
+                }
+                actor.arrivals.taken("router", id);
+                actor.received.add(message);
+                actor.running.add(id);
+                at(now + random.nextLong(workNanos), () -> {
+                    actor.running.remove(id);
+                    if (!actor.hasEnded) {
+                        toRouter(actor, () -> complete(id, "done", false, now));
+                    }
+                });
+            }
+        }
+
+        private void refuse(Actor actor, long id, boolean draining) {
+            toRouter(actor, () -> replies.refused(new RequestRefused(id, actor.load.replica(), draining, false), now));
+        }
+
+        @Override
+        public void inquire(Attempt attempt) {
+            Actor actor = actorOf(attempt);
+            long id = attempt.id();
+            toReplica(actor, () -> {
+                if (actor.hasEnded || actor.running.contains(id)) {
+                    return;
+                }
+                if (actor.arrivals.declareMissing("router", id)) {
+                    seen.add(Seen.FOUND_MISSING);
+                    refuse(actor, id, false);
+                } else {
+                    toRouter(actor, () -> replies.unknown(new RequestUnknown(id), now));
+                }
+            });
+        }
+
+        @Override
+        public boolean reaches(ReplicaId replica) {
+            return actors.values().stream()
+                    .anyMatch(actor -> actor.isRouted && actor.load.replica().equals(replica));
+        }
+
+        @Override
+        public double share() {
+            return othersShare;
+        }
+
+        @Override
+        public void tell(Object content) {
+            seen.add(Seen.PASSED_ON);
+            atOthers.add((Integer) content);
+        }
+
+        private Actor actorOf(Attempt attempt) {
+            return Objects.requireNonNull(actors.get(attempt.replica().replica()));
+        }
+
+        private void toReplica(Actor actor, Runnable arrival) {
+            actor.inboundNanos = Math.max(actor.inboundNanos, now + random.nextLong(3 * MILLI));
+            transmit(actor.inboundNanos, arrival);
+        }
+
+        private void toRouter(Actor actor, Runnable arrival) {
+            actor.outboundNanos = Math.max(actor.outboundNanos, now + random.nextLong(3 * MILLI));
+            transmit(actor.outboundNanos, arrival);
+        }
+
+        private void transmit(long nanos, Runnable arrival) {
+            if (!hasFaults || random.nextInt(100) > 0) {
+                at(nanos, arrival);
+            }
+        }
+
+        private void at(long nanos, Runnable action) {
+            agenda.add(new Event(nanos, ++lastEvent, action));
+        }
+    }
+}

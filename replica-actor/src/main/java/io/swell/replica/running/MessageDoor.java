@@ -1,0 +1,88 @@
+package io.swell.replica.running;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.TimerScheduler;
+import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.ReplicaCommand.Inquire;
+import io.swell.shared.protocol.ReplicaCommand.Routed;
+import io.swell.shared.transport.MessageArrivals;
+import java.time.Duration;
+
+/**
+ * Lets the messages of routers into one replica, in their order. A draining replica lingers: a message that was on its way may be older
+ * than what the other replicas have had, and then comes back by force.
+ */
+final class MessageDoor {
+
+    enum Signal implements ReplicaCommand.Local {
+        LINGERING_IS_OVER
+    }
+
+    /** Since the drain's begin, or its latest refusal. A router repeats a message within {@code refusal-backoff-max}. */
+    private static final Duration LINGERING = Duration.ofSeconds(2);
+
+    private final MessageArrivals<ActorRef<HandleCommand>> arrivals = new MessageArrivals<>();
+    private final TimerScheduler<ReplicaCommand> timers;
+    private final Answers answers;
+    private final boolean expectsMessages;
+
+    private boolean isDraining;
+    private boolean lingers;
+
+    MessageDoor(TimerScheduler<ReplicaCommand> timers, Answers answers, boolean expectsMessages) {
+        this.timers = timers;
+        this.answers = answers;
+        this.expectsMessages = expectsMessages;
+    }
+
+    /** Whether it refuses the request, whatever slots are free. */
+    boolean refuses(Execute execute) {
+        Routed routed = execute.routed().orElse(null);
+        if (routed == null) {
+            return false;
+        }
+        boolean isTooLate = isDraining && !routed.forced();
+        if (!isTooLate && arrivals.isInOrder(execute.replyTo(), execute.requestId(), routed.after())) {
+            return false;
+        }
+        answers.refuse(execute, isTooLate, false);
+        if (isDraining) {
+            linger();
+        }
+        return true;
+    }
+
+    void taken(Execute execute) {
+        if (execute.routed().isPresent()) {
+            arrivals.taken(execute.replyTo(), execute.requestId());
+        }
+    }
+
+    /** For a message that does not run here. */
+    void answer(Inquire question) {
+        answers.isNotRunning(question, arrivals.declareMissing(question.replyTo(), question.requestId()));
+    }
+
+    /** @param hasBegun whether routers may know the replica */
+    void drain(boolean hasBegun) {
+        isDraining = true;
+        if (hasBegun && (expectsMessages || !arrivals.isEmpty())) {
+            linger();
+        }
+    }
+
+    private void linger() {
+        lingers = true;
+        timers.startSingleTimer(Signal.LINGERING_IS_OVER, LINGERING);
+    }
+
+    boolean lingers() {
+        return lingers;
+    }
+
+    void close() {
+        lingers = false;
+    }
+}
