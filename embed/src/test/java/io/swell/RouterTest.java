@@ -108,6 +108,7 @@ class RouterTest {
             .actor("plain", Command.class, this::actor)
             .actor("sleeping", Command.class, this::actor)
             .actor("narrow", Command.class, this::actor)
+            .actor("full", Command.class, this::actor)
             .actor("moving", Command.class, this::actor)
             .actor("shared", Command.class, Routee.of(actor()).withServiceKey(KEY))
             .actor(
@@ -131,6 +132,7 @@ class RouterTest {
                 swell.deployments {
                   plain {}, later {}, classic {}
                   sleeping.autoscaling.min-replicas = 0
+                  full.max-ongoing-requests = 1
                   shared.max-ongoing-requests = 1
                   narrow { max-ongoing-requests = 1, max-queued-requests = 100 }
                   moving { max-ongoing-requests = 3, idempotent = true, autoscaling.max-replicas = 4 }
@@ -263,6 +265,7 @@ class RouterTest {
                         .counter()
                         .count())
                 .containsExactly(3.0, 1.0, 1.0);
+        awaitStatus("narrow", it -> it.more().failed() == 5);
     }
 
     @Test
@@ -277,13 +280,13 @@ class RouterTest {
 
     @Test
     void aNodeThatStopsHandsItsMessagesOverToAFullReplica() {
-        block(router(swell, "narrow"));
+        block(router(swell, "full"));
         List<Bound> sent = IntStream.range(0, 50)
                 .mapToObj(number -> new Bound("h" + number))
                 .toList();
         try (Swell leaving = node(0, "handle").start()) {
-            sent.forEach(router(leaving, "narrow")::tell);
-            awaitStatus("narrow", it -> it.queued() == sent.size());
+            sent.forEach(router(leaving, "full")::tell);
+            awaitStatus("full", it -> it.queued() == sent.size());
         }
         gate.countDown();
 

@@ -63,6 +63,9 @@ final class StatusText {
                 && !deployment.detail().contains(deployment.lateness().sentence())) {
             lines.add("last 20 s: " + deployment.lateness().sentence());
         }
+        if (deployment.failed() != null && deployment.failed() > 0) {
+            lines.add("failed or given up: " + deployment.failed() + " under this controller");
+        }
         if (!deployment.slotReason().isEmpty()
                 && (deployment.server() != null || deployment.slotAdvice().isEmpty())) {
             lines.add(sizing(deployment) + ": " + deployment.slotReason());

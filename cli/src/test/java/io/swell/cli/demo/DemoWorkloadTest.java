@@ -86,8 +86,9 @@ class DemoWorkloadTest {
 
     @Test
     void oneDeploymentIsAPlainActorWithTheSettingsOfTheReadme() throws IOException {
-        String block =
-                Files.readString(Path.of("../README.md")).split("```hocon\n", -1)[1].split("```", -1)[0];
+        String block = Files.readString(Path.of("../README.md"))
+                .split("```hocon\n", -1)[1]
+                .split("```", -1)[0];
         ConfigObject readme = ConfigFactory.parseString(block).getObject("swell.deployments");
 
         assertThat(CONFIG.getString("thumbnails.handler")).isEqualTo(DemoActor.class.getName());

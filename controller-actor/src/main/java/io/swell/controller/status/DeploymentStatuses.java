@@ -126,6 +126,7 @@ final class DeploymentStatuses {
                 fleet.warming(config.id()),
                 ClusterStatus.MoreStatus.NONE
                         .withServer(server)
+                        .withFailed(load.counters().failures() + load.counters().rejections())
                         .withLateness(LatenessText.of(diagnosis, unit))
                         .withRemedies(cures(diagnosis).status())
                         .withOldestJobSeconds(scaler.queue().oldestJobSeconds()));

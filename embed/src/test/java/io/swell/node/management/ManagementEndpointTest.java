@@ -154,7 +154,8 @@ class ManagementEndpointTest {
                         "server",
                         "oldestJobSeconds",
                         "lateness",
-                        "remedies");
+                        "remedies",
+                        "failed");
         JsonNode why = echo.path("explanation");
         assertThat(why.fieldNames()).toIterable().containsExactly("code", "headline", "cause", "summary");
         assertThat(why.path("headline").asText() + ": " + why.path("cause").asText())

@@ -364,14 +364,15 @@ public record ClusterStatus(
                 Optional<ServerStatus> server,
                 OptionalLong oldestJobSeconds,
                 Optional<Lateness> lateness,
-                Optional<Remedies> remedies) {}
+                Optional<Remedies> remedies,
+                long failed) {}
 
         @JsonValue
         private final Fields fields;
 
         /** Jackson calls it if a message has no such fields. */
         private MoreStatus() {
-            this(new Fields(Optional.empty(), OptionalLong.empty(), Optional.empty(), Optional.empty()));
+            this(new Fields(Optional.empty(), OptionalLong.empty(), Optional.empty(), Optional.empty(), 0));
         }
 
         @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -386,7 +387,7 @@ public record ClusterStatus(
 
         /** The same with the nodes of a server. */
         public MoreStatus withServer(Optional<ServerStatus> server) {
-            return new MoreStatus(new Fields(server, oldestJobSeconds(), lateness(), remedies()));
+            return new MoreStatus(new Fields(server, oldestJobSeconds(), lateness(), remedies(), failed()));
         }
 
         /** For how long a worker's oldest waiting job has been due; 0 if none waits, and empty if that is not measured. */
@@ -396,7 +397,7 @@ public record ClusterStatus(
 
         /** The same with the age of the oldest job. */
         public MoreStatus withOldestJobSeconds(OptionalLong seconds) {
-            return new MoreStatus(new Fields(server(), seconds, lateness(), remedies()));
+            return new MoreStatus(new Fields(server(), seconds, lateness(), remedies(), failed()));
         }
 
         /** Empty without {@code slo.wait}, and without recent requests. */
@@ -406,7 +407,7 @@ public record ClusterStatus(
 
         /** The same with the requests that miss the goal. */
         public MoreStatus withLateness(Optional<Lateness> lateness) {
-            return new MoreStatus(new Fields(server(), oldestJobSeconds(), lateness, remedies()));
+            return new MoreStatus(new Fields(server(), oldestJobSeconds(), lateness, remedies(), failed()));
         }
 
         /** Empty if there is nothing to say. */
@@ -416,7 +417,17 @@ public record ClusterStatus(
 
         /** The same with advice. */
         public MoreStatus withRemedies(Optional<Remedies> remedies) {
-            return new MoreStatus(new Fields(server(), oldestJobSeconds(), lateness(), remedies));
+            return new MoreStatus(new Fields(server(), oldestJobSeconds(), lateness(), remedies, failed()));
+        }
+
+        /** The requests that have failed or were refused, as far as this controller has heard. A router's dead letters are among them. */
+        public long failed() {
+            return fields.failed();
+        }
+
+        /** The same with the count of failed requests. */
+        public MoreStatus withFailed(long requests) {
+            return new MoreStatus(new Fields(server(), oldestJobSeconds(), lateness(), remedies(), requests));
         }
 
         @Override

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param oldestJobSeconds for how long the oldest waiting job has been due; null unless it is a worker whose waits are measured
  * @param lateness the late and the unexplained requests of the last 20 s; null without requests or {@code slo.wait}
  * @param remedies the cures for its waits, and the connections that it may open; null if there is nothing to say
+ * @param failed requests that have failed or were refused under this controller, with routers' dead letters; null in answers of versions before 0.9
  */
 public record DeploymentView(
         String name,
@@ -62,7 +63,8 @@ public record DeploymentView(
         @Nullable ServerStatus server,
         @Nullable Long oldestJobSeconds,
         @Nullable Lateness lateness,
-        @Nullable Remedies remedies) {
+        @Nullable Remedies remedies,
+        @Nullable Long failed) {
 
     public DeploymentView {
         Objects.requireNonNull(name); // absent if other software answers at that port
@@ -216,7 +218,8 @@ public record DeploymentView(
                 status.more().server().orElse(null),
                 status.more().oldestJobSeconds().stream().boxed().findAny().orElse(null),
                 status.more().lateness().orElse(null),
-                status.more().remedies().orElse(null));
+                status.more().remedies().orElse(null),
+                status.more().failed());
     }
 
     private static String health(DeploymentStatus status) {
