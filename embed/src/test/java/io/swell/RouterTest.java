@@ -297,6 +297,20 @@ class RouterTest {
     }
 
     @Test
+    void aNodeThatStopsAlsoHandsOverWhatIsStillInARoutersMailbox() {
+        try (Swell leaving = node(0, "handle")
+                .interceptCalls(slowly -> LockSupport.parkNanos(20_000_000))
+                .start()) {
+            ActorRef<Command> router = router(leaving, "plain");
+            router.tell(new Bound("joined"));
+            await().atMost(PATIENCE).until(() -> received.contains(new Bound("joined by Akka")));
+            IntStream.rangeClosed(1, 50).forEach(number -> router.tell(new Bound("m" + number)));
+        }
+
+        await().atMost(PATIENCE).until(() -> received.contains(new Bound("m50 by Akka")));
+    }
+
+    @Test
     void oldRouteesGetWhatFindsNoReplicaUpToTheirShareAndOldRoutersFindTheReplica() {
         TestProbe<Command> old = TestProbe.create(swell.system());
         TestProbe<Receptionist.Listing> listings = TestProbe.create(swell.system());

@@ -54,7 +54,7 @@ public final class Leaving {
      */
     static final Duration IF_REMOVED = Duration.ofSeconds(1);
 
-    /** For a router to send what waits in it. */
+    /** For a router to send what waits in it, when the time for waiting is over. */
     private static final Duration HAND_OVER_LIMIT = Duration.ofSeconds(5);
 
     /** For aborted replicas to run their {@code stop}. */
@@ -121,9 +121,10 @@ public final class Leaving {
      * Puts the messages that wait in routers into the mailboxes of replicas, as a group router would have done at once.
      *
      * @param patience for which they may still wait for slots
+     * @param rest of the node's time, which may be used up
      */
-    CompletionStage<Done> handOverMessages(Duration patience) {
-        Duration limit = patience.plus(shorter(HAND_OVER_LIMIT, leavingLimit.dividedBy(10)));
+    CompletionStage<Done> handOverMessages(Duration patience, Duration rest) {
+        Duration limit = Collections.max(List.of(rest, shorter(HAND_OVER_LIMIT, leavingLimit.dividedBy(10))));
         return AskPattern.ask(parts.pusher(), MetricsPusherActor.GetHandles::new, ASK_LIMIT, system.scheduler())
                 .thenCompose(handles -> CompletableFuture.allOf(handles.refs().stream()
                         .map(handle -> AskPattern.<HandleCommand, Done>ask(
@@ -152,7 +153,7 @@ public final class Leaving {
     /** Ends what still runs once the node is out of the cluster, where no call can finish. */
     synchronized CompletionStage<Done> close() {
         if (left == null) {
-            left = handOverMessages(Duration.ZERO)
+            left = handOverMessages(Duration.ZERO, Duration.ZERO)
                     .thenCompose(done -> makeWay())
                     .handle((done, failure) -> Done.getInstance())
                     .thenCompose(done -> sayGoodbye());
@@ -280,7 +281,8 @@ public final class Leaving {
         Supplier<Duration> rest = begin(limit);
         return closePort(limit, rest)
                 .thenCombine(finishOwnWork(limit), (done, also) -> done)
-                .thenCompose(drained -> limit.compareTo(IF_REMOVED) > 0 ? handOverMessages(patience(rest.get())) : DONE)
+                .thenCompose(drained ->
+                        limit.compareTo(IF_REMOVED) > 0 ? handOverMessages(patience(rest.get()), rest.get()) : DONE)
                 .thenCompose(drained -> AskPattern.ask(
                         parts.pusher(), MetricsPusherActor.GetHandles::new, ASK_LIMIT, system.scheduler()))
                 .thenCompose(handles ->

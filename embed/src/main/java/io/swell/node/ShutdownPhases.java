@@ -110,7 +110,7 @@ final class ShutdownPhases {
     private CompletionStage<Done> keepReplicas(Supplier<Duration> rest) {
         keepsReplicas = true;
         return leaving.finishOpenCallsInPlace()
-                .thenCompose(done -> leaving.handOverMessages(Duration.ZERO))
+                .thenCompose(done -> leaving.handOverMessages(Duration.ZERO, rest.get()))
                 .thenCompose(done -> announce(Stop.CALLS_ENDED))
                 .thenCompose(done -> awaitOthers(rest.get(), others -> !others.awaitCalls()))
                 .thenApply(any -> Done.done());
@@ -120,7 +120,7 @@ final class ShutdownPhases {
         return leaving.handOverReplicas(rest)
                 .thenCompose(done -> announce(Stop.REPLICAS_ENDED))
                 .thenCompose(done -> finishCalls(rest))
-                .thenCompose(done -> leaving.isClosing() ? DONE : leaving.handOverMessages(Duration.ZERO))
+                .thenCompose(done -> leaving.isClosing() ? DONE : leaving.handOverMessages(Duration.ZERO, rest.get()))
                 .thenCompose(done -> announce(Stop.CALLS_ENDED));
     }
 

@@ -214,7 +214,12 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         }
         dispatcher.nextDue().ifPresent(due -> timer.fireBy(due, now));
         reportIfAllAreAnswered();
-        return closed && ongoing.unanswered() == 0 && !ongoing.hasStreams() ? Behaviors.stopped() : this;
+        return closed
+                        && (router == null || !router.owesHandOver())
+                        && ongoing.unanswered() == 0
+                        && !ongoing.hasStreams()
+                ? Behaviors.stopped()
+                : this;
     }
 
     private void onCall(HandleCommand.Call message, long now) {

@@ -1,10 +1,12 @@
 package io.swell.handle;
 
 import akka.Done;
+import akka.actor.Identify;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
+import akka.pattern.Patterns;
 import io.swell.handle.routing.Call;
 import io.swell.handle.routing.MessageRouting;
 import io.swell.handle.routing.OngoingRequests;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The part of a {@link HandleActor} that only the handle of a {@link SpawnedRouter} has. It connects {@link MessageRouting} with Akka. */
 final class RouterHandle {
@@ -28,7 +31,10 @@ final class RouterHandle {
             implements Command {}
 
     /** The first message of a router. */
-    record Open(Optional<ServiceKey<?>> key) implements Command {}
+    record Open(akka.actor.ActorRef router, Optional<ServiceKey<?>> key) implements Command {}
+
+    /** All that was told to the router before this order has arrived. */
+    private record CaughtUp(HandleActor.HandOver order) implements Command {}
 
     private record Listed(ListedRoutees routees) implements Command {}
 
@@ -40,13 +46,17 @@ final class RouterHandle {
     /** No message announces that a connection has room again. */
     private static final Duration PAUSE = Duration.ofMillis(10);
 
+    private static final Duration LONGEST_MAILBOX = Duration.ofMinutes(1);
+
     private final ActorContext<HandleCommand> context;
     private final OngoingRequests ongoing;
     private final MessageRouting routing;
     private final List<ActorRef<Done>> awaitingHandOver = new ArrayList<>(0);
 
+    private akka.actor.@Nullable ActorRef router;
     private boolean isHandingOver;
     private boolean triesAgain;
+    private int catchingUp;
 
     RouterHandle(ActorContext<HandleCommand> context, OngoingRequests ongoing, RequestDispatcher dispatcher) {
         this.context = context;
@@ -65,7 +75,10 @@ final class RouterHandle {
                     routing.newMessage(route.message(), route.context(), route.ending(), now, route.timeoutNanos());
             refusal.ifPresentOrElse(why -> routing.reject(message, why, now), () -> routing.route(message, now));
         } else if (command instanceof Open open) {
+            router = open.router();
             open.key().ifPresent(this::subscribe);
+        } else if (command instanceof CaughtUp caughtUp) {
+            onCaughtUp(caughtUp.order());
         } else if (command instanceof Listed listed) {
             routing.shareWith(listed.routees());
         } else if (command == Signal.PATIENCE_IS_OVER) {
@@ -82,13 +95,30 @@ final class RouterHandle {
         context.getSystem().receptionist().tell(Receptionist.subscribe(key, subscriber));
     }
 
+    /** Messages may still be in the router's mailbox. Akka answers an {@link Identify} behind them, or at once if the router has stopped. */
     void handOver(HandleActor.HandOver order) {
+        catchingUp++;
+        if (router == null) { // a handle that was started again after the end of its owner
+            onCaughtUp(order);
+            return;
+        }
+        context.pipeToSelf(
+                Patterns.ask(router, new Identify(this), LONGEST_MAILBOX), (identity, failure) -> new CaughtUp(order));
+    }
+
+    private void onCaughtUp(HandleActor.HandOver order) {
+        catchingUp--;
         awaitingHandOver.add(order.replyTo());
         if (order.patience().isZero() || !ongoing.hasWaiting()) {
             beginHandOver();
         } else {
             context.scheduleOnce(order.patience(), context.getSelf(), Signal.PATIENCE_IS_OVER);
         }
+    }
+
+    /** Whether an order is still to be answered, so that the handle must not stop. */
+    boolean owesHandOver() {
+        return catchingUp > 0;
     }
 
     private void beginHandOver() {

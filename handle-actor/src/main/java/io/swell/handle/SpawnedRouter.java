@@ -61,7 +61,7 @@ public final class SpawnedRouter {
         this.interceptors = Interceptors.get(system).of(CallInterceptor.class);
         this.timeoutNanos = Nanos.of(Objects.requireNonNullElse(options.timeout, ChronoUnit.FOREVER.getDuration()));
         LateCalls.get(system);
-        link.actor().tell(new RouterHandle.Open(Optional.ofNullable(options.key)));
+        link.actor().tell(new RouterHandle.Open(self, Optional.ofNullable(options.key)));
     }
 
     /** Each actor with this behavior opens one handle. When it stops, that handle still delivers its messages. */
