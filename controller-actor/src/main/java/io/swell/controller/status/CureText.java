@@ -124,8 +124,13 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
                                 .formatted(time(held.seconds()), time(held.calmSeconds()));
                     case DATABASE_WAS_FULL -> "the database seemed full under a higher load in the last day";
                 };
+        // Holders are known only by the holds that have ended.
         return "it is not known whether more %ss would help, since %s%s. Check what they wait for before you raise %s or add nodes"
-                .formatted(noun(pool.part()), why, holders(held), pool.key());
+                .formatted(
+                        noun(pool.part()),
+                        why,
+                        pool.doubt() == Remedy.UnprovenPool.Doubt.OPEN_HOLDS ? "" : holders(held),
+                        pool.key());
     }
 
     private static String database(Remedy.FullDatabase database, boolean isCurrent) {
