@@ -44,7 +44,7 @@ final class RenameRules {
                 new Rule("\\bAkka 2\\.8(\\.\\d+)?", "Pekko 1.7"),
                 new Rule("(?<=Jackson |<version>)2\\.13\\.5", "2.19.2"), // the oldest Jackson that each of them brings
                 // Classes, packages and loggers. Settings have no capital letter, or a hyphen before it.
-                new Rule("\\bakka(?=(\\.[a-z][a-z0-9]*)*\\.[A-Z]|\\.\\.|\\.\")", "org.apache.pekko"),
+                new Rule("\\bakka(?=(\\.[a-z][a-z0-9]*)*\\.@?[A-Z]|\\.\\.|\\.\")", "org.apache.pekko"),
                 new Rule("(^import (static )?|logger (name=\")?)akka\\b", "$1org.apache.pekko"),
                 // Settings, addresses, names in code, and prose.
                 new Rule("\\b([Aa])n Akka", "$1 Pekko"),

@@ -17,6 +17,7 @@ class RenameRulesTest {
             textBlock =
                     """
                     import akka.actor.typed.*;                 | import org.apache.pekko.actor.typed.*;
+                    private akka.actor.@Nullable ActorRef ref; | private org.apache.pekko.actor.@Nullable ActorRef ref;
                     akka.loggers = [akka.event.slf4j.Logger]   | pekko.loggers = [org.apache.pekko.event.slf4j.Logger]
                     akka.jackson.swell-cbor.FAIL_ON_NULL = on  | pekko.jackson.swell-cbor.FAIL_ON_NULL = on
                     -Dakka.cluster.seed-nodes.0=akka://a@b:1   | -Dpekko.cluster.seed-nodes.0=pekko://a@b:1
