@@ -94,6 +94,22 @@ class RouterTest {
         }
     }
 
+    /** Replies to a number's sender when it gets a zero. */
+    static final class ClassicLater extends AbstractActor {
+        private Runnable reply = () -> {};
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .matchEquals(0, zero -> reply.run())
+                    .match(Integer.class, number -> {
+                        var sender = getSender();
+                        reply = () -> sender.tell(number + 1, getSelf());
+                    })
+                    .build();
+        }
+    }
+
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final ServiceKey<Command> KEY = ServiceKey.create(Command.class, "shared");
 
@@ -116,6 +132,11 @@ class RouterTest {
                     Command.class,
                     Routee.of(later()).withReplyTo(Echo.class, Echo::replyTo, (echo, to) -> new Echo(echo.text(), to)))
             .actor("classic", Integer.class, akka.actor.Props.create(Classic.class, Classic::new))
+            .actor(
+                    "classic-later",
+                    Integer.class,
+                    Routee.ofClassic(akka.actor.Props.create(ClassicLater.class, ClassicLater::new))
+                            .withReplyToSender())
             .start();
     private final Swell swell = node(0, "handle").metrics(metrics).start();
 
@@ -130,7 +151,7 @@ class RouterTest {
                 swell.cluster.state-folder = null
                 swell.deployment-defaults { resources.cpu = 0.05, autoscaling.max-replicas = 1 }
                 swell.deployments {
-                  plain {}, later {}, classic {}
+                  plain {}, later {}, classic {}, classic-later {}
                   sleeping.autoscaling.min-replicas = 0
                   full.max-ongoing-requests = 1
                   shared.max-ongoing-requests = 1
@@ -233,6 +254,18 @@ class RouterTest {
         router.tell(0, akka.actor.ActorRef.noSender());
 
         assertThat(Patterns.ask(router, 3, PATIENCE)).succeedsWithin(PATIENCE).isEqualTo(200);
+    }
+
+    @Test
+    void aClassicActorsMessageCountsUntilItsReplyToTheSender() {
+        var router = Adapter.toClassic(spawn(swell, swell.router("classic-later", Integer.class)));
+
+        var reply = Patterns.ask(router, 41, PATIENCE);
+        awaitStatus("classic-later", it -> it.running() == 1 && it.ongoing() == 1 && it.queued() == 0);
+        router.tell(0, akka.actor.ActorRef.noSender());
+
+        assertThat(reply).succeedsWithin(PATIENCE).isEqualTo(42);
+        awaitStatus("classic-later", it -> it.ongoing() == 0);
     }
 
     @Test
