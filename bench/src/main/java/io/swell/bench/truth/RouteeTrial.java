@@ -20,6 +20,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Plays each load against {@code auto} and each fixed number. Every such pair has a new deployment. */
@@ -76,16 +79,19 @@ final class RouteeTrial {
         return new RouteeRow(load.name(), all.get(0), all.subList(1, all.size()));
     }
 
-    /** Actors that wait run side by side. Those that compute take turns, and only the one with the most slots has neighbours. */
+    /** A round has all plays of one actor that waits, and one of an actor that computes. All at once would fill a CPU by their messages. */
     private static List<List<Play>> rounds(List<Play> plays) {
-        List<Play> first = new ArrayList<>(plays);
-        List<Play> computing = new ArrayList<>(plays.stream()
-                .filter(each -> each.load().routee() == Routee.COMPUTES)
-                .toList());
-        Collections.reverse(computing);
-        List<Play> alone = computing.stream().skip(1).toList();
-        first.removeAll(alone);
-        return Stream.concat(Stream.of(first), alone.stream().map(List::of)).toList();
+        Map<Routee, List<Play>> byActor = plays.stream()
+                .collect(Collectors.groupingBy(each -> each.load().routee(), TreeMap::new, Collectors.toList()));
+        List<Play> computing = byActor.getOrDefault(Routee.COMPUTES, List.of());
+        byActor.remove(Routee.COMPUTES);
+        List<List<Play>> waiting = List.copyOf(byActor.values());
+        return IntStream.range(0, Math.max(waiting.size(), computing.size()))
+                .mapToObj(round -> Stream.concat(
+                                waiting.stream().skip(round).limit(1).flatMap(List::stream),
+                                computing.stream().skip(round).limit(1))
+                        .toList())
+                .toList();
     }
 
     private void play(List<Play> round) throws IOException {
