@@ -58,6 +58,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
     private final Routee<M> routee;
     private final Consumer<Throwable> restarts;
     private final CompletableFuture<Void> setUp = new CompletableFuture<>();
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private @Nullable ActorRef<Object> actor;
     private @Nullable ReplicaLog log;
@@ -82,15 +83,13 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
                         .onFailure(Restart.class, SupervisorStrategy.restart().withLoggingEnabled(false)),
                 "handler");
         actor = spawned;
-        return routee.readyKey().isEmpty()
-                ? setUp
-                : setUp.thenCompose(
-                        done -> registration(context, routee.readyKey().get(), spawned));
+        var unused = setUp.thenRun(() -> routee.readyKey()
+                .ifPresentOrElse(key -> awaitRegistration(context, key, spawned), () -> ready.complete(null)));
+        return ready;
     }
 
     /** Subscribes with an actor of its own, since a subscription lasts as long as its subscriber. */
-    private <T> CompletionStage<Void> registration(ReplicaContext context, ServiceKey<T> key, ActorRef<?> awaited) {
-        CompletableFuture<Void> registered = new CompletableFuture<>();
+    private <T> void awaitRegistration(ReplicaContext context, ServiceKey<T> key, ActorRef<?> awaited) {
         String prefix = awaited.path() + "/";
         Behavior<Object> listener = Behaviors.setup(own -> {
             own.getSystem()
@@ -98,18 +97,17 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
                     .tell(Receptionist.subscribe(key, own.getSelf().narrow()));
             own.watchWith(awaited, "ended");
             return Behaviors.receiveMessage(message -> {
-                if (!(message instanceof Receptionist.Listing listing)) {
-                    registered.completeExceptionally(
-                            new IllegalStateException("the actor ended before it registered under " + key.id()));
-                } else if (listing.getServiceInstances(key).stream()
-                        .anyMatch(it -> (it.path() + "/").startsWith(prefix))) {
-                    registered.complete(null);
+                if (message instanceof Receptionist.Listing listing
+                        && listing.getServiceInstances(key).stream()
+                                .anyMatch(it -> (it.path() + "/").startsWith(prefix))) {
+                    ready.complete(null);
                 }
-                return registered.isDone() ? Behaviors.stopped() : Behaviors.same();
+                return ready.isDone() || !(message instanceof Receptionist.Listing)
+                        ? Behaviors.stopped()
+                        : Behaviors.same();
             });
         });
         context.system().systemActorOf(listener, "swell-readiness-" + LISTENERS.incrementAndGet(), Props.empty());
-        return registered;
     }
 
     /** Takes its own messages, and {@link Turn}s. */
@@ -133,7 +131,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
     /** Sends the stop message, and completes when the actor has ended. Without such a message, the actor ends with its replica. */
     CompletionStage<Void> stop() {
         isStopping = true;
-        if (actor == null || routee.stopMessage().isEmpty() || setUp.isCompletedExceptionally() || stopped.isDone()) {
+        if (actor == null || routee.stopMessage().isEmpty() || ready.isCompletedExceptionally() || stopped.isDone()) {
             return CompletableFuture.completedFuture(null);
         }
         actor.tell(routee.stopMessage().get());
@@ -150,7 +148,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
             }
             return noteSetup(first);
         } catch (Throwable e) {
-            setUp.completeExceptionally(e);
+            ready.completeExceptionally(e);
             stopped.complete(null);
             throw e;
         }
@@ -206,7 +204,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
     }
 
     private void hasStopped() {
-        setUp.completeExceptionally(new IllegalStateException("the actor stopped in its setup"));
+        ready.completeExceptionally(new IllegalStateException("the actor stopped before it was ready"));
         stopped.complete(null);
     }
 
@@ -226,7 +224,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
     private RuntimeException failed(Throwable cause, boolean isReported) {
         boolean mayBeOfRequest = isReported || (hasHadRequest && hasEverAnswered);
         if (!mayBeOfRequest || isStopping) {
-            setUp.completeExceptionally(cause);
+            ready.completeExceptionally(cause);
             return unchecked(cause);
         }
         if (!isReported) {

@@ -114,7 +114,7 @@ final class ActorLifeTest {
     void anActorThatStopsInItsSetupHasNotStarted() {
         start(Routee.of(Behaviors.setup(context -> Behaviors.stopped())));
 
-        assertThat(failureOfReplica()).contains("could not start", "stopped in its setup");
+        assertThat(failureOfReplica()).contains("could not start", "stopped before it was ready");
     }
 
     @Test
