@@ -78,7 +78,7 @@ public final class RunningCluster {
         return findings;
     }
 
-    /** What is worth knowing, though nobody must act: past findings, tips for saving, and limits within which the goal is met. */
+    /** The findings that need no action: past findings, tips for saving, and limits within which the goal is met. */
     public static List<String> notes(DeploymentsView status) {
         List<String> notes = new ArrayList<>();
         for (DeploymentView deployment : status.deployments()) {

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
  */
 public record ConnectionBudget(Open open, OptionalInt limit, Rollout rollout) {
 
-    /** Who replaces the nodes. */
+    /** The way in which a deployment's nodes are replaced in an update. */
     public enum Rollout {
         /** Swell counts the nodes that still stop, and launches the next one only if the limit allows it. */
         BY_SWELL(1.25),

@@ -40,7 +40,7 @@ public final class CureFinder {
         this.specs = specs;
     }
 
-    /** Sets where to look who replaces the nodes of a deployment. */
+    /** Sets the function that returns a deployment's kind of rollout. */
     public void setRollouts(Function<DeploymentConfig, Rollout> lookUp) {
         rollouts = lookUp;
     }

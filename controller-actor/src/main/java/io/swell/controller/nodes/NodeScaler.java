@@ -121,7 +121,7 @@ public final class NodeScaler {
         budgets = limited;
     }
 
-    /** Who replaces the nodes that run a deployment. Kubernetes rolls its pods out by itself, even while Swell sets their number. */
+    /** The kind of rollout of a deployment's nodes. Kubernetes rolls its pods out by itself, even while Swell sets their number. */
     public ConnectionBudget.Rollout rolloutOf(DeploymentConfig deployment) {
         return planner.poolFor(deployment.resources())
                         .filter(pool ->

@@ -97,7 +97,7 @@ public final class HandlerFactories {
         return RegisteredHandlers.of(offered);
     }
 
-    /** Sets who is told, on any thread, that {@link #offered} has changed. */
+    /** Sets the listener for changes of {@link #offered}. It may run on any thread. */
     public void onOffer(Runnable listener) {
         onOffer = listener;
     }

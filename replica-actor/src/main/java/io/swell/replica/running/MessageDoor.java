@@ -37,7 +37,7 @@ final class MessageDoor {
         this.expectsMessages = expectsMessages;
     }
 
-    /** Whether it refuses the request, whatever slots are free. */
+    /** Whether the replica must refuse the request even if it has a free slot. */
     boolean refuses(Execute execute) {
         Routed routed = execute.routed().orElse(null);
         if (routed == null) {

@@ -222,7 +222,7 @@ public final class Room implements NodeFilter.Node<Room.Need> {
         this.neighbours = occupancy.neighbours();
     }
 
-    /** How many such replicas fit, with a fraction, whatever their code. */
+    /** The replicas of this shape that fit, as a fraction. It does not check that the node has their handler. */
     public double roomFor(Shape shape) {
         double room = capacityFor(shape);
         return room >= 1
