@@ -304,6 +304,14 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     @Override
     public String followed() {
         AdaptiveSizing its = sizing;
+        return its == null
+                ? ""
+                : sum() + "; " + its.startTime() + "; " + (countsLate ? its.lateShare() : "waits are not measured");
+    }
+
+    /** How it arrives at its number; empty before the first one. */
+    String sum() {
+        AdaptiveSizing its = sizing;
         if (its == null) {
             return "";
         }
@@ -314,7 +322,6 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
                                 + (proven == 1 ? " slot has proved itself" : " slots have proved themselves")
                         : "")
                 + (wanted >= maxReplicas ? ", at max-replicas" : "")
-                + (isIdle && seenArrivals > 0 ? ", as of the last request" : "")
-                + "; " + its.startTime() + "; " + (countsLate ? its.lateShare() : "waits are not measured");
+                + (isIdle && seenArrivals > 0 ? ", as of the last request" : "");
     }
 }

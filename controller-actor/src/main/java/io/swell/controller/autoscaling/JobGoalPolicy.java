@@ -257,7 +257,7 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
 
     @Override
     public String followed() {
-        String sum = deadlines.allowStart() ? sum() : reserve.followed().split("; ", 2)[0];
+        String sum = deadlines.allowStart() ? sum() : reserve.sum();
         boolean countsLate =
                 queue.kind() == QueueFacts.Kind.CALLS || queue.ages().isPresent();
         return sum + "; a new replica begins a job after " + time(deadlines.start()) + "; "
