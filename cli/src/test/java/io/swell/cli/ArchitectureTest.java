@@ -27,6 +27,7 @@ import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.planning.Removals;
 import io.swell.controller.slots.ServerNodes;
 import io.swell.controller.slots.Slowdown;
+import io.swell.controller.verdict.VerdictKeeper;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.testsupport.PurePackages;
 import java.util.HashMap;
@@ -189,6 +190,8 @@ class ArchitectureTest {
                 .containsOnly("Turn");
         assertThat(callersOf(NodeScaler.class, "<init>", "plan")).containsOnly("Turn");
         assertThat(callersOf(NodePlanner.class, "<init>", "plan")).containsOnly("NodeScaler");
+        assertThat(callersOf(VerdictKeeper.class, "<init>", "update")).containsOnly("Turn");
+        doesNotDependOn("io.swell.controller.nodes..", "io.swell.controller.verdict");
     }
 
     @Test
@@ -212,7 +215,8 @@ class ArchitectureTest {
         assertThat(callersOf(ProcessorUse.class, "isLimitedByHeap", "hasBusyHosts"))
                 .containsOnly("Cause", "Symptoms");
         assertThat(callersOf(LoadAccount.class, "misses", "finding"))
-                .doesNotContain("DeploymentStatuses", "StatusBoard", "SlotText", "ServerAdvice", "NodeScaler");
+                .doesNotContain(
+                        "DeploymentStatuses", "StatusBoard", "SlotText", "ServerAdvice", "VerdictKeeper", "NodeScaler");
         assertThat(callersOf(Diagnosis.class, "<init>", "of")).containsOnly("Diagnosis", "Diagnoses");
         assertThat(callersOf(Diagnoses.class, "<init>", "renew")).containsOnly("Turn");
     }

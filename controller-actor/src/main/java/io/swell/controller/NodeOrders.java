@@ -67,7 +67,7 @@ final class NodeOrders {
         pools.forEach(
                 pool -> providers.put(pool.name(), ProviderActors.get(system).of(pool)));
         saved.nodePools().map(PoolMemory::read).ifPresent(scaler.planner()::restore);
-        if (!saved.verdicts().map(scaler.advice().verdicts()::restore).orElse(true)) {
+        if (!saved.verdicts().map(state.turn().verdicts().all()::restore).orElse(true)) {
             log.warn(
                     "Cannot read the saved verdict, which is damaged or of a later version of Swell; counting begins again.");
         }
@@ -119,7 +119,7 @@ final class NodeOrders {
 
     /** Saves start times, node-seconds, verdicts and cures for the next controller. */
     void save() {
-        scaler.advice().verdicts().takeChanged().ifPresent(saved::saveVerdicts);
+        state.turn().verdicts().all().takeChanged().ifPresent(saved::saveVerdicts);
         state.turn().cures().takeChanged().ifPresent(saved::saveCures);
         if (scaler.planner().hasPools()) {
             saved.saveNodePools(PoolMemory.write(scaler.planner().memory()));

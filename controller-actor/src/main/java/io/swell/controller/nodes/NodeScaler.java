@@ -112,8 +112,9 @@ public final class NodeScaler {
         return advice;
     }
 
-    public Diagnoses diagnoses() {
-        return diagnoses;
+    /** The deployments that are servers, as of the latest plan. */
+    public List<DeploymentConfig> servers() {
+        return servers.all();
     }
 
     /** Sets the deployments whose nodes {@code max-connections} limits. */

@@ -1,42 +1,30 @@
 package io.swell.controller.nodes;
 
-import io.swell.controller.cure.Relief;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
-import io.swell.controller.diagnosis.Cause;
 import io.swell.controller.diagnosis.Diagnoses;
 import io.swell.controller.diagnosis.Diagnosis;
 import io.swell.controller.fleet.ReplicaFleet;
-import io.swell.controller.load.DeploymentLoad;
-import io.swell.controller.load.Reporters;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.Times;
 import io.swell.controller.slots.Capacity;
-import io.swell.controller.verdict.PoolTerms;
-import io.swell.controller.verdict.ServerSample;
-import io.swell.controller.verdict.ServerSample.Condition;
-import io.swell.controller.verdict.VerdictContext;
-import io.swell.controller.verdict.Verdicts;
 import io.swell.shared.config.DeploymentConfig;
-import io.swell.shared.load.EarlyRequests;
-import io.swell.shared.protocol.ServerStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Says how many nodes Swell would run for the servers that something else sizes, and gives their {@link Verdicts} a sample each second. */
+/** Says how many nodes Swell would run for the servers that something else sizes. */
 public final class ServerAdvice {
 
     /** Reports come once a second, and some a little early. */
-    private static final long INTERVAL_MICROS = 900_000;
+    public static final long INTERVAL_MICROS = 900_000;
 
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
     private final NodePlanner planner;
     private final Diagnoses diagnoses;
-    private final Verdicts verdicts = new Verdicts();
+
     private List<Capacity> measured = List.of();
     private long dueMicros = Long.MIN_VALUE;
 
@@ -47,10 +35,6 @@ public final class ServerAdvice {
         this.planner = planner;
     }
 
-    public Verdicts verdicts() {
-        return verdicts;
-    }
-
     void update(List<DeploymentConfig> servers, long nowMicros) {
         if (nowMicros < dueMicros) {
             return;
@@ -59,26 +43,16 @@ public final class ServerAdvice {
         measured = servers.stream()
                 .map(server -> autoscaler.of(server.id()).slots())
                 .toList();
-        verdicts.retain(servers.stream().map(DeploymentConfig::id).toList());
+
         fleet.setAdvised(
                 servers.stream().filter(this::advises).map(DeploymentConfig::id).collect(Collectors.toSet()));
         for (DeploymentConfig server : servers) {
             if (advises(server) && nodes(server) > 0) {
-                PoolTerms terms = terms(server);
-                autoscaler.of(server.id()).observeNodeStart(terms.startSeconds(), fleet.pending(server.id()) > 0);
-                verdicts.observe(server.id(), sample(server, nowMicros), terms);
-                verdicts.add(server.id(), takeEarly(server));
-            } else {
-                verdicts.pause(server.id(), autoscaler.wallMillis(nowMicros));
-                if (!advises(server)) {
-                    takeEarly(server); // or they would count if it advises later
-                }
+                autoscaler
+                        .of(server.id())
+                        .observeNodeStart(terms(server).startSeconds(), fleet.pending(server.id()) > 0);
             }
         }
-    }
-
-    private EarlyRequests takeEarly(DeploymentConfig server) {
-        return autoscaler.of(server.id()).slots().takeEarly();
     }
 
     /** By address, how full the nodes of all servers are. */
@@ -88,41 +62,18 @@ public final class ServerAdvice {
         return all;
     }
 
-    /** Empty unless the deployment is a server. */
-    public Optional<ServerStatus> status(DeploymentConfig config, boolean withTimeline) {
-        if (!config.isServer()) {
-            return Optional.empty();
-        }
-        PoolTerms terms = terms(config);
-        return Optional.of(new ServerStatus(
-                nodes(config),
-                advises(config) ? wanted(config) : autoscaler.target(config.id()),
-                advises(config),
-                verdicts.of(
-                        config.id(),
-                        terms,
-                        new VerdictContext(
-                                config.autoscaling().sloWait().isPresent(),
-                                config.autoscaling().slo().violations(),
-                                advises(config),
-                                diagnoses.of(config.id()).advice().stream()
-                                        .map(Diagnosis.Advice::remedy)
-                                        .toList()),
-                        withTimeline)));
-    }
-
     /** Whether something other than Swell sets the number of its nodes. */
     public boolean advises(DeploymentConfig server) {
         return planner.poolFor(server.resources()).filter(Pool::isOwn).isEmpty();
     }
 
     /** An overloaded node is often unreachable for moments. It counts until the cluster removes it. */
-    private int nodes(DeploymentConfig server) {
+    public int nodes(DeploymentConfig server) {
         return fleet.hostsServing(server.id()) + fleet.of(server.id()).unreachableNodes();
     }
 
     /** The number for an HPA. */
-    int wanted(DeploymentConfig server) {
+    public int wanted(DeploymentConfig server) {
         Diagnosis diagnosis = diagnoses.of(server.id());
         int useful = Math.max(nodes(server), diagnosis.usefulReplicas().orElse(Integer.MAX_VALUE));
         return Math.min(
@@ -137,7 +88,7 @@ public final class ServerAdvice {
     }
 
     /** Without a pool, those of a pool with the default settings. The JVM's start time is 0 until a node has reported it. */
-    private PoolTerms terms(DeploymentConfig server) {
+    public PoolTerms terms(DeploymentConfig server) {
         int fewest = server.autoscaling().minReplicas();
         double jvmSeconds = autoscaler.of(server.id()).slots().startSeconds();
         return planner.poolFor(server.resources())
@@ -157,28 +108,5 @@ public final class ServerAdvice {
                         Pool.defaultKeepEmptyMicros(
                                         jvmSeconds > 0 ? Math.round(jvmSeconds * Times.SECOND) : Times.MINUTE)
                                 / 1e6));
-    }
-
-    private ServerSample sample(DeploymentConfig server, long nowMicros) {
-        DeploymentScaler scaler = autoscaler.of(server.id());
-        DeploymentLoad load = autoscaler.load().load(server.id());
-        return new ServerSample(
-                nowMicros,
-                autoscaler.wallMillis(nowMicros),
-                nodes(server),
-                wanted(server),
-                scaler.account().fullness(load.ongoing() - load.queued()).busyReplicas(),
-                new ServerSample.Requests(load.queued(), load.arrivals(), load.ends(), load.lateWaits()),
-                condition(server, scaler),
-                server.autoscaling().sloWait().map(wait -> wait.toNanos() / 1e9).orElse(Double.POSITIVE_INFINITY));
-    }
-
-    private Condition condition(DeploymentConfig server, DeploymentScaler scaler) {
-        Diagnosis diagnosis = diagnoses.of(server.id());
-        if (diagnosis.byNodes() != Relief.LIKELY) {
-            return diagnosis.cause() == Cause.UNEVEN ? Condition.UNEVEN : Condition.STALLED;
-        }
-        Reporters reporters = autoscaler.load().reporters();
-        return scaler.isFrozen() || reporters.fresh() < reporters.known() ? Condition.INCOMPLETE : Condition.SOUND;
     }
 }

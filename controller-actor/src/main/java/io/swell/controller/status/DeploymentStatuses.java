@@ -14,10 +14,11 @@ import io.swell.controller.fleet.FleetView;
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
-import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.nodes.ServerAdvice;
 import io.swell.controller.status.DecisionText.Subject;
 import io.swell.controller.throughput.Window;
+import io.swell.controller.turn.Turn;
+import io.swell.controller.verdict.VerdictKeeper;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -49,6 +50,7 @@ final class DeploymentStatuses {
     private final ReplicaFleet fleet;
     private final DeployedSpecs specs;
     private final ServerAdvice advice;
+    private final VerdictKeeper verdicts;
     private final Diagnoses diagnoses;
     private final long wallOffsetMicros;
 
@@ -58,14 +60,15 @@ final class DeploymentStatuses {
             Autoscaler autoscaler,
             ReplicaFleet fleet,
             DeployedSpecs specs,
-            NodeScaler nodes,
+            Turn turn,
             long wallOffsetMicros) {
         this.term = term;
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.specs = specs;
-        this.advice = nodes.advice();
-        this.diagnoses = nodes.diagnoses();
+        this.advice = turn.nodes().advice();
+        this.verdicts = turn.verdicts();
+        this.diagnoses = turn.diagnoses();
         this.wallOffsetMicros = wallOffsetMicros;
     }
 
@@ -74,7 +77,7 @@ final class DeploymentStatuses {
         DeploymentLoad load = autoscaler.load().load(config.id());
         FleetView view = fleet.of(config.id());
         DeploymentScaler scaler = autoscaler.of(config.id());
-        Optional<ServerStatus> server = advice.status(config, decisions > 0);
+        Optional<ServerStatus> server = verdicts.status(config, decisions > 0);
         String trouble = scaler.policyTrouble();
         String unit = scaler.queue().worker().jobOr("request");
         String nothingWorks = load.failuresInARow() < FAILURES_OF_NOTE

@@ -17,6 +17,7 @@ import io.swell.controller.pace.ReportPace;
 import io.swell.controller.routes.PublishedRoutes;
 import io.swell.controller.status.ClusterMetrics.Cause;
 import io.swell.controller.status.ClusterMetrics.OfDeployment;
+import io.swell.controller.turn.Turn;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;
@@ -53,6 +54,7 @@ public final class StatusBoard {
     private final Term term;
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
+    private final Turn turn;
     private final NodeScaler nodes;
     private final PoolStatuses pools;
     private final DeployedSpecs specs;
@@ -75,17 +77,18 @@ public final class StatusBoard {
             Term term,
             Autoscaler autoscaler,
             ReplicaFleet fleet,
-            NodeScaler nodes,
+            Turn turn,
             AppliedPools pools,
             DeployedSpecs specs,
             long wallOffsetMicros) {
         this.term = term;
         this.autoscaler = autoscaler;
         this.fleet = fleet;
-        this.nodes = nodes;
+        this.turn = turn;
+        this.nodes = turn.nodes();
         this.pools = new PoolStatuses(nodes.planner(), pools, nodes.advice());
         this.specs = specs;
-        this.statuses = new DeploymentStatuses(term, autoscaler, fleet, specs, nodes, wallOffsetMicros);
+        this.statuses = new DeploymentStatuses(term, autoscaler, fleet, specs, turn, wallOffsetMicros);
     }
 
     public void count(MetricsReport report, Receipt.Filed filed) {
@@ -187,10 +190,10 @@ public final class StatusBoard {
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(config.autoscaling().slo().violations()),
                 autoscaler.of(id).queue(),
-                nodes.diagnoses().of(id).bottleneck(),
+                turn.diagnoses().of(id).bottleneck(),
                 autoscaler.of(id).slots().present(),
                 autoscaler.of(id).slots().use().cpu(),
-                nodes.advice()
+                turn.verdicts()
                         .status(config, false)
                         .flatMap(ServerStatus::verdict)
                         .map(ServerStatus.Verdict::totals));

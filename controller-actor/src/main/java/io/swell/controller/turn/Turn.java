@@ -9,14 +9,16 @@ import io.swell.controller.diagnosis.Examination;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.nodes.NodeScaler;
+import io.swell.controller.verdict.VerdictKeeper;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
- * The controller's turn: it decides targets, diagnoses, plans nodes, plans replicas, and tells the autoscaler what runs. No other class calls these
+ * The controller's turn: it decides targets, diagnoses, plans nodes, counts for the verdicts, plans replicas, and tells the autoscaler what runs. No other class calls these
  * steps, so the cluster, the simulator and the tests cannot differ in them. Between turns, their reports go straight to the three parts.
  *
  * <p>A turn handles only the deployments that changed or are due. The exceptions are the hosts' measurements, twice a second, the plan of a
@@ -30,18 +32,31 @@ public final class Turn {
     private final Examination examination;
     private final Diagnoses diagnoses;
     private final NodeScaler nodes;
+    private final VerdictKeeper verdicts;
     private final SlotOrders slots;
     private boolean hasTargets;
 
     /** To be created before a host reports to the fleet. */
     public Turn(
             SwellSettings settings, DeployedSpecs specs, Autoscaler autoscaler, ReplicaFleet fleet, long nowMicros) {
+        this(settings, specs, autoscaler, fleet, UnaryOperator.identity(), nowMicros);
+    }
+
+    /** @param evidence may replace what the detectors find, to try the readers of a diagnosis */
+    public Turn(
+            SwellSettings settings,
+            DeployedSpecs specs,
+            Autoscaler autoscaler,
+            ReplicaFleet fleet,
+            UnaryOperator<Diagnoses.Source> evidence,
+            long nowMicros) {
         this.specs = specs;
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.examination = new Examination(autoscaler, fleet, specs, nowMicros);
-        this.diagnoses = new Diagnoses(examination);
+        this.diagnoses = new Diagnoses(evidence.apply(examination));
         this.nodes = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, diagnoses, nowMicros);
+        this.verdicts = new VerdictKeeper(autoscaler, nodes.advice(), diagnoses);
         this.slots = new SlotOrders(specs, autoscaler, fleet);
         examination.cures().setRollouts(nodes::rolloutOf);
         nodes.setReplacementTimeout(settings.replicaHost().replacementTimeout());
@@ -60,6 +75,7 @@ public final class Turn {
             nodes.limitByConnections(cures().budgets());
             nodes.plan(nowMicros).forEach(out::node);
             nodes.planner().takeEnded().forEach(out::nodeEnded);
+            verdicts.update(nodes.servers(), nowMicros);
         }
         fleet.plan(nowMicros).forEach(out::replica);
         fleet.takeQuestions().forEach(out::ask);
@@ -125,6 +141,14 @@ public final class Turn {
     /** The part that takes in the providers' answers. */
     public NodeScaler nodes() {
         return nodes;
+    }
+
+    public Diagnoses diagnoses() {
+        return diagnoses;
+    }
+
+    public VerdictKeeper verdicts() {
+        return verdicts;
     }
 
     /** The part that takes in the readings of pools. */

@@ -1,5 +1,6 @@
 package io.swell.controller.verdict;
 
+import io.swell.controller.nodes.PoolTerms;
 import io.swell.controller.verdict.Tally.Count;
 
 /** What would add and remove the nodes that Swell advises. Times are means, in seconds. */

@@ -1,5 +1,6 @@
 package io.swell.controller.verdict;
 
+import io.swell.controller.nodes.PoolTerms;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.swell.controller.verdict;
 
+import io.swell.controller.nodes.PoolTerms;
 import io.swell.controller.verdict.ServerSample.Condition;
 import io.swell.controller.verdict.Tally.Count;
 import io.swell.shared.load.EarlyRequests;

@@ -1,6 +1,7 @@
 package io.swell.controller.verdict;
 
 import io.swell.controller.cure.Remedy;
+import io.swell.controller.nodes.PoolTerms;
 import io.swell.controller.throughput.MeasuredText;
 import io.swell.controller.verdict.Tally.Count;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.swell.controller.verdict;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.swell.controller.nodes.PoolTerms;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.EarlyRequests;
 import io.swell.shared.protocol.ServerStatus.Verdict;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.swell.controller.cure.Relief;
 import io.swell.controller.cure.Remedy;
+import io.swell.controller.nodes.PoolTerms;
 import io.swell.controller.verdict.ServerSample.Condition;
 import io.swell.controller.verdict.ServerSample.Requests;
 import io.swell.shared.id.DeploymentId;

@@ -71,8 +71,8 @@ public final class FedHpa {
         return loads.stream()
                 .mapToInt(load -> simulation
                         .controller
-                        .scaler
-                        .advice()
+                        .turn
+                        .verdicts()
                         .status(load.deployment(), false)
                         .orElseThrow()
                         .wanted())

@@ -128,8 +128,8 @@ class VerdictPredictionTest {
             if (share == 1) {
                 DeploymentConfig shop = settings(true).deployments().get(0);
                 verdicts.add(controller
-                        .scaler
-                        .advice()
+                        .turn
+                        .verdicts()
                         .status(shop, false)
                         .orElseThrow()
                         .verdict()

@@ -1,4 +1,4 @@
-package io.swell.controller.verdict;
+package io.swell.controller.nodes;
 
 /**
  * How the pool would behave in which Swell would run a server.
