@@ -4,7 +4,7 @@ import akka.actor.PoisonPill;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.MailboxSelector;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.typed.Cluster;
@@ -55,8 +55,8 @@ public final class ControllerSingleton {
                 .onFailure(SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(5), 0.2));
         return ClusterSingleton.get(system)
                 .init(SingletonActor.of(controller, NAME)
-                        .withProps(DispatcherSelector.fromConfig(
-                                settings.controller().dispatcher()))
+                        .withProps(MailboxSelector.fromConfig(ControllerMailbox.CONFIG_PATH)
+                                .withDispatcherFromConfig(settings.controller().dispatcher()))
                         .withSettings(ClusterSingletonSettings.create(system)
                                 .withRole(ROLE)
                                 .withRemovalMargin(REMOVAL_MARGIN)

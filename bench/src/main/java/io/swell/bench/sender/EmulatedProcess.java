@@ -195,7 +195,6 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
         }
         if (pusher.isInFlight()) {
             traffic.lost.increment();
-            pusher.giveUp();
         }
         handles.advance(0, handles.share(changing), nowNanos);
         push(false, nowNanos);
@@ -236,7 +235,6 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
                 return;
             }
             traffic.lost.increment();
-            pusher.giveUp();
         }
         push(urgent, nowNanos);
     }
@@ -265,7 +263,7 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
             pusher.want();
         }
         application.ifPresent(it -> ack.backlogs().ifPresent(it::obey));
-        if (!pusher.acknowledge(ack.term(), ack.sequence())) {
+        if (!pusher.acknowledge(ack.term(), ack.sequence(), readings.limit(ack.nextInterval()))) {
             return this;
         }
         traffic.acknowledged.increment();
@@ -273,17 +271,14 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
         if (follows && pusher.waitNanos(System.nanoTime()) == 0) {
             traffic.coalesced.increment(); // the next report was due while this one was in flight
         }
-        pusher.grant(readings.limit(ack.nextInterval()));
         return onDue();
     }
 
     private Behavior<PusherCommand> onSnapshotNeeded(SnapshotNeeded needed) {
-        if (!pusher.startOver(needed.term(), needed.sequence())) {
+        if (!pusher.startOver(needed.term(), needed.sequence(), needed.nextInterval())) {
             return this;
         }
         traffic.snapshotsAsked.increment();
-        pusher.grant(needed.nextInterval());
-        pusher.want();
         if (!follows) {
             push(true, System.nanoTime());
         }

@@ -8,81 +8,78 @@ import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.Term;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
- * The state of an emulated process's {@code MetricsPusherActor}: its meters, its {@link ReportSession} and its {@link
- * PushSchedule}. The caller must do what that actor does, in the same order, with a timer of its own.
+ * The {@link ProcessReports} of an emulated process, whose reports a bench may also force, stop and begin again. The caller must do what a
+ * {@code MetricsPusherActor} does, with a timer of its own.
  */
 public final class EmulatedPusher {
 
-    private final MetricsPusherSettings settings;
-    private final ProcessMeters load = new ProcessMeters();
-    private final ReportSession session;
-    private PushSchedule schedule;
+    private final Duration interval;
+    private final ProcessReports reports;
+    private OptionalLong firstNanos = OptionalLong.empty();
     private RoutingState routing = RoutingState.NONE;
+    private boolean isInFlight;
 
     public EmulatedPusher(ProcessId process, MetricsPusherSettings settings, long nowNanos) {
-        this.settings = settings;
-        this.session = new ReportSession(process, settings.maxPartBytes(), settings.urgentGrowthFactor());
-        this.schedule = new PushSchedule(settings, nowNanos);
+        this.interval = settings.interval();
+        this.reports = new ProcessReports(process, settings, nowNanos);
     }
 
+    /** Makes no report urgent. */
     public void register(HandleId handle, LoadMeter meter) {
-        load.register(handle, meter);
+        reports.meters().register(handle, meter);
     }
 
     public boolean isInFlight() {
-        return session.isInFlight();
+        return isInFlight;
     }
 
-    /**
-     * Starts the schedule again, as in a process that has just started.
-     *
-     * @param jitter when the first report is due, as a share of the interval from 0 to 1
-     */
+    /** Makes the next report due after this share of the interval, from 0 to 1. */
     public void begin(long nowNanos, double jitter) {
-        schedule = new PushSchedule(
-                settings, nowNanos + (long) (settings.interval().toNanos() * jitter));
+        firstNanos = OptionalLong.of(nowNanos + (long) (interval.toNanos() * jitter));
     }
 
     /** Time until the next report is due, or the one in flight counts as lost; 0 if it is time now. */
     public long waitNanos(long nowNanos) {
-        return Math.max(0, schedule.dueNanos(session.isInFlight()) - nowNanos);
+        return Math.max(0, firstNanos.orElseGet(reports::dueNanos) - nowNanos);
     }
 
     /** Makes the next report urgent. */
     public void want() {
-        schedule.want();
+        reports.hurry();
     }
 
-    public void grant(Duration interval) {
-        schedule.grant(interval);
-    }
-
-    /** Makes the next report as a {@code MetricsPusherActor} does. */
     public List<MetricsReport> collect(boolean urgent, long nowNanos) {
-        List<MetricsReport> parts = session.collect(load, routing, urgent || schedule.isUrgent(), nowNanos);
-
-        schedule.sent(nowNanos);
-        return parts;
-    }
-
-    public boolean acknowledge(Term term, long sequence) {
-        if (session.isLate(term, sequence)) {
-            schedule.acknowledgedLate();
+        if (urgent) {
+            want();
         }
-        return session.acknowledge(term, sequence);
+        firstNanos = OptionalLong.empty();
+        isInFlight = true;
+        return reports.collect(nowNanos);
     }
 
-    public boolean startOver(Term term, long sequence) {
-        return session.startOver(term, sequence);
+    /** Returns whether that ends the report in flight. */
+    public boolean acknowledge(Term term, long sequence, Duration nextInterval) {
+        return endsFlight(reports.acknowledged(term, sequence, nextInterval));
     }
 
-    public void giveUp() {
-        session.giveUp();
+    /** Returns whether a snapshot is due. */
+    public boolean startOver(Term term, long sequence, Duration nextInterval) {
+        return endsFlight(reports.snapshotNeeded(term, sequence, nextInterval));
     }
 
+    private boolean endsFlight(boolean ends) {
+        isInFlight &= !ends;
+        return ends;
+    }
+
+    /** Like a directory, it ignores an update that is sent again. */
     public void routed(Term term, long version) {
-        routing = new RoutingState(term, version);
+        if (!term.equals(routing.term()) || version > routing.version()) {
+            routing = new RoutingState(term, version);
+            reports.noteRouting(term, version);
+        }
     }
 }

@@ -12,6 +12,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.report.EmulatedPusher;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,7 +70,7 @@ class EmulatedHandlesTest {
     @Test
     void swellsReportLeavesOutUnchangedDeployments() {
         pusher.collect(false, 6 * SECOND);
-        pusher.acknowledge(new Term(1, 1), 1);
+        pusher.acknowledge(new Term(1, 1), 1, Duration.ofSeconds(1));
         handles.advance(0, 12, 7 * SECOND);
 
         List<MetricsReport> reports = pusher.collect(false, 8 * SECOND);

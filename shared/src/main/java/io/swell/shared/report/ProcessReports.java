@@ -91,7 +91,6 @@ public final class ProcessReports {
 
     /** Makes the report that is due, in its parts. It is in flight from now on; an earlier one counts as lost. */
     public List<MetricsReport> collect(long nowNanos) {
-        session.giveUp();
         List<MetricsReport> parts = session.collect(meters, routing, schedule.isUrgent(), nowNanos);
 
         schedule.sent(nowNanos);
@@ -101,16 +100,16 @@ public final class ProcessReports {
     /** The controller acknowledged a report. If a later one is in flight, that one gets more time. */
     public boolean acknowledged(Term term, long sequence, Duration nextInterval) {
         if (!session.acknowledge(term, sequence)) {
-            if (session.isLate(term, sequence)) {
-                schedule.acknowledgedLate();
-            }
             return false;
         }
         schedule.grant(nextInterval);
         if (meters.confirmForgotten()) {
             schedule.want();
         }
-        return true;
+        if (session.isInFlight()) {
+            schedule.acknowledgedLate();
+        }
+        return !session.isInFlight();
     }
 
     /** The controller does not have the report's base: the next report is a snapshot and is sent soon. */

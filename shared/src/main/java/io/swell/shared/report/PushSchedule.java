@@ -8,8 +8,7 @@ import java.time.Duration;
  * sent earlier, but not sooner than {@code urgent-interval} after another urgent one. While a report is in flight, none
  * is sent before its acknowledgement or timeout.
  *
- * <p>The timeout grows while acknowledgements come late. Otherwise a controller that is more than one timeout behind would get reports faster
- * than it reads them, until its heap is full.
+ * <p>The timeout grows while acknowledgements come late. A controller that is behind would only have to decode more reports.
  */
 final class PushSchedule {
 

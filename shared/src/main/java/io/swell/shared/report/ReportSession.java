@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
  * acknowledgement was lost. So a controller that has the base, or any later report, is up to date after this one,
  * even if messages were lost, repeated or late.
  *
- * <p>At most one report is in flight. If it is not acknowledged in time, the next one builds on the same base.
+ * <p>At most one report is in flight. If it is not acknowledged in time, the next one builds on the same base. A late
+ * answer still counts, or a controller that is behind would get nothing but snapshots, which cost it most.
  */
 final class ReportSession {
 
@@ -37,9 +38,11 @@ final class ReportSession {
     private Term term = Term.NONE;
     private long sequence;
     private long acknowledged = MetricsReport.SNAPSHOT;
-    private int acknowledgedNames;
     private long inFlight;
-    private int inFlightNames;
+
+    /** Answers up to this sequence are void: a later report was acknowledged, or the reports have begun anew since. */
+    private long settled;
+
     /** Deployments without handles that did not change in the last report. */
     private int idle;
 
@@ -53,15 +56,20 @@ final class ReportSession {
         return inFlight != 0;
     }
 
-    /** Makes the report that brings the controller up to date, in its parts. It is in flight from now on. */
+    /** Makes the report that brings the controller up to date, in its parts. It replaces the one in flight. */
     List<MetricsReport> collect(ProcessMeters load, RoutingState routing, boolean urgent, long nowNanos) {
         long nowMicros = Math.floorDiv(nowNanos, 1_000L);
         forgetIdle(load, nowNanos);
         sequence++;
         idle = 0;
+        int namesKnown = 0;
         List<ReportedRow> changed = new ArrayList<>();
         for (DeploymentMeters meters : load.deployments()) {
             ReportedRow row = rowOf(meters);
+            if (acknowledged == MetricsReport.SNAPSHOT) {
+                row.nameAnew();
+            }
+            namesKnown += row.isNamedIn(acknowledged) ? 1 : 0;
             boolean mayHaveChanged = meters.takeChanged() || !row.isAtRest(acknowledged);
             if (mayHaveChanged && update(row, meters, nowNanos)) {
                 changed.add(row);
@@ -70,11 +78,10 @@ final class ReportSession {
             }
         }
         inFlight = sequence;
-        inFlightNames = rows.size();
         return parts.split(
                 new ReportParts.Header(process, sequence, acknowledged, nowMicros, routing, urgent),
                 changed,
-                acknowledgedNames);
+                namesKnown);
     }
 
     /** Reads the meters, sets the load at which they make a report urgent, and returns whether the row must be sent. */
@@ -118,38 +125,28 @@ final class ReportSession {
 
     private void beginAnew() {
         acknowledged = MetricsReport.SNAPSHOT;
-        acknowledgedNames = 0;
+        settled = sequence;
     }
 
-    /** Takes an acknowledgement, and returns whether it is for the report in flight and from a valid controller. */
+    /** Takes an acknowledgement, and returns whether its report is the new base. A later report stays in flight. */
     boolean acknowledge(Term from, long answered) {
-        if (!accept(from) || answered != inFlight) {
+        if (!accept(from, answered)) {
             return false;
         }
         acknowledged = answered;
-        acknowledgedNames = inFlightNames;
-        inFlight = 0;
+        settled = answered;
+        inFlight = answered == inFlight ? 0 : inFlight;
         return true;
     }
 
-    /** Whether a valid controller acknowledges a report that was given up, and has not reached the one in flight. */
-    boolean isLate(Term from, long answered) {
-        return !from.isBefore(term) && answered > acknowledged && answered < inFlight;
-    }
-
-    /** As {@link #acknowledge}; the next report will be a snapshot. */
+    /** Takes a request for a snapshot, and returns whether it counts. Of those for a row of reports, only the first does. */
     boolean startOver(Term from, long answered) {
-        if (!accept(from) || answered != inFlight) {
+        if (!accept(from, answered)) {
             return false;
         }
         beginAnew();
         inFlight = 0;
         return true;
-    }
-
-    /** The report in flight counts as lost. */
-    void giveUp() {
-        inFlight = 0;
     }
 
     /** The deployment's ongoing requests in the last report; 0 if it was never reported. */
@@ -165,12 +162,12 @@ final class ReportSession {
         return ++sequence;
     }
 
-    private boolean accept(Term from) {
+    private boolean accept(Term from, long answered) {
         if (from.isBefore(term)) {
             return false;
         }
         term = from;
-        return true;
+        return settled < answered && answered <= sequence;
     }
 
     private ReportedRow rowOf(DeploymentMeters meters) {

@@ -15,6 +15,9 @@ final class ReportedRow {
     private long sentMicros;
     private long sentSequence;
 
+    /** The first report with its name since the last snapshot, or that snapshot; 0 for none. */
+    private long namedSequence;
+
     ReportedRow(DeploymentId id, int number) {
         this.id = id;
         this.number = number;
@@ -57,6 +60,15 @@ final class ReportedRow {
         return isPartOf(base) && lastSentOngoing == 0;
     }
 
+    /** A snapshot empties the controller's dictionary, even if its other parts are lost. So no earlier report vouches for the name. */
+    void nameAnew() {
+        namedSequence = 0;
+    }
+
+    boolean isNamedIn(long base) {
+        return namedSequence != 0 && namedSequence <= base;
+    }
+
     private boolean isPartOf(long base) {
         return sentSequence != 0 && sentSequence <= base;
     }
@@ -67,5 +79,6 @@ final class ReportedRow {
         handles = currentHandles;
         sentMicros = nowMicros;
         sentSequence = sequence;
+        namedSequence = namedSequence == 0 ? sequence : namedSequence;
     }
 }

@@ -95,7 +95,6 @@ class ReportSessionTest {
         first.queued(nanos(1));
         first.failedInQueue(nanos(1));
         collect(2);
-        session.giveUp();
 
         assertThat(collect(3).load().unpacked().column(FAILURES)).containsExactly(1);
     }
@@ -129,7 +128,6 @@ class ReportSessionTest {
         acknowledged(collect(0));
         first.queued(nanos(1));
         collect(2);
-        session.giveUp();
         first.failedInQueue(nanos(2));
 
         MetricsReport next = collect(3);
@@ -145,7 +143,6 @@ class ReportSessionTest {
         acknowledged(collect(0));
         load.register(THIRD, new LoadMeter(0));
         assertThat(collect(1).names()).containsExactly("third");
-        session.giveUp();
 
         MetricsReport again = collect(2);
         assertThat(again.firstName()).isEqualTo(2);
@@ -169,16 +166,51 @@ class ReportSessionTest {
     }
 
     @Test
-    void onlyAnAnswerToTheLatestReportCounts() {
+    void aLateAcknowledgementEndsTheSnapshots() {
         collect(0);
-        session.giveUp();
         collect(1);
 
-        assertThat(session.acknowledge(TERM, 1)).isFalse();
-        assertThat(session.startOver(TERM, 1)).isFalse();
+        assertThat(session.acknowledge(TERM, 1)).isTrue();
+
         assertThat(session.isInFlight()).isTrue();
-        assertThat(session.acknowledge(TERM, 2)).isTrue();
-        assertThat(session.acknowledge(TERM, 2)).as("twice").isFalse();
+        assertThat(collect(2).baseSequence()).isEqualTo(1);
+    }
+
+    @Test
+    void namesAreRepeatedUntilTheLastSnapshotOrALaterReportIsAcknowledged() {
+        collect(0);
+        collect(1);
+
+        session.acknowledge(TERM, 1);
+        assertThat(collect(2).names()).containsExactly("first", "second");
+
+        session.acknowledge(TERM, 2);
+        assertThat(collect(3).names()).isEmpty();
+    }
+
+    @Test
+    void severalLateRequestsCauseOneSnapshot() {
+        acknowledged(collect(0));
+        collect(1);
+        collect(2);
+
+        assertThat(session.startOver(TERM, 2)).isTrue();
+        assertThat(collect(3).isSnapshot()).isTrue();
+
+        assertThat(session.startOver(TERM, 3)).isFalse();
+        assertThat(session.acknowledge(TERM, 3)).isFalse();
+        assertThat(session.isInFlight()).isTrue();
+    }
+
+    @Test
+    void ignoresAnswersThatAreRepeatedOvertakenOrForNoReport() {
+        collect(0);
+        acknowledged(collect(1));
+
+        for (long sequence = 1; sequence <= 3; sequence++) {
+            assertThat(session.acknowledge(TERM, sequence)).isFalse();
+            assertThat(session.startOver(TERM, sequence)).isFalse();
+        }
     }
 
     @Test
