@@ -11,6 +11,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /** A benchmark's cluster of two JVMs: a controller, and a sender that emulates all processes that report to it. */
@@ -19,6 +21,9 @@ public final class Site implements AutoCloseable {
     public final ChildJvm controller;
     public final ChildJvm sender;
     final int controllerPort;
+
+    private final List<ChildJvm> successors = new ArrayList<>();
+    private int seedPort;
 
     /**
      * Starts both JVMs.
@@ -34,6 +39,7 @@ public final class Site implements AutoCloseable {
             int controllerHeapMebibytes,
             int senderHeapMebibytes) {
         this.controllerPort = controllerPort;
+        this.seedPort = controllerPort;
         this.controller =
                 controller(controllerName, controllerPort, controllerPort, overrides, controllerHeapMebibytes);
         this.sender = ChildJvm.start(
@@ -45,9 +51,13 @@ public final class Site implements AutoCloseable {
                 Integer.toString(sinkPort));
     }
 
-    /** Starts another node with the controller's role, which takes over when the first leaves. */
+    /** Starts another node with the controller's role, which takes over when the one before it leaves. */
     public ChildJvm successor(String overrides, int heapMebibytes) {
-        return controller("successor", BenchNode.freePort(), controllerPort, overrides, heapMebibytes);
+        int port = BenchNode.freePort();
+        ChildJvm next = controller("successor", port, seedPort, overrides, heapMebibytes);
+        successors.add(next);
+        seedPort = port;
+        return next;
     }
 
     private static ChildJvm controller(String name, int port, int seedPort, String overrides, int heapMebibytes) {
@@ -157,5 +167,6 @@ public final class Site implements AutoCloseable {
     public void close() {
         sender.close();
         controller.close();
+        successors.forEach(ChildJvm::close);
     }
 }

@@ -52,6 +52,7 @@ public final class ControllerMain {
     private final ActorRef<WireMessage> sink;
     private final ControllersBegin begin;
     private final ScalingLog scalings = ScalingLog.install();
+    private final PeakHeap peakHeap = new PeakHeap();
 
     private ControllerMain(int port, int seedPort, Path overrides) {
         try {
@@ -80,6 +81,7 @@ public final class ControllerMain {
                 .on("members", ignored -> main.members())
                 .on("leave", ignored -> main.leave())
                 .on("scalings", ignored -> main.scalings.take())
+                .on("peakHeap", ignored -> Map.of("heapBytes", main.peakHeap.take()))
                 .on("ages", ignored -> ages())
                 .on("arrivals", ignored -> Map.of("nanosByDeployment", TimedReports.take()))
                 .serve();

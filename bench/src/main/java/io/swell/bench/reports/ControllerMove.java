@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * A planned fail-over of the controller: a second node with the role {@code controller} joins, then the first one
  * leaves. The new controller starts without load data and gets it from the reports of all processes.
  */
-final class ControllerMove implements AutoCloseable {
+final class ControllerMove {
 
     private static final Duration STEP = Duration.ofMillis(20);
 
@@ -25,6 +25,7 @@ final class ControllerMove implements AutoCloseable {
 
     private final Site site;
     private final ChildJvm successor;
+    private long leftNanos;
     private double handoverMillis;
     private double rightMillis;
     private long starts;
@@ -52,12 +53,13 @@ final class ControllerMove implements AutoCloseable {
     /**
      * Moves the controller, and waits until the new one has the totals of the processes. Fails if they are wrong again 5 seconds later.
      */
-    void run() {
+    void run(ChildJvm predecessor) {
 
         long orders = site.sender.ask("traffic").get("orders").asLong();
         JsonNode sent = site.sender.ask("look");
-        long left = System.nanoTime();
-        site.controller.ask("leave");
+        successor.ask("peakHeap");
+        leftNanos = System.nanoTime();
+        predecessor.ask("leave");
         Rig.await("the new controller", STEP, () -> successor.ask("began").has("nanoTime"));
         site.sender.ask("introduceController");
         long began = successor.ask("began").get("nanoTime").asLong();
@@ -77,8 +79,12 @@ final class ControllerMove implements AutoCloseable {
                 isRight(sent), "the new controller's totals became wrong again: " + successor.ask("status"));
         starts = site.sender.ask("traffic").get("orders").asLong() - orders;
         successor.requireCleanLog();
-        handoverMillis = (began - left) / 1e6;
+        handoverMillis = (began - leftNanos) / 1e6;
         rightMillis = (right.get() - began) / 1e6;
+    }
+
+    long leftNanos() {
+        return leftNanos;
     }
 
     ChildJvm successor() {
@@ -104,10 +110,5 @@ final class ControllerMove implements AutoCloseable {
         JsonNode held = successor.ask("status");
         return held.get("ongoing").asLong() == sent.get("ongoing").asLong()
                 && held.get("handles").asLong() == sent.get("handles").asLong();
-    }
-
-    @Override
-    public void close() {
-        successor.close();
     }
 }

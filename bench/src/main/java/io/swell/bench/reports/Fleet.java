@@ -9,6 +9,7 @@ import io.swell.bench.Rig;
 import io.swell.bench.Rig.Measured;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.jvm.ChildJvm;
+import io.swell.bench.jvm.Signals;
 import io.swell.bench.sender.FleetPlan;
 import io.swell.bench.sender.SenderMain;
 import io.swell.cli.text.TextTable;
@@ -21,13 +22,14 @@ import java.util.Map;
 
 /**
  * Measures the controller of a {@link FleetPlan}: while all deployments start, under steady load, with ten times
- * the reports, after the loss of a process, and after a fail-over to another node.
+ * the reports, after the loss of a process, after a pause, and through two hand-overs.
  */
 public final class Fleet implements Bench {
 
     private static final int SLEEPERS = 100;
     private static final long INTERVAL_MICROS = 1_000_000;
 
+    private static final Duration PAUSE = Duration.ofSeconds(30);
     private static final double MEBIBYTE = 1024 * 1024;
 
     private final BenchReport report = new BenchReport("fleet");
@@ -66,12 +68,21 @@ public final class Fleet implements Bench {
                     256,
                     heap * 2_000 / Math.max(2_000, plan.deployments())));
             rig.site.requireEqualTotals();
-            if (!"steady".equals(call.options().get("--only"))) {
+            Recovery recovery = new Recovery(rig.sender, steady, (empty + heap) * MEBIBYTE);
+            if (call.includes("burst")) {
                 burst(rig, plan, call.quick(), empty, heap);
                 backToNormal(rig, call.quick(), steady);
                 rig.site.requireEqualTotals();
+            }
+            if (call.includes("loss")) {
                 loseOne(rig, plan);
-                moveController(rig, plan);
+                replaceLost(rig, plan);
+            }
+            if (call.includes("pause")) {
+                pause(rig, recovery);
+            }
+            if (call.includes("hand-over")) {
+                handOverTwice(rig, plan, call.includes("loss") ? 1 : 0, recovery);
             }
         }
         return finish();
@@ -190,24 +201,44 @@ public final class Fleet implements Bench {
         finding("One process unreachable, then removed: totals correct after %.0f ms.", millis);
     }
 
-    /**
-     * A new process replaces the lost one. Then the controller's node leaves, and the controller fails over to another.
-     */
-    private void moveController(Rig rig, FleetPlan plan) {
+    /** The new process runs no replicas. */
+    private static void replaceLost(Rig rig, FleetPlan plan) {
         rig.site.admit(plan.jvms(), 1);
         rig.site.create(plan.jvms(), 1, 0, 0);
         letTargetsRest(rig);
         rig.site.requireEqualTotals();
-        try (ControllerMove move = new ControllerMove(rig.site, configuration(plan), heapMebibytes(plan))) {
-            move.expect(0, plan.jvms() - 1, true).expect(plan.jvms(), 1, false).run();
-            requireNothingLowered("the controller moved", move.successor());
-            Map<String, Object> figures = report.variant("controller-move");
+    }
+
+    private void pause(Rig rig, Recovery recovery) {
+        rig.controller.ask("peakHeap");
+        long starts = replicaStarts(rig);
+        Signals.whileStopped(rig.controller.pid(), () -> Rig.sleep(PAUSE));
+        recovery.after("pause", System.nanoTime(), rig.controller).forEach(report::must);
+        finding(
+                "Replicas started after the controller had stood still for %d s: %d.",
+                PAUSE.toSeconds(), replicaStarts(rig) - starts);
+        rig.site.requireEqualTotals();
+    }
+
+    /** @param replaced so many of the plan's last processes were lost */
+    private void handOverTwice(Rig rig, FleetPlan plan, int replaced, Recovery recovery) {
+        ChildJvm controller = rig.controller;
+        for (String name : List.of("controller-move", "second-controller-move")) {
+            ControllerMove move = new ControllerMove(rig.site, configuration(plan), heapMebibytes(plan));
+            move.expect(0, plan.jvms() - replaced, true)
+                    .expect(plan.jvms(), replaced, false)
+                    .run(controller);
+            controller.close();
+            controller = move.successor();
+            requireNothingLowered("the controller moved", controller);
+            recovery.after(name, move.leftNanos(), controller).forEach(report::must);
+            report.must(Must.atMost(name + ": replicas started", "", 0, (double) move.starts()));
+            Map<String, Object> figures = report.variant(name);
             figures.put("leaveToDecidingMillis", move.handoverMillis());
             figures.put("decidingToRightTotalsMillis", move.rightMillis());
             finding(
-                    "Controller's node left: a standby JVM's controller started after %.0f ms, and had correct totals",
-                    move.handoverMillis());
-            finding("%.0f ms later. It started %d replicas.", move.rightMillis(), move.starts());
+                    "Controller's node left: a standby JVM's controller started after %.0f ms, and had correct totals %.0f ms later.",
+                    move.handoverMillis(), move.rightMillis());
         }
     }
 

@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import io.swell.bench.Rig;
 import io.swell.bench.jvm.BenchFailure;
+import io.swell.bench.jvm.Signals;
 import io.swell.node.management.ControllerClient;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;
@@ -124,19 +125,9 @@ final class Disturbances {
         awaitStatus("all replicas after the controller's pause", Disturbances::hasAllReplicas);
     }
 
-    private static void pause(long pid, Duration length) throws IOException, InterruptedException {
+    private static void pause(long pid, Duration length) {
         Soak.log("pausing the process " + pid + " for " + length.toSeconds() + " s");
-        signal("STOP", pid);
-        try {
-            Rig.sleep(length);
-        } finally {
-            signal("CONT", pid);
-        }
-    }
-
-    private static void signal(String name, long pid) throws IOException, InterruptedException {
-        Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid).start();
-        BenchFailure.unless(kill.waitFor() == 0, "cannot send SIG" + name + " to the process " + pid);
+        Signals.whileStopped(pid, () -> Rig.sleep(length));
     }
 
     /** The process of the pool that last began a call, or else a job or a replica. */

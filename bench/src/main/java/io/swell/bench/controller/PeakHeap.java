@@ -1,0 +1,39 @@
+package io.swell.bench.controller;
+
+import com.sun.management.GarbageCollectionNotificationInfo;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.management.Notification;
+import javax.management.NotificationEmitter;
+import javax.management.openmbean.CompositeData;
+
+/** The most heap that a collection has left in use. That includes old garbage, but forced collections would disturb the controller. */
+final class PeakHeap {
+
+    private final AtomicLong bytes = new AtomicLong();
+
+    PeakHeap() {
+        for (var collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+            ((NotificationEmitter) collector).addNotificationListener((event, none) -> collected(event), null, null);
+        }
+    }
+
+    private void collected(Notification event) {
+        var after = GarbageCollectionNotificationInfo.from((CompositeData) event.getUserData())
+                .getGcInfo()
+                .getMemoryUsageAfterGc();
+        long used = ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP)
+                .mapToLong(pool ->
+                        Objects.requireNonNull(after.get(pool.getName())).getUsed())
+                .sum();
+        bytes.accumulateAndGet(used, Math::max);
+    }
+
+    /** In bytes, since the last call. */
+    long take() {
+        return bytes.getAndSet(0);
+    }
+}
