@@ -6,13 +6,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Measures the CPU time of a call within a JVM and to another one, beside the ask of an actor and of a sharded entity,
+ * Measures the CPU time of a call within a JVM and to another one, beside a group router, and the asks of an actor and a sharded entity,
  * which answer with as little work. With {@code --beside}, it compares the calls of two versions instead. Both versions then run
  * the same kinds of calls, since the JIT compiler may make slower code in a JVM that runs more kinds.
  *
@@ -27,13 +29,34 @@ final class Calls implements Bench {
     private static final double MOST_TIMES_ASK = 3;
     private static final double MOST_TIMES_ASK_ALONE = 2.5;
     private static final double MOST_TIMES_HANDLE = 1.2;
+    private static final double MOST_TIMES_GROUP_ROUTER = 1.3;
+
+    /** Those that are compared follow each other. */
+    private enum Way {
+        SERVICE("call of a service"),
+        SWELL("call"),
+        BEHAVIOR("call of a behavior"),
+        ASK("ask of an actor"),
+        ENTITY("ask of a sharded entity"),
+        SPAWNED("call of a spawned handle"),
+        GROUP("message of a group router"),
+        ROUTER("message of Swell's router");
+
+        final String title;
+
+        Way(String title) {
+            this.title = title;
+        }
+    }
+
+    private static final List<Way> OF_SWELL = List.of(Way.SWELL, Way.SERVICE, Way.BEHAVIOR, Way.SPAWNED, Way.ROUTER);
 
     /** Calls of one kind, measured in each round. */
     private record Kind(
             String title, CallNodes nodes, String name, String to, int inFlight, Samples micros, Samples perSecond) {
 
-        Kind(String title, CallNodes nodes, String name, String to, int inFlight) {
-            this(title, nodes, name, to, inFlight, new Samples(), new Samples());
+        Kind(Way way, CallNodes nodes, String to, int inFlight) {
+            this(way.title, nodes, way.name().toLowerCase(Locale.ROOT), to, inFlight, new Samples(), new Samples());
         }
 
         boolean isLocal() {
@@ -56,11 +79,14 @@ final class Calls implements Bench {
     }
 
     /** Calls of all kinds to the same node, with as many in flight. */
-    private record Group(Kind swell, Kind service, Kind behavior, Kind ask, Kind entity) {
+    private record Group(Map<Way, Kind> kinds) {
 
-        /** Those that are compared follow each other. */
-        List<Kind> kinds() {
-            return List.of(swell, service, behavior, ask, entity);
+        Kind of(Way way) {
+            return Objects.requireNonNull(kinds.get(way));
+        }
+
+        Samples times(Way way, Way peer) {
+            return of(way).micros().dividedBy(of(peer).micros());
         }
     }
 
@@ -69,7 +95,7 @@ final class Calls implements Bench {
 
     @Override
     public String question() {
-        return "what does a call cost? CPU time within a JVM and between two, beside an actor's ask";
+        return "what does a call cost? CPU time within a JVM and between two, beside an ask and a group router";
     }
 
     @Override
@@ -84,15 +110,14 @@ final class Calls implements Bench {
             List<Group> groups = new ArrayList<>();
             for (String to : RECEIVERS) {
                 for (int inFlight : IN_FLIGHT) {
-                    groups.add(new Group(
-                            new Kind("call", nodes, "swell", to, inFlight),
-                            new Kind("call of a service", nodes, "service", to, inFlight),
-                            new Kind("call of a behavior", nodes, "behavior", to, inFlight),
-                            new Kind("ask of an actor", nodes, "ask", to, inFlight),
-                            new Kind("ask of a sharded entity", nodes, "entity", to, inFlight)));
+                    Map<Way, Kind> kinds = new EnumMap<>(Way.class);
+                    for (Way way : Way.values()) {
+                        kinds.put(way, new Kind(way, nodes, to, inFlight));
+                    }
+                    groups.add(new Group(kinds));
                 }
             }
-            measure(groups.stream().flatMap(group -> group.kinds().stream()), quick);
+            measure(groups.stream().flatMap(group -> group.kinds().values().stream()), quick);
             return report(groups);
         }
     }
@@ -103,10 +128,8 @@ final class Calls implements Bench {
             List<Pair> pairs = new ArrayList<>();
             for (String to : RECEIVERS) {
                 for (int inFlight : IN_FLIGHT) {
-                    for (String name : List.of("swell", "service")) {
-                        String title = name.equals("swell") ? "call" : "call of a service";
-                        pairs.add(new Pair(
-                                new Kind(title, own, name, to, inFlight), new Kind(title, others, name, to, inFlight)));
+                    for (Way way : OF_SWELL) {
+                        pairs.add(new Pair(new Kind(way, own, to, inFlight), new Kind(way, others, to, inFlight)));
                     }
                 }
             }
@@ -132,35 +155,47 @@ final class Calls implements Bench {
 
     private static BenchReport report(List<Group> groups) {
         BenchReport report = new BenchReport("calls");
-        TextTable table = new TextTable("", "to", ">in flight", ">CPU µs", ">calls/s", ">times an ask");
+        TextTable table =
+                new TextTable("", "to", ">in flight", ">CPU µs", ">calls/s", ">times an ask", ">times a group router");
         for (Group group : groups) {
-            boolean isLocal = group.swell().isLocal();
-            String where = group.swell().where();
-            for (Kind kind : group.kinds()) {
-                Samples timesAsk = kind.micros().dividedBy(group.ask().micros());
+            boolean isLocal = group.of(Way.SWELL).isLocal();
+            boolean isAlone = group.of(Way.SWELL).inFlight() == 1;
+            String where = group.of(Way.SWELL).where();
+            for (Way way : Way.values()) {
+                Kind kind = group.of(way);
+                Samples timesAsk = group.times(way, Way.ASK);
+                Samples timesRouter = group.times(way, Way.GROUP);
                 table.row(
                         kind.title(),
                         isLocal ? "same JVM" : "other JVM",
                         kind.inFlight(),
                         kind.micros().text("%.1f"),
                         String.format(Locale.ROOT, "%,.0f", kind.perSecond().median()),
-                        timesAsk.text("%.1f"));
+                        timesAsk.text("%.1f"),
+                        timesRouter.text("%.1f"));
                 Map<String, Object> figures = report.variant(kind.title() + " " + where);
                 figures.put("cpuMicros", kind.micros().median());
                 figures.put("callsPerSecond", kind.perSecond().median());
                 figures.put("timesAsk", timesAsk.median());
+                figures.put("timesGroupRouter", timesRouter.median());
             }
             report.must(Must.atMost(
                     "call of a service " + where,
                     "times a handle's",
                     MOST_TIMES_HANDLE,
-                    group.service().micros().dividedBy(group.swell().micros()).median()));
+                    group.times(Way.SERVICE, Way.SWELL).median()));
             if (isLocal) {
                 report.must(Must.atMost(
                         "call " + where,
                         "times an ask",
-                        group.swell().inFlight() == 1 ? MOST_TIMES_ASK_ALONE : MOST_TIMES_ASK,
-                        group.swell().micros().dividedBy(group.ask().micros()).median()));
+                        isAlone ? MOST_TIMES_ASK_ALONE : MOST_TIMES_ASK,
+                        group.times(Way.SWELL, Way.ASK).median()));
+            } else if (!isAlone) {
+                report.must(Must.atMost(
+                        Way.SPAWNED.title + " " + where,
+                        "times a group router",
+                        MOST_TIMES_GROUP_ROUTER,
+                        group.times(Way.SPAWNED, Way.GROUP).median()));
             }
         }
         return report.table(table);

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 
-/** The echo service of each {@link CallNode}. It uses only what version 0.3 has. */
+/** The echo service of each {@link CallNode}. */
 public final class BenchServices {
 
     static final String CONFIGURATION =

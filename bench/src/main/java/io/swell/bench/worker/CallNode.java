@@ -30,7 +30,7 @@ import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 
 /**
- * Main class of the two nodes of the calls bench, the caller and its peer. Each has two deployments, an actor and a
+ * Main class of the two nodes of the calls bench, the caller and its peer. Each has deployments, an actor and a
  * sharded entity, which answer a number with the same number.
  *
  * <p>Arguments: own port, port of the caller, port of the peer, and whether there are sharded entities. They are left out when two
@@ -40,6 +40,13 @@ public final class CallNode {
 
     /** An echo that is asked, like the requests of a deployment, for a number. */
     record Ask(long number, ActorRef<Long> replyTo) {}
+
+    record Counts(long calls, long failed) {}
+
+    /** Calls until a time, with a fixed number of calls in flight, and returns when all have ended. */
+    interface Caller {
+        Counts call(int inFlight, long endNanos);
+    }
 
     private static final String CONFIGURATION = BenchNode.QUIET
             + """
@@ -64,18 +71,20 @@ public final class CallNode {
         }
     }
 
-    /** What can be called, by kind and node, such as {@code ask peer}. */
-    private final Map<String, LongFunction<CompletionStage<Long>>> callable = new HashMap<>();
+    /** By kind and receiver, such as {@code ask peer}. */
+    private final Map<String, Caller> callers = new HashMap<>();
 
     private CallNode(int port, int callerPort, int peerPort, boolean hasEntities) {
         String node = port == callerPort ? "caller" : "peer";
         String roles = (port == callerPort ? "controller, " : "") + "handle, replica, " + node;
-        ActorSystem<Void> system =
-                NodeMain.start(BenchNode.config(port, callerPort, roles, CONFIGURATION + BenchServices.CONFIGURATION));
+        ActorSystem<Void> system = NodeMain.start(BenchNode.config(
+                port, callerPort, roles, CONFIGURATION + BenchServices.CONFIGURATION + ActorCallers.CONFIGURATION));
         Swell.get(system).registerHandler(node, context -> new Echo());
         Swell.get(system).registerHandler(node + "-behavior", context -> RequestHandler.ofBehavior(echoHandler()));
+        Map<String, LongFunction<CompletionStage<Long>>> callable = new HashMap<>();
         BenchServices.start(Swell.get(system), node, callable);
-        ActorRef<Ask> unused = system.systemActorOf(echo(), ACTOR, DispatcherSelector.defaultDispatcher());
+        ActorRef<Ask> echo = system.systemActorOf(echo(), ACTOR, DispatcherSelector.defaultDispatcher());
+        ActorCallers.start(system, node, echo, callers);
         for (String called : new String[] {"caller", "peer"}) {
             callable.put("swell " + called, deployment(system, called));
             callable.put("behavior " + called, deployment(system, called + "-behavior"));
@@ -89,6 +98,7 @@ public final class CallNode {
                 callable.put("entity " + called, ShardedEcho.on(called, system, TIMEOUT));
             }
         }
+        callable.forEach((name, called) -> callers.put(name, (inFlight, end) -> callFromThread(called, inFlight, end)));
     }
 
     public static void main(String[] arguments) {
@@ -119,13 +129,16 @@ public final class CallNode {
         });
     }
 
-    /** Calls for some time, with a fixed number of calls in flight, and returns when all have ended. */
     private Map<String, ?> call(JsonNode arguments) {
-        LongFunction<CompletionStage<Long>> called =
-                Objects.requireNonNull(callable.get(arguments.get("called").asText()));
-        int inFlight = arguments.get("inFlight").asInt();
+        Caller caller =
+                Objects.requireNonNull(callers.get(arguments.get("called").asText()));
         long end = System.nanoTime()
                 + TimeUnit.MILLISECONDS.toNanos(arguments.get("millis").asLong());
+        Counts counts = caller.call(arguments.get("inFlight").asInt(), end);
+        return Map.of("calls", counts.calls(), "failed", counts.failed());
+    }
+
+    private static Counts callFromThread(LongFunction<CompletionStage<Long>> called, int inFlight, long end) {
         Semaphore free = new Semaphore(inFlight);
         LongAdder failed = new LongAdder();
         long calls = 0;
@@ -137,9 +150,9 @@ public final class CallNode {
                 }
                 free.release();
             };
-            called.apply(calls).whenCompleteAsync(ended, Runnable::run); // older versions have no SameThread
+            called.apply(calls).whenCompleteAsync(ended, Runnable::run);
         }
         free.acquireUninterruptibly(inFlight);
-        return Map.of("calls", calls, "failed", failed.sum());
+        return new Counts(calls, failed.sum());
     }
 }
