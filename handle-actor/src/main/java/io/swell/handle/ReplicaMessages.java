@@ -20,6 +20,7 @@ import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.ValueTooLarge;
+import io.swell.shared.protocol.payload.WireFormat;
 import io.swell.shared.transport.PayloadChannel;
 import java.io.NotSerializableException;
 import java.time.Duration;
@@ -69,7 +70,7 @@ final class ReplicaMessages implements ReplicaSender {
             if (replica.path().address().hasLocalScope()) {
                 payload = format.local(request);
             } else {
-                payload = payload.encode(serialization);
+                payload = payload.encode(serialization, WireFormat.ofReplica(replica));
                 bytes = payload.encodedSize() + call.context().bytes();
                 Optional<String> tooLarge = channel.whyTooLarge("request", bytes);
                 if (tooLarge.isPresent()) {

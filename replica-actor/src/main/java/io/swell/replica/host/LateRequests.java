@@ -47,7 +47,7 @@ public final class LateRequests {
                 + URLEncoder.encode(replica.suffix(), StandardCharsets.UTF_8)
                 + SEPARATOR
                 + number
-                + WireFormat.MARK;
+                + WireFormat.PACKED_MARK;
     }
 
     private static ReplicaId replicaNamed(String name) {

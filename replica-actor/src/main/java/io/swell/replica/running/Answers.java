@@ -23,6 +23,7 @@ import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.UnreadableRequest;
 import io.swell.shared.protocol.payload.ValueTooLarge;
+import io.swell.shared.protocol.payload.WireFormat;
 import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.transport.PayloadChannel;
 import java.io.NotSerializableException;
@@ -100,7 +101,7 @@ public final class Answers {
         if (execute.replyTo().path().address().hasLocalScope()) {
             payload = PayloadFormat.get(serialization.system()).local(response);
         } else {
-            payload = payload.encode(serialization);
+            payload = payload.encode(serialization, WireFormat.ofCaller(execute.request()));
             Optional<String> tooLarge = channel.whyTooLarge("response", payload.encodedSize());
             if (tooLarge.isPresent()) {
                 return fail(execute, HandlerFailed.RESPONSE_TOO_LARGE, tooLarge.get(), notes);

@@ -16,8 +16,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * Encodes {@link PushMetrics}, which each process sends in each interval, directly in the transport's buffers. All
- * other messages are CBOR.
+ * Encodes {@link PushMetrics}, which each process sends in each interval, directly in the transport's buffers.
  *
  * <pre>
  * version       1 byte

@@ -19,11 +19,14 @@ import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.LargeMessage;
 import io.swell.shared.protocol.LargeMessage.Offer;
 import io.swell.shared.protocol.LargeMessage.Piece;
+import io.swell.shared.protocol.PackedCall;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.payload.WireFormat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -185,7 +188,7 @@ public final class PayloadChannel implements Extension {
             sendLarge(new LargeMessage.Request(execute, replica), execute.request(), replica);
         };
         Unsent unsent = bytes <= longestOrdinary
-                ? peer.ordinary().send(bytes, () -> replica.tell(request.get()), () -> {})
+                ? peer.ordinary().send(bytes, () -> tellRemote(request.get(), replica), () -> {})
                 : peer.large().send(bytes, large, () -> {});
         return unsent == null ? null : unsent::withdraw;
     }
@@ -288,7 +291,15 @@ public final class PayloadChannel implements Extension {
             receiver.tell(message);
             return true;
         }
-        return peer.ordinary().send(bytes, () -> receiver.tell(message), whenSent) == null;
+        return peer.ordinary().send(bytes, () -> tellRemote(message, receiver), whenSent) == null;
+    }
+
+    private static <T> void tellRemote(T message, ActorRef<T> receiver) {
+        boolean isPacked =
+                (message instanceof Execute execute && execute.request().format() == WireFormat.PACKED)
+                        || (message instanceof RequestCompleted completed
+                                && completed.response().format() == WireFormat.PACKED);
+        receiver.<Object>unsafeUpcast().tell(isPacked ? new PackedCall((WireMessage) message) : message);
     }
 
     /** Sends a message that its sender repeats; does nothing if the connection has no room. */

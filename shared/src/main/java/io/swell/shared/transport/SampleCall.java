@@ -8,10 +8,13 @@ import akka.serialization.Serializer;
 import akka.serialization.Serializers;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.PackedCall;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.payload.DeclaredType;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.payload.WireFormat;
 import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.protocol.service.ServiceCall;
 import io.swell.shared.protocol.service.ServiceCall.Returned;
@@ -30,8 +33,10 @@ public final class SampleCall {
 
     private final ActorSystem<?> system;
     private final Serialization serialization;
+    private final WireFormat format;
 
-    SampleCall(ActorSystem<?> system) {
+    SampleCall(ActorSystem<?> system, WireFormat format) {
+        this.format = format;
         this.system = system;
         this.serialization = SerializationExtension.get(system);
     }
@@ -39,7 +44,9 @@ public final class SampleCall {
     public static void runInBackground(ActorSystem<?> system) {
         system.dispatchers().lookup(DispatcherSelector.blocking()).execute(() -> {
             try {
-                new SampleCall(system).echo("sample");
+                for (WireFormat format : List.of(WireFormat.PACKED, WireFormat.CBOR)) {
+                    new SampleCall(system, format).echo("sample");
+                }
             } catch (NotSerializableException | RuntimeException e) {
                 system.log().debug("A sample call could not be encoded; the first real call will be slower.", e);
             }
@@ -59,18 +66,20 @@ public final class SampleCall {
     }
 
     private Object request(Object content) throws NotSerializableException {
-        Payload payload = Payload.of(content).encode(serialization);
+        Payload payload = Payload.of(content).encode(serialization, format);
         Execute sent = new Execute(
                 1, payload, Duration.ofSeconds(1), system.ignoreRef(), 0, 0, CallContext.NONE, CallChain.NONE);
         return ((Execute) copy(sent)).request().decode(serialization);
     }
 
     private Object response(Object content) throws NotSerializableException {
-        RequestCompleted sent = new RequestCompleted(1, Payload.of(content).encode(serialization), false, false);
+        RequestCompleted sent =
+                new RequestCompleted(1, Payload.of(content).encode(serialization, format), false, false);
         return ((RequestCompleted) copy(sent)).response().decode(serialization);
     }
 
-    private Object copy(Object message) {
+    private Object copy(WireMessage sent) {
+        Object message = format == WireFormat.PACKED ? new PackedCall(sent) : sent;
         Serializer serializer = serialization.findSerializerFor(message);
         byte[] bytes = serialization.serialize(message).get();
         return serialization

@@ -13,6 +13,7 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.protocol.payload.WireFormat;
 import java.io.NotSerializableException;
 import java.util.HashSet;
 import java.util.Set;
@@ -122,7 +123,7 @@ class FullQueueTest {
         }
 
         Payload payload(int bytes) throws NotSerializableException {
-            return Payload.of("x".repeat(bytes)).encode(SerializationExtension.get(here.system()));
+            return Payload.of("x".repeat(bytes)).encode(SerializationExtension.get(here.system()), WireFormat.PACKED);
         }
 
         /** The ids of this many answers, as they arrived. */

@@ -3,6 +3,7 @@ package io.swell.shared.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import io.swell.shared.protocol.payload.WireFormat;
 import java.io.NotSerializableException;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,9 @@ class SampleCallTest {
     void passesThroughAllCodecs() throws NotSerializableException {
         ActorTestKit kit = ActorTestKit.create();
         try {
-            assertThat(new SampleCall(kit.system()).echo("tea")).isEqualTo("tea");
+            for (WireFormat format : WireFormat.values()) {
+                assertThat(new SampleCall(kit.system(), format).echo("tea")).isEqualTo("tea");
+            }
         } finally {
             kit.shutdownTestKit();
         }

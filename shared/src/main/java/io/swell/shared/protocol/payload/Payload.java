@@ -35,25 +35,27 @@ public final class Payload {
         public Encoded {}
 
         public Encoded(int serializerId, String manifest, byte[] bytes) {
-            this(serializerId, manifest, bytes, WireFormat.READS, List.of());
+            this(serializerId, manifest, bytes, WireFormat.READS_PACKED, List.of());
         }
     }
 
     private final @Nullable Object value;
     private final @Nullable Encoded encoded;
+    private final WireFormat format;
 
-    private Payload(@Nullable Object value, @Nullable Encoded encoded) {
+    private Payload(@Nullable Object value, @Nullable Encoded encoded, WireFormat format) {
         this.value = value;
         this.encoded = encoded;
+        this.format = format;
     }
 
     public static Payload of(Object value) {
-        return new Payload(value, null);
+        return new Payload(value, null, WireFormat.CBOR);
     }
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     static Payload fromWire(Encoded encoded) {
-        return new Payload(null, encoded);
+        return new Payload(null, encoded, WireFormat.CBOR);
     }
 
     @JsonValue
@@ -65,14 +67,24 @@ public final class Payload {
     }
 
     /**
-     * The payload encoded for another JVM.
+     * The payload encoded for another JVM, of any version.
      *
      * @throws NotSerializableException if the value cannot be written
      */
     public Payload encode(Serialization serialization) throws NotSerializableException {
+        return encode(serialization, WireFormat.CBOR);
+    }
+
+    /** The same for a JVM that reads this format. */
+    public Payload encode(Serialization serialization, WireFormat readable) throws NotSerializableException {
         return value == null
                 ? this
-                : fromWire(PayloadFormat.get(serialization.system()).encode(value));
+                : new Payload(null, PayloadFormat.get(serialization.system()).encode(value, readable), readable);
+    }
+
+    /** The format that its receiver is known to read. */
+    public WireFormat format() {
+        return format;
     }
 
     /** The object, if it was passed within this process; null if it is encoded. */
@@ -118,7 +130,7 @@ public final class Payload {
     public Object decode(Serialization serialization) throws NotSerializableException {
         if (encoded == null) {
             return java.util.Objects.requireNonNull(value);
-        } else if (encoded.reads() < WireFormat.READS) {
+        } else if (encoded.reads() < WireFormat.READS_CBOR) {
             throw new NotSerializableException("its sender " + WireFormat.TOO_OLD);
         }
         return PayloadFormat.get(serialization.system()).decode(encoded);

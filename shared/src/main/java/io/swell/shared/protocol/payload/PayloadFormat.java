@@ -69,7 +69,7 @@ import scala.jdk.javaapi.CollectionConverters;
 /**
  * Encodes requests and responses of one node. Types that the application has bound to a serializer of Akka use
  * that; all others, such as records and lists of them, are written by {@link ValueCodecs}. Swell's own messages around
- * them are written by Jackson.
+ * them are written by Jackson, or by {@link PackedServiceCalls}.
  *
  * <p>A name in a message never loads a class: it is looked up in the {@link KnownClasses} that handles and handlers
  * declare, or that this process sends itself. Only if the application binds an interface or a class that others extend,
@@ -282,7 +282,9 @@ public final class PayloadFormat implements Extension {
 
     /** The payload for a receiver in this process: the object itself, or in tests a copy. */
     public Payload local(Object value) throws NotSerializableException {
-        return copiesLocalValues ? Payload.fromWire(encode(value, Receiver.SAME_CODE)) : Payload.of(value);
+        return copiesLocalValues
+                ? Payload.fromWire(encode(value, Receiver.SAME_CODE, WireFormat.PACKED))
+                : Payload.of(value);
     }
 
     /** For another process. */
@@ -290,10 +292,23 @@ public final class PayloadFormat implements Extension {
         return encode(value, Receiver.ANY_CODE);
     }
 
+    Encoded encode(Object value, WireFormat format) throws NotSerializableException {
+        return encode(value, Receiver.ANY_CODE, format);
+    }
+
     Encoded encode(Object value, Receiver receiver) throws NotSerializableException {
+        return encode(value, receiver, WireFormat.CBOR);
+    }
+
+    private Encoded encode(Object value, Receiver receiver, WireFormat format) throws NotSerializableException {
         if (value instanceof TypedValue.Holder holder) {
             for (TypedValue typed : holder.typedValues()) {
                 typed.encode(receiver);
+            }
+            Encoded packed =
+                    format == WireFormat.PACKED && !hasLargeValue(holder) ? PackedServiceCalls.encode(holder) : null;
+            if (packed != null) {
+                return packed;
             }
         }
         Optional<Serializer> serializer = serializerOf(value);
@@ -307,7 +322,7 @@ public final class PayloadFormat implements Extension {
                         IDENTIFIER,
                         name(value),
                         Attachments.write(mapper.writerFor(Object.class), value, files),
-                        WireFormat.READS,
+                        WireFormat.READS_PACKED,
                         files);
             }
             byte[] bytes = isOwn(value)
@@ -341,7 +356,9 @@ public final class PayloadFormat implements Extension {
 
     public Object decode(Encoded encoded) throws NotSerializableException {
         return attempt("read", encoded.manifest(), () -> {
-            if (encoded.serializerId() == IDENTIFIER && TypeCodec.wrote(encoded.bytes())) {
+            if (encoded.serializerId() == PackedServiceCalls.IDENTIFIER) {
+                return PackedServiceCalls.decode(encoded);
+            } else if (encoded.serializerId() == IDENTIFIER && TypeCodec.wrote(encoded.bytes())) {
                 return Objects.requireNonNull(ofObject.fromBytes(encoded.bytes()));
             } else if (encoded.serializerId() == IDENTIFIER) {
                 try (JsonParser parser =

@@ -1,0 +1,177 @@
+package io.swell.shared.protocol;
+
+import akka.actor.ExtendedActorSystem;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.javadsl.Adapter;
+import akka.serialization.ByteBufferSerializer;
+import akka.serialization.SerializerWithStringManifest;
+import io.swell.shared.protocol.HandleCommand.RequestCompleted;
+import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.ReplicaCommand.Routed;
+import io.swell.shared.protocol.payload.PackedInput;
+import io.swell.shared.protocol.payload.PackedOutput;
+import java.io.NotSerializableException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the two messages of a successful call, for which Jackson takes a fifth of the call's CPU time. A new field goes to the end of its
+ * message, also if it belongs to an inner record; see {@link PackedOutput}.
+ */
+final class PackedCallSerializer extends SerializerWithStringManifest implements ByteBufferSerializer {
+
+    /** Must never change, since each message contains it. */
+    private static final int IDENTIFIER = 7305;
+
+    private static final String REQUEST = "q";
+    private static final String RESPONSE = "r";
+
+    /** Usually enough for all but the payload. */
+    private static final int REQUEST_BYTES = 256;
+
+    private static final int RESPONSE_BYTES = 96;
+
+    private final ExtendedActorSystem system;
+    private volatile @Nullable ActorRefResolver resolver;
+
+    PackedCallSerializer(ExtendedActorSystem system) {
+        this.system = system;
+    }
+
+    @Override
+    public int identifier() {
+        return IDENTIFIER;
+    }
+
+    @Override
+    public String manifest(Object packed) {
+        return ((PackedCall) packed).message() instanceof Execute ? REQUEST : RESPONSE;
+    }
+
+    @Override
+    public byte[] toBinary(Object packed) {
+        return write((PackedCall) packed).toBytes();
+    }
+
+    @Override
+    public void toBinary(Object packed, ByteBuffer buffer) {
+        write((PackedCall) packed).copyTo(buffer);
+    }
+
+    private PackedOutput write(PackedCall packed) {
+        return packed.message() instanceof Execute request
+                ? writeRequest(request)
+                : writeResponse((RequestCompleted) packed.message());
+    }
+
+    @Override
+    public Object fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
+        return fromBinary(ByteBuffer.wrap(bytes), manifest);
+    }
+
+    @Override
+    public Object fromBinary(ByteBuffer buffer, String manifest) throws NotSerializableException {
+        try {
+            return switch (manifest) {
+                case REQUEST -> readRequest(new PackedInput(buffer));
+                case RESPONSE -> readResponse(new PackedInput(buffer));
+                default -> throw new IllegalArgumentException("its manifest is unknown: " + manifest);
+            };
+        } catch (IllegalArgumentException e) {
+            throw new NotSerializableException("a call's message cannot be read: " + e.getMessage());
+        }
+    }
+
+    private PackedOutput writeRequest(Execute request) {
+        PackedOutput out = new PackedOutput(REQUEST_BYTES + request.request().encodedSize());
+        out.number(request.requestId());
+        out.payload(request.request());
+        out.number(request.remaining().toNanos());
+        writeRef(request.replyTo(), out);
+        out.number(request.waitedMicros());
+        out.number(request.nextWaitedMicros());
+        out.text(request.callId());
+        out.text(request.traceparent());
+        out.text(request.tracestate());
+        out.text(request.method());
+        out.list(request.callers(), out::text);
+        out.text(request.cycle());
+        out.flag(request.repeated());
+        out.number(request.priority());
+        out.textsByName(request.baggage());
+        out.text(request.callerName());
+        out.textsByName(request.callerHeaders());
+        out.flag(request.routed().isPresent());
+        request.routed().ifPresent(routed -> writeRouted(routed, out));
+        return out;
+    }
+
+    private Execute readRequest(PackedInput in) {
+        return new Execute(
+                /* requestId= */ in.number(),
+                /* request= */ in.payload(),
+                /* remaining= */ Duration.ofNanos(in.number()),
+                /* replyTo= */ readRef(in),
+                /* waitedMicros= */ in.number(),
+                /* nextWaitedMicros= */ in.number(),
+                /* callId= */ in.text(),
+                /* traceparent= */ in.text(),
+                /* tracestate= */ in.text(),
+                /* method= */ in.text(),
+                /* callers= */ in.list(in::text),
+                /* cycle= */ in.text(),
+                /* repeated= */ in.flag(),
+                /* priority= */ (int) in.number(),
+                /* baggage= */ in.textsByName(),
+                /* callerName= */ in.text(),
+                /* callerHeaders= */ in.textsByName(),
+                /* routed= */ in.flag() ? Optional.of(readRouted(in)) : Optional.empty());
+    }
+
+    private void writeRouted(Routed routed, PackedOutput out) {
+        out.number(routed.after());
+        out.flag(routed.forced());
+        out.flag(routed.sender().isPresent());
+        routed.sender().ifPresent(sender -> writeRef(sender, out));
+    }
+
+    private Routed readRouted(PackedInput in) {
+        return new Routed(in.number(), in.flag(), in.flag() ? Optional.of(readRef(in)) : Optional.empty());
+    }
+
+    private static PackedOutput writeResponse(RequestCompleted response) {
+        PackedOutput out = new PackedOutput(RESPONSE_BYTES + response.response().encodedSize());
+        out.number(response.requestId());
+        out.payload(response.response());
+        out.flag(response.inLine());
+        out.flag(response.streaming());
+        out.number(response.waitedMicros());
+        out.number(response.nodeLoad());
+        return out;
+    }
+
+    private static RequestCompleted readResponse(PackedInput in) {
+        return new RequestCompleted(in.number(), in.payload(), in.flag(), in.flag(), in.number(), (int) in.number());
+    }
+
+    private void writeRef(ActorRef<?> ref, PackedOutput out) {
+        out.text(resolver().toSerializationFormat(ref));
+    }
+
+    private <T> ActorRef<T> readRef(PackedInput in) {
+        return resolver().resolveActorRef(in.text());
+    }
+
+    /** Serializers are created before the system can have extensions. */
+    private ActorRefResolver resolver() {
+        ActorRefResolver known = resolver;
+        if (known == null) {
+            known = ActorRefResolver.get(Adapter.toTyped(system));
+            resolver = known;
+        }
+        return known;
+    }
+}

@@ -1,0 +1,152 @@
+package io.swell.shared.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.typed.ActorRef;
+import akka.serialization.Serialization;
+import akka.serialization.SerializationExtension;
+import io.swell.shared.protocol.HandleCommand.RequestCompleted;
+import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.ReplicaCommand.Routed;
+import io.swell.shared.protocol.payload.DeclaredType;
+import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.protocol.payload.WireFormat;
+import io.swell.shared.protocol.service.ServiceCall;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.OutsideCaller;
+import java.io.NotSerializableException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+
+class PackedCallSerializerTest {
+
+    private static final ActorTestKit KIT = ActorTestKit.create("s");
+    private static final Serialization SERIALIZATION = SerializationExtension.get(KIT.system());
+    private static final DeclaredType TEXT = PayloadFormat.get(KIT.system()).text();
+    private static final ActorRef<HandleCommand> HANDLE = KIT.system().deadLetters();
+
+    /** Its text differs with Pekko. */
+    private static final String REF =
+            "%02x".formatted(2 * HANDLE.path().toString().length())
+                    + HexFormat.of().formatHex(HANDLE.path().toString().getBytes(StandardCharsets.UTF_8));
+
+    /** As the first version with this format writes {@link #request} and {@link #response}. They must never change. */
+    private static final String FIRST_REQUEST =
+            "0294720863616c6c3a0866696e64048c72000efd00004374656106008c720008fd0000f0060006008080f085f98fb1e008" + REF
+                    + "0406046964027002730866696e640202610e6120e28692206102010202620278026e020268027602080002" + REF;
+
+    private static final String FIRST_RESPONSE =
+            "feffffffffffffffff0194720c726573756c741a8c72000efd0000437465610600060002000a0c";
+
+    @AfterAll
+    static void stop() {
+        KIT.shutdownTestKit();
+    }
+
+    private static Execute request(String baggage) throws NotSerializableException {
+        return new Execute(
+                1,
+                packed(new ServiceCall("find", List.of(TEXT.of("tea"), TEXT.of(null)))),
+                Duration.ofDays(3_650),
+                HANDLE,
+                2,
+                3,
+                new CallContext("id", "p", "s", "find", Map.of("b", baggage), new OutsideCaller("n", Map.of("h", "v"))),
+                CallChain.NONE.through("a").withCycle("a → a").again().withPriority(-1),
+                Optional.of(new Routed(4, false, Optional.of(HANDLE.unsafeUpcast()))));
+    }
+
+    private static RequestCompleted response() throws NotSerializableException {
+        return new RequestCompleted(
+                Long.MAX_VALUE, packed(new ServiceCall.Returned(TEXT.of("tea"))), true, false, 5, 6);
+    }
+
+    @Test
+    void everyFieldArrives() throws Exception {
+        assertThat(new WireSamples(KIT, SERIALIZATION).all())
+                .filteredOn(sample -> sample instanceof Execute || sample instanceof RequestCompleted)
+                .hasSize(2)
+                .allSatisfy(sample -> isRead(bytesOf(sample), sample));
+    }
+
+    @Test
+    void anyTextArrives() throws Exception {
+        for (String text : List.of("", "\0", "größe 😀", "😀".substring(1), "ü".repeat(5_000))) {
+            isRead(bytesOf(request(text)), request(text));
+        }
+    }
+
+    @Test
+    void attachmentsArrive() throws Exception {
+        Payload large = packed(new ServiceCall.Returned(TEXT.of("x".repeat(70_000))));
+        RequestCompleted response = new RequestCompleted(1, large, false, false);
+
+        assertThat(large.hasAttachments()).isTrue();
+        isRead(bytesOf(response), response);
+    }
+
+    @Test
+    void understandsTheFirstVersionAndOnlyAppendsToIt() throws Exception {
+
+        assertThat(HexFormat.of().formatHex(bytesOf(request("x")))).startsWith(FIRST_REQUEST);
+        assertThat(HexFormat.of().formatHex(bytesOf(response()))).startsWith(FIRST_RESPONSE);
+        isRead(HexFormat.of().parseHex(FIRST_REQUEST), request("x"));
+        isRead(HexFormat.of().parseHex(FIRST_RESPONSE), response());
+    }
+
+    @Test
+    void ignoresTheFieldsOfALaterVersion() throws Exception {
+        isRead(withMoreFields(bytesOf(request("x"))), request("x"));
+        isRead(withMoreFields(bytesOf(response())), response());
+
+        Payload payload = request("x").request();
+        ServiceCall call = (ServiceCall)
+                payload.withArrays(List.of(withMoreFields(payload.toWire().bytes())))
+                        .decode(SERIALIZATION);
+        assertThat(call.method()).isEqualTo("find");
+        assertThat(call.arguments()).extracting(argument -> argument.as(TEXT)).containsExactly("tea", null);
+    }
+
+    @Test
+    void refusesAMessageThatIsCutOffAnywhere() {
+        byte[] whole = HexFormat.of().parseHex(FIRST_REQUEST);
+        for (int length = 0; length < whole.length; length++) {
+            byte[] part = Arrays.copyOf(whole, length);
+            assertThatThrownBy(() -> read(part, "q"))
+                    .isInstanceOf(NotSerializableException.class)
+                    .hasMessageContaining("cut off");
+        }
+    }
+
+    private static byte[] withMoreFields(byte[] bytes) {
+        return HexFormat.of().parseHex(HexFormat.of().formatHex(bytes) + "066e657702");
+    }
+
+    private static Payload packed(Object value) throws NotSerializableException {
+        return Payload.of(value).encode(SERIALIZATION, WireFormat.PACKED);
+    }
+
+    private static byte[] bytesOf(WireMessage message) {
+        return SERIALIZATION.serialize(new PackedCall(message)).get();
+    }
+
+    private static Object read(byte[] bytes, String manifest) {
+        return SERIALIZATION.deserialize(bytes, 7305, manifest).get();
+    }
+
+    private static void isRead(byte[] bytes, WireMessage expected) {
+        assertThat(Spelled.out(read(bytes, expected instanceof Execute ? "q" : "r")))
+                .isEqualTo(Spelled.out(expected));
+    }
+}
