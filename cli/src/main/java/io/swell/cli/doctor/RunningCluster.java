@@ -78,13 +78,14 @@ public final class RunningCluster {
         return findings;
     }
 
-    /** The findings that need no action: past findings, tips for saving, and limits within which the goal is met. */
+    /** The findings that need no action: past findings, tips for saving, waits that are not measured, and limits within which the goal is met. */
     public static List<String> notes(DeploymentsView status) {
         List<String> notes = new ArrayList<>();
         for (DeploymentView deployment : status.deployments()) {
             List<String> harmless =
                     meetsGoal(deployment) ? bottleneck(deployment).stream().toList() : List.of();
             notes.addAll(harmless);
+            deployment.unmeasuredSentence().ifPresent(sentence -> notes.add(deployment.name() + ": " + sentence));
             Stream.concat(
                             advice(
                                             deployment,

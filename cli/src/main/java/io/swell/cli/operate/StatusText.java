@@ -180,6 +180,7 @@ final class StatusText {
         } else if (!deployment.detail().isEmpty()) {
             lines.add(deployment.name() + ": " + deployment.detail());
         }
+        deployment.unmeasuredSentence().ifPresent(sentence -> lines.add(deployment.name() + ": " + sentence));
         if (!deployment.diagnosis().isEmpty()) {
             lines.add(deployment.name() + " has a bottleneck: " + deployment.diagnosis());
         }

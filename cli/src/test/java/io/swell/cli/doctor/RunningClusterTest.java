@@ -118,4 +118,15 @@ class RunningClusterTest {
                         "mail: saves 4 nodes",
                         "rank has a bottleneck (heavier): widen that limit");
     }
+
+    @Test
+    void saysWhyWaitsAreNotMeasured() throws IOException {
+        String status =
+                """
+        {"deployments": [{"name": "mails", "health": "healthy", "reason": "holds 1", "unmeasured": "messages have priorities"}]}
+        """;
+
+        assertThat(RunningCluster.notes(new JsonMapper().readValue(status, DeploymentsView.class)))
+                .containsExactly("mails: waits are not measured: messages have priorities");
+    }
 }

@@ -155,7 +155,8 @@ class ManagementEndpointTest {
                         "oldestJobSeconds",
                         "lateness",
                         "remedies",
-                        "failed");
+                        "failed",
+                        "unmeasured");
         JsonNode why = echo.path("explanation");
         assertThat(why.fieldNames()).toIterable().containsExactly("code", "headline", "cause", "summary");
         assertThat(why.path("headline").asText() + ": " + why.path("cause").asText())

@@ -52,6 +52,9 @@ record Overview(HeaderView header, List<RowView> rows) {
             double own = rate(seconds.get(deployment.deployment()));
             rows.add(row(
                     deployment, own, minutes.get(deployment.deployment()), configured.apply(deployment.deployment())));
+            if (deployment.more().unmeasured().isPresent()) {
+                minutes.remove(deployment.deployment());
+            }
             rate += own;
             running += deployment.running();
             target += deployment.target();
@@ -61,9 +64,7 @@ record Overview(HeaderView header, List<RowView> rows) {
                 rows.size(),
                 (int) rows.stream().filter(RowView::needsAttention).count(),
                 rate,
-                rows.stream().allMatch(row -> row.late() == null)
-                        ? null
-                        : lateShare(past.minutes().found()),
+                rows.stream().allMatch(row -> row.late() == null) ? null : lateShare(List.copyOf(minutes.values())),
                 running,
                 target,
                 replicaSeconds(past.hour().found()),

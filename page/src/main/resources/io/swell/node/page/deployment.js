@@ -291,7 +291,7 @@ export function deployment(name) {
     showCures(advice);
     misfit.hidden = !sizing?.advice || advice.includes(sizing.advice);
     sized.hidden = !sizing?.reason || !misfit.hidden;
-    missed.hidden = !status?.lateness?.cause || status.detail.includes(status.lateness.sentence);
+    missed.hidden = !status?.unmeasured && (!status?.lateness?.cause || status.detail.includes(status.lateness.sentence));
     columns.hidden = status === null;
     comparison.show(status?.server ?? null);
     if (!status) {
@@ -303,7 +303,7 @@ export function deployment(name) {
     fill(bottleneck, h("strong", {}, "Bottleneck. "), sentence(status.performance?.diagnosis ?? ""));
     say(declare, sentence(status.performance?.cpuAdvice ?? ""));
     say(misfit, sentence(sizing?.advice ?? "").slice(0, -1)); // it ends with the line to paste
-    say(missed, `In the last 20 s, ${status.lateness?.sentence}.`);
+    say(missed, status.unmeasured ? `Waits are not measured: ${status.unmeasured}.` : `In the last 20 s, ${status.lateness?.sentence}.`);
     say(sized, sentence(sizing?.reason ?? ""));
     state.dataset.state = detail.state ?? "idle";
     const warming = status.observed.warming > 0 ? `, ${count(status.observed.warming)} warming up` : "";

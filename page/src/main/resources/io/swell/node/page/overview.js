@@ -402,8 +402,8 @@ function cells(name) {
     say(ongoing, count(row.ongoing));
     ongoing.classList.toggle("bad", row.state === "late" && row.queued > row.ongoing - row.queued);
     const slow = `+${percent(row.unexplained)} slow`.replace(/ /g, "\u00a0");
-    say(late, percent(row.late) + (row.unexplained ? ` ${slow}` : ""));
-    late.title = row.unexplained ? `${percent(row.unexplained)} are slow, and no known wait explains it` : "";
+    say(late, row.unmeasured ? "not measured" : percent(row.late) + (row.unexplained ? ` ${slow}` : ""));
+    late.title = row.unexplained ? `${percent(row.unexplained)} are slow, and no known wait explains it` : (row.unmeasured ?? "");
     late.classList.toggle("bad", row.state === "late" && (row.late ?? 0) + (row.unexplained ?? 0) > 0.01);
     say(replicas, row.server ? plural(row.replicas.running, "node") : `${count(row.replicas.running)} / ${count(row.target)}`);
     say(why, unbroken(row.summary));

@@ -27,6 +27,7 @@
  * @property {Replicas} replicas
  * @property {number | null} late share of requests that waited too long or failed
  * @property {number | null} unexplained share of requests that are slow for no known reason
+ * @property {string | null} unmeasured why waits are not measured
  * @property {Order | null} order
  * @property {string} why
  * @property {string} summary the same in short
@@ -141,6 +142,7 @@
  * @property {number} deadJobs
  * @property {number | null} oldestJobSeconds
  * @property {{cause: string, sentence: string} | null} lateness
+ * @property {string | null} unmeasured
  * @property {{cures: {sentence: string}[]} | null} remedies
  * @property {{diagnosis: string, cpuAdvice: string, sizing: {slots: number, cpu: number, reason: string, advice: string} | null} | null} performance
  * @property {number} ongoing

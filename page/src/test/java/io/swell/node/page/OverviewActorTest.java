@@ -46,7 +46,20 @@ class OverviewActorTest {
 
     private static RowView row(String name, int ongoing) {
         return new RowView(
-                name, "steady", 0, ongoing, 0, 1, new Observed(1, 0, 0, 0, 0), null, null, "why", "why", false, null);
+                name,
+                "steady",
+                0,
+                ongoing,
+                0,
+                1,
+                new Observed(1, 0, 0, 0, 0),
+                null,
+                null,
+                "why",
+                "why",
+                false,
+                null,
+                null);
     }
 
     private CompletableFuture<Overview> question() {

@@ -365,14 +365,16 @@ public record ClusterStatus(
                 OptionalLong oldestJobSeconds,
                 Optional<Lateness> lateness,
                 Optional<Remedies> remedies,
-                long failed) {}
+                long failed,
+                Optional<String> unmeasured) {}
 
         @JsonValue
         private final Fields fields;
 
         /** Jackson calls it if a message has no such fields. */
         private MoreStatus() {
-            this(new Fields(Optional.empty(), OptionalLong.empty(), Optional.empty(), Optional.empty(), 0));
+            this(new Fields(
+                    Optional.empty(), OptionalLong.empty(), Optional.empty(), Optional.empty(), 0, Optional.empty()));
         }
 
         @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -387,7 +389,8 @@ public record ClusterStatus(
 
         /** The same with the nodes of a server. */
         public MoreStatus withServer(Optional<ServerStatus> server) {
-            return new MoreStatus(new Fields(server, oldestJobSeconds(), lateness(), remedies(), failed()));
+            return new MoreStatus(
+                    new Fields(server, oldestJobSeconds(), lateness(), remedies(), failed(), unmeasured()));
         }
 
         /** For how long a worker's oldest waiting job has been due; 0 if none waits, and empty if that is not measured. */
@@ -397,7 +400,7 @@ public record ClusterStatus(
 
         /** The same with the age of the oldest job. */
         public MoreStatus withOldestJobSeconds(OptionalLong seconds) {
-            return new MoreStatus(new Fields(server(), seconds, lateness(), remedies(), failed()));
+            return new MoreStatus(new Fields(server(), seconds, lateness(), remedies(), failed(), unmeasured()));
         }
 
         /** Empty without {@code slo.wait}, and without recent requests. */
@@ -407,7 +410,8 @@ public record ClusterStatus(
 
         /** The same with the requests that miss the goal. */
         public MoreStatus withLateness(Optional<Lateness> lateness) {
-            return new MoreStatus(new Fields(server(), oldestJobSeconds(), lateness, remedies(), failed()));
+            return new MoreStatus(
+                    new Fields(server(), oldestJobSeconds(), lateness, remedies(), failed(), unmeasured()));
         }
 
         /** Empty if there is nothing to say. */
@@ -417,7 +421,8 @@ public record ClusterStatus(
 
         /** The same with advice. */
         public MoreStatus withRemedies(Optional<Remedies> remedies) {
-            return new MoreStatus(new Fields(server(), oldestJobSeconds(), lateness(), remedies, failed()));
+            return new MoreStatus(
+                    new Fields(server(), oldestJobSeconds(), lateness(), remedies, failed(), unmeasured()));
         }
 
         /** The requests that have failed or were refused, as far as this controller has heard. A router's dead letters are among them. */
@@ -427,7 +432,18 @@ public record ClusterStatus(
 
         /** The same with the count of failed requests. */
         public MoreStatus withFailed(long requests) {
-            return new MoreStatus(new Fields(server(), oldestJobSeconds(), lateness(), remedies(), requests));
+            return new MoreStatus(
+                    new Fields(server(), oldestJobSeconds(), lateness(), remedies(), requests, unmeasured()));
+        }
+
+        /** Why Swell cannot tell how many jobs miss {@code slo.wait}; empty if it can. There is no {@link #lateness} then. */
+        public Optional<String> unmeasured() {
+            return fields.unmeasured();
+        }
+
+        /** The same with the reason why waits are not measured. */
+        public MoreStatus withUnmeasured(Optional<String> why) {
+            return new MoreStatus(new Fields(server(), oldestJobSeconds(), lateness(), remedies(), failed(), why));
         }
 
         @Override

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param lateness the late and the unexplained requests of the last 20 s; null without requests or {@code slo.wait}
  * @param remedies the cures for its waits, and the connections that it may open; null if there is nothing to say
  * @param failed requests that have failed or were refused under this controller, with routers' dead letters; null in answers of versions before 0.9
+ * @param unmeasured why Swell cannot tell how many jobs miss {@code slo.wait}; null if it can
  */
 public record DeploymentView(
         String name,
@@ -64,7 +66,8 @@ public record DeploymentView(
         @Nullable Long oldestJobSeconds,
         @Nullable Lateness lateness,
         @Nullable Remedies remedies,
-        @Nullable Long failed) {
+        @Nullable Long failed,
+        @Nullable String unmeasured) {
 
     public DeploymentView {
         Objects.requireNonNull(name); // absent if other software answers at that port
@@ -75,6 +78,11 @@ public record DeploymentView(
     /** Whether it is degraded for no other reason than that requests miss their goal. */
     public boolean onlyMissesGoal() {
         return lateness != null && detail.equals(lateness.sentence());
+    }
+
+    /** Says that waits are not measured, and why; empty if they are. */
+    public Optional<String> unmeasuredSentence() {
+        return Optional.ofNullable(unmeasured).map(why -> "waits are not measured: " + why);
     }
 
     /** Its bottleneck in a sentence; empty for none. */
@@ -219,7 +227,8 @@ public record DeploymentView(
                 status.more().oldestJobSeconds().stream().boxed().findAny().orElse(null),
                 status.more().lateness().orElse(null),
                 status.more().remedies().orElse(null),
-                status.more().failed());
+                status.more().failed(),
+                status.more().unmeasured().orElse(null));
     }
 
     private static String health(DeploymentStatus status) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param summary the same in short
  * @param server whether its replicas are nodes
  * @param unexplained share of the last 20 s; null for none
+ * @param unmeasured why waits are not measured, which is shown in place of {@code late}; null if they are
  */
 public record RowView(
         String name,
@@ -32,7 +33,8 @@ public record RowView(
         String why,
         String summary,
         boolean server,
-        @Nullable Double unexplained) {
+        @Nullable Double unexplained,
+        @Nullable String unmeasured) {
 
     /** The state of a deployment, most urgent first. */
     public enum State {
@@ -85,7 +87,7 @@ public record RowView(
                 deployment.queued(),
                 deployment.target(),
                 deployment.observed(),
-                late,
+                deployment.unmeasured() == null ? late : null,
                 deployment.order(),
                 problem.isEmpty() ? deployment.reason() : problem,
                 problem.isEmpty()
@@ -95,7 +97,8 @@ public record RowView(
                                 + deployment.explanation().summary()
                         : problem,
                 deployment.server() != null,
-                unexplained(deployment));
+                unexplained(deployment),
+                deployment.unmeasured());
     }
 
     /** In whole percent, so that the row is seldom sent again. */
