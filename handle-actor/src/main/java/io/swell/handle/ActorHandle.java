@@ -21,6 +21,8 @@ public sealed interface ActorHandle<Req, Res> {
      * Calls the deployment. It is answered once: with the response, or with the error of {@link DeploymentHandle#call(CallOptions,
      * Object)}, which is usually a {@link RequestFailure}. That also holds if the handle stops before or after it was sent. But Akka can
      * drop a message that is sent while its actor is stopping, so give an ask a timeout.
+     *
+     * <p>If it is created inside {@code RequestContext.within}, it inherits from that request like any nested call.
      */
     record Call<Req, Res>(Req request, CallOptions options, ActorRef<? super StatusReply<Res>> replyTo)
             implements ActorHandle<Req, Res> {
@@ -29,6 +31,7 @@ public sealed interface ActorHandle<Req, Res> {
             Objects.requireNonNull(request, "a request must not be null");
             Objects.requireNonNull(options, "options must not be null");
             Objects.requireNonNull(replyTo, "replyTo must not be null");
+            options = options.withOriginOfThread();
         }
 
         /** With the default options. */

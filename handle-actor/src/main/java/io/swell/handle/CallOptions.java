@@ -1,6 +1,7 @@
 package io.swell.handle;
 
 import io.swell.shared.trace.Baggage;
+import io.swell.shared.trace.CallOrigin;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,9 @@ public final class CallOptions {
     final @Nullable String key;
     final Map<String, String> baggage;
 
+    /** Of the thread that has created an {@link ActorHandle.Call}, since the handle sends it on another. */
+    final @Nullable CallOrigin origin;
+
     private CallOptions(
             boolean isIdempotent,
             boolean isDetached,
@@ -33,6 +37,18 @@ public final class CallOptions {
             @Nullable String requestId,
             @Nullable String key,
             Map<String, String> baggage) {
+        this(isIdempotent, isDetached, priority, timeout, requestId, key, baggage, null);
+    }
+
+    private CallOptions(
+            boolean isIdempotent,
+            boolean isDetached,
+            @Nullable Priority priority,
+            @Nullable Duration timeout,
+            @Nullable String requestId,
+            @Nullable String key,
+            Map<String, String> baggage,
+            @Nullable CallOrigin origin) {
         this.isIdempotent = isIdempotent;
         this.isDetached = isDetached;
         this.priority = priority;
@@ -40,6 +56,14 @@ public final class CallOptions {
         this.requestId = requestId;
         this.key = key;
         this.baggage = baggage;
+        this.origin = origin;
+    }
+
+    CallOptions withOriginOfThread() {
+        CallOrigin present = CallOrigin.ofThread();
+        return present == null
+                ? this
+                : new CallOptions(isIdempotent, isDetached, priority, timeout, requestId, key, baggage, present);
     }
 
     /** The options of {@code call(request)}. */

@@ -14,7 +14,9 @@ import io.swell.shared.protocol.service.StreamCall;
 import io.swell.shared.trace.Baggage;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.CallOrigin;
 import io.swell.shared.trace.Interceptors;
+import io.swell.shared.trace.NestedCall;
 import io.swell.shared.trace.ParentRequest;
 import io.swell.shared.trace.Tracing;
 import io.swell.shared.transport.StreamReader;
@@ -208,9 +210,14 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
      */
     public Supplier<CompletableFuture<Object>> prepare(CallOptions options, Object request) {
         Duration timeout = checked(timeoutOf(options));
-        ParentRequest parent = ParentRequest.current();
-        Function<CallContext, CompletableFuture<Object>> sender =
-                context -> send(request, timeout, context, options, Object.class, ParentRequest.currentOr(parent));
+        CallOrigin origin = CallOrigin.ofThread();
+        Function<CallContext, CompletableFuture<Object>> sender = context -> send(
+                request,
+                timeout,
+                context,
+                options,
+                Object.class,
+                ParentRequest.current() == null ? origin : CallOrigin.ofThread());
         CallContext context = contextOf(options);
         if (interceptors.isEmpty()) {
             return () -> sender.apply(context);
@@ -297,26 +304,26 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
             Object request, Duration timeout, CallContext context, CallOptions options, Class<T> expected) {
         Objects.requireNonNull(request, "a request must not be null");
         Duration longest = checked(timeout);
-        ParentRequest parent = ParentRequest.current();
+        CallOrigin origin = options.origin == null ? CallOrigin.ofThread() : options.origin;
         return interceptors.isEmpty()
-                ? send(request, longest, context, options, expected, parent)
+                ? send(request, longest, context, options, expected, origin)
                 : intercept(request, context)
-                        .send(changed -> send(request, longest, changed, options, expected, parent));
+                        .send(changed -> send(request, longest, changed, options, expected, origin));
     }
 
     private InterceptedCall intercept(Object request, CallContext context) {
         return InterceptedCall.run(interceptors, deployment, context.withMethod(MethodCall.methodOf(request)));
     }
 
-    /** @param madeFor the request whose user code makes the call */
+    /** @param origin of the user code that makes the call; null if that is not known */
     private <T> CompletableFuture<T> send(
             Object request,
             Duration timeout,
             CallContext context,
             CallOptions options,
             Class<T> expected,
-            @Nullable ParentRequest madeFor) {
-        ParentRequest parent = options.isDetached ? null : madeFor;
+            @Nullable CallOrigin origin) {
+        ParentRequest parent = options.isDetached ? null : ParentRequest.of(origin);
         Duration wait = parent == null ? timeout : Collections.min(List.of(timeout, parent.remaining()));
         if (link.isClosed()) {
             return failed(new RequestOutcome.NotRunning(deployment, "its handle was closed"), context);
@@ -324,11 +331,20 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         if (parent != null && parent.isAbandoned()) {
             return failed(new RequestOutcome.Cancelled(deployment, false), context);
         }
-        CallChain inherited = parent == null ? CallChain.NONE : parent.chainTo(deployment);
+        NestedCall nested = link.nest(origin, deployment, options.isDetached);
+        CallChain inherited = nested == null ? CallChain.NONE : nested.chain();
         CallChain chain = options.priority == null ? inherited : inherited.withPriority(options.priority.level());
         Tracing.Step step = TRACING.call(deployment, context.withMethod(MethodCall.methodOf(request)));
         SentCall.Message message = (left, replyTo, ticket) -> new HandleCommand.Call(
-                request, Optional.of(left), replyTo, ticket, step.context(), chain, options.isIdempotent, options.key);
+                request,
+                Optional.of(left),
+                replyTo,
+                ticket,
+                step.context(),
+                chain,
+                options.isIdempotent,
+                options.key,
+                nested);
         SentCall sent = new SentCall(deployment, link, message, options.isIdempotent, wait);
         CompletionStage<RequestOutcome> outcome = sent.outcome();
         Runnable cancel = sent::cancel;
@@ -367,7 +383,8 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
      */
     public void restWith(ActorRef<?> owner) {
         if (!link.isPaused()) {
-            link.actor().tell(new HandleActor.EndWith(owner, this::rest));
+            link.belongTo(owner);
+            link.actor().tell(new HandleActor.EndWith(owner, link::disown));
         }
     }
 

@@ -233,6 +233,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
                 now,
                 timeout);
         call.keyedBy(message.key());
+        call.countAs(message.nested());
         if (message.request() instanceof JsonCall || message.request() instanceof JsonMethodCall) {
             call.waitedAtPort(PauseWatch.pauses(now).likelyWaitOfArrival(now));
         }

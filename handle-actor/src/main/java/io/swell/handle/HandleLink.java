@@ -2,8 +2,12 @@ package io.swell.handle;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.trace.CallOrigin;
+import io.swell.shared.trace.NestedCall;
+import io.swell.shared.trace.NestedCalls;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +23,35 @@ final class HandleLink {
     private volatile @Nullable ActorRef<HandleCommand> actor;
     private volatile boolean isClosed;
 
+    /** Null unless the handle belongs to a replica. */
+    private volatile @Nullable CallOrigin owner;
+
     HandleLink(@Nullable LastingNode node, ActorSystem<?> system, Supplier<ActorRef<HandleCommand>> newActor) {
         this.node = node;
         this.system = system;
         this.newActor = newActor;
         this.actor = isReplaced(system) ? null : newActor.get();
+    }
+
+    /** If this actor is part of a replica, calls of an unknown origin are that replica's. */
+    void belongTo(ActorRef<?> user) {
+        owner = NestedCalls.of(system).ownerOf(user);
+    }
+
+    /** The owner has ended. Others may still use the handle. */
+    void disown() {
+        owner = null;
+        rest();
+    }
+
+    /** Null if no deployment makes the call. */
+    @Nullable
+    NestedCall nest(@Nullable CallOrigin known, DeploymentId callee, boolean isDetached) {
+        CallOrigin origin = known == null ? owner : known;
+        return origin == null
+                ? null
+                : new NestedCall(
+                        origin, callee, isDetached, NestedCalls.of(system()).edges());
     }
 
     /** Whether the node is between two systems, so that no actor can be started. */

@@ -13,7 +13,9 @@ import io.swell.handle.routing.OngoingRequests;
 import io.swell.handle.routing.RequestDispatcher;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.NestedCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +29,12 @@ final class RouterHandle {
     sealed interface Command extends HandleCommand.Local {}
 
     /** @param ending runs on the handle's thread */
-    record Route(RoutedMessage message, CallContext context, long timeoutNanos, Consumer<RequestOutcome> ending)
+    record Route(
+            RoutedMessage message,
+            CallContext context,
+            @Nullable NestedCall nested,
+            long timeoutNanos,
+            Consumer<RequestOutcome> ending)
             implements Command {}
 
     /** The first message of a router. */
@@ -71,8 +78,11 @@ final class RouterHandle {
     /** @param refusal why the handle takes no messages; empty if it does */
     void onCommand(Command command, Optional<RequestOutcome.Failure> refusal, long now) {
         if (command instanceof Route route) {
-            Call message =
-                    routing.newMessage(route.message(), route.context(), route.ending(), now, route.timeoutNanos());
+            CallChain chain =
+                    route.nested() == null ? CallChain.NONE : route.nested().chain();
+            Call message = routing.newMessage(
+                    route.message(), route.context(), chain, route.ending(), now, route.timeoutNanos());
+            message.countAs(route.nested());
             refusal.ifPresentOrElse(why -> routing.reject(message, why, now), () -> routing.route(message, now));
         } else if (command instanceof Open open) {
             router = open.router();

@@ -6,6 +6,7 @@ import akka.actor.typed.PreRestart;
 import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.StatusReply;
+import io.swell.shared.trace.ParentRequest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -35,6 +36,7 @@ public final class SpawnedHandle<Req, Res> {
     public static <Req, Res> Behavior<ActorHandle<Req, Res>> create(Supplier<DeploymentHandle<Req, Res>> handles) {
         return Behaviors.setup(context -> {
             SpawnedHandle<Req, Res> calls = new SpawnedHandle<>(handles.get());
+            calls.handle.link().belongTo(context.getSelf());
             LateCalls.get(context.getSystem()).answerFor(context.getSelf(), calls.handle.deployment());
             return Behaviors.receive(
                     (same, message) -> calls.onMessage(message), (same, signal) -> calls.onSignal(signal));
@@ -60,7 +62,9 @@ public final class SpawnedHandle<Req, Res> {
 
     private CompletionStage<Res> send(ActorHandle.Call<Req, Res> call) {
         try {
-            CompletionStage<Res> sent = handle.call(call.options(), call.request());
+            Supplier<CompletionStage<Res>> sending = () -> handle.call(call.options(), call.request());
+            CompletionStage<Res> sent =
+                    call.options().origin instanceof ParentRequest parent ? parent.within(sending) : sending.get();
             if (sent instanceof Answer<?> answer) {
                 opened(answer);
                 sent.whenComplete((response, error) -> ended(answer));

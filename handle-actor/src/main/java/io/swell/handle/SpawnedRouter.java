@@ -58,6 +58,7 @@ public final class SpawnedRouter {
         this.self = Adapter.toClassic(context.getSelf());
         this.deployment = handle.deployment();
         this.link = handle.link();
+        link.belongTo(context.getSelf());
         this.interceptors = Interceptors.get(system).of(CallInterceptor.class);
         this.timeoutNanos = Nanos.of(Objects.requireNonNullElse(options.timeout, ChronoUnit.FOREVER.getDuration()));
         LateCalls.get(system);
@@ -106,12 +107,14 @@ public final class SpawnedRouter {
         Tracing.Step step = TRACING.call(deployment, context);
         CompletableFuture<RequestOutcome> ended = new CompletableFuture<>();
         step.endsWith(ended, outcome -> outcome instanceof Failure failure ? failure.message() : null);
-        link.actor().tell(new RouterHandle.Route(routed, step.context(), timeoutNanos, outcome -> {
-            if (outcome instanceof Failure failure && isGivenUp(failure)) {
-                giveUp(routed, failure.message());
-            }
-            ended.complete(outcome);
-        }));
+        link.actor()
+                .tell(new RouterHandle.Route(
+                        routed, step.context(), link.nest(null, deployment, false), timeoutNanos, outcome -> {
+                            if (outcome instanceof Failure failure && isGivenUp(failure)) {
+                                giveUp(routed, failure.message());
+                            }
+                            ended.complete(outcome);
+                        }));
         return ended;
     }
 

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.ActorContext;
 import io.swell.handle.directory.CanaryWatched;
+import io.swell.shared.load.EdgeMeter;
 import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.BacklogChanges;
@@ -19,13 +20,14 @@ import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.Readings;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.report.PendingReadings;
+import io.swell.shared.trace.NestedCalls;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Lets a JVM's workers, servers, canaries and replica host share the pusher's report. It gathers their {@link Readings}, and passes on what
- * an acknowledgement has for them. Workers send a {@link NoteOffer}; the others publish on the event stream.
+ * Lets a JVM's workers, servers, canaries, edges and replica host share the pusher's report. It gathers their {@link Readings}, and passes on what
+ * an acknowledgement has for them. Workers send a {@link NoteOffer}, edges have a meter, and the others publish on the event stream.
  *
  * <p>It runs on the pusher's thread. Methods that return a {@code boolean} say whether the next report is urgent.
  */
@@ -51,6 +53,7 @@ public final class ReadingsRelay {
     private final ActorRef<DirectoryCommand> directory;
     private final ActorRef<BacklogCommand> noReader;
     private final Map<String, ActorRef<BacklogCommand>> readers = new HashMap<>();
+    private final EdgeMeter edges;
     private final PendingReadings pending = new PendingReadings();
 
     ReadingsRelay(
@@ -59,6 +62,7 @@ public final class ReadingsRelay {
             ActorRef<DirectoryCommand> directory) {
         this.controller = controller;
         this.directory = directory;
+        this.edges = NestedCalls.of(context.getSystem()).edges();
         this.noReader = context.getSystem().ignoreRef();
         ActorRef<EventStream.Command> events = context.getSystem().eventStream();
         events.tell(
@@ -93,7 +97,11 @@ public final class ReadingsRelay {
 
     /** The readings that go with this part of a report. */
     Readings collect(MetricsReport part, long nowNanos) {
-        return part.part() == 0 ? pending.collect(part, controller::tell, nowNanos) : Readings.NONE;
+        if (part.part() > 0) {
+            return Readings.NONE;
+        }
+        edges.take(nowNanos).forEach(pending::note);
+        return pending.collect(part, controller::tell, nowNanos);
     }
 
     boolean acknowledged(PusherCommand.ReportAcknowledged ack) {

@@ -7,6 +7,7 @@ import io.swell.shared.protocol.RequestOutcome.Expired;
 import io.swell.shared.protocol.service.Declinable;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.NestedCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -31,6 +32,7 @@ public final class Call {
     private final long arrivedNanos;
     private final long deadlineNanos;
     private @Nullable Attempt latest;
+    private @Nullable NestedCall nested;
     private @Nullable Runnable whenAnswered;
     private boolean answered;
 
@@ -80,6 +82,14 @@ public final class Call {
         key = given;
     }
 
+    /** Counts it for the deployment that makes it; null for none. */
+    public void countAs(@Nullable NestedCall ofCaller) {
+        nested = ofCaller;
+        if (ofCaller != null) {
+            ofCaller.began(arrivedNanos);
+        }
+    }
+
     void orderedBy(MessageOrder ofRouter, long place) {
         order = ofRouter;
         number = place;
@@ -122,8 +132,9 @@ public final class Call {
         return chain;
     }
 
+    /** The messages of a router must not overtake each other. */
     int rank() {
-        return chain.rank();
+        return isMessage() ? 0 : chain.rank();
     }
 
     boolean isIdempotent() {
@@ -291,13 +302,16 @@ public final class Call {
         whenAnswered = release;
     }
 
-    void answer(RequestOutcome outcome) {
+    void answer(RequestOutcome outcome, long nowNanos) {
         if (answered) {
             throw new IllegalStateException("a caller is answered once; a second answer was: " + outcome);
         }
         answered = true;
         if (whenAnswered != null) {
             whenAnswered.run();
+        }
+        if (nested != null) {
+            nested.ended(arrivedNanos, Math.max(0, waitedNanos(nowNanos)) + waitedAtReplicaNanos, nowNanos);
         }
         caller.accept(outcome);
     }

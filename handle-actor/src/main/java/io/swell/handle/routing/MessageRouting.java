@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>It is <i>forced</i> into an actor's mailbox, if its node stops, or if only a draining replica can take it in order.
+ *       So is one in a cycle, since the requests that have the slots may wait for it.
  *   <li>It goes to one of the {@link OtherRoutees}. Those get only what would have to wait, and no more than a group router gives them.
  * </ul>
  */
@@ -36,6 +37,7 @@ public final class MessageRouting {
     private double credit;
     private long latestAtOthers;
     private long lastNumber;
+    private long lastInCycle;
     private long lastArrivalNanos;
     private boolean isHandingOver;
 
@@ -52,10 +54,16 @@ public final class MessageRouting {
 
     /** The next message. It has no priority, and arrives later than the one before it, since the queue is sorted by both. */
     public Call newMessage(
-            Object content, CallContext context, Consumer<RequestOutcome> ending, long now, long timeoutNanos) {
+            Object content,
+            CallContext context,
+            CallChain chain,
+            Consumer<RequestOutcome> ending,
+            long now,
+            long timeoutNanos) {
         lastArrivalNanos = lastNumber > 0 && now - lastArrivalNanos <= 0 ? lastArrivalNanos + 1 : now;
-        Call message = new Call(content, context, CallChain.NONE, false, ending, lastArrivalNanos, timeoutNanos);
+        Call message = new Call(content, context, chain, false, ending, lastArrivalNanos, timeoutNanos);
         message.orderedBy(order, ++lastNumber);
+        lastInCycle = chain.spareSlots() > 0 ? lastNumber : lastInCycle;
         return message;
     }
 
@@ -68,7 +76,7 @@ public final class MessageRouting {
     /** Gives a new message that Swell cannot take to another routee, or else refuses it. */
     public void reject(Call message, Failure why, long now) {
         if (others.share() > 0) {
-            passOn(message);
+            passOn(message, now);
         } else {
             ongoing.reject(message, why, now);
         }
@@ -105,16 +113,21 @@ public final class MessageRouting {
         for (Attempt stranded : order.stranded()) {
             hasNewKeepers |= rescue(stranded, now);
         }
-        if (hasNewKeepers || (isHandingOver && before > 0)) {
+        Attempt first = queue.first();
+        if (hasNewKeepers || (first != null && skipsSlots(first))) {
             queue.unpark();
         }
         Attempt next = queue.next();
-        while (next != null && (shareOut(next, now) || (isHandingOver && forceAnywhere(next, now)))) {
+        while (next != null && (shareOut(next, now) || (skipsSlots(next) && forceAnywhere(next, now)))) {
             next = queue.next();
         }
         if (hasNewKeepers || queue.size() != before) {
             dispatcher.slotFreed(now);
         }
+    }
+
+    private boolean skipsSlots(Attempt waiting) {
+        return isHandingOver || waiting.call().number() <= lastInCycle;
     }
 
     /** For a message whose keeper takes no more requests. Returns whether it has another keeper. */
@@ -151,14 +164,14 @@ public final class MessageRouting {
             return false;
         }
         ongoing.withdraw(waiting, now);
-        passOn(waiting.call());
+        passOn(waiting.call(), now);
         return true;
     }
 
-    private void passOn(Call message) {
+    private void passOn(Call message, long now) {
         latestAtOthers = message.number();
         others.tell(message.content());
-        message.answer(PASSED_ON);
+        message.answer(PASSED_ON, now);
     }
 
     private boolean forceAnywhere(Attempt waiting, long now) {

@@ -405,6 +405,6 @@ public final class OngoingRequests {
     private void answer(Call call, RequestOutcome outcome, long nowNanos) {
         listener.answered(
                 call, outcome, call.waitedNanos(nowNanos), call.waitedAtReplicaNanos(), call.tookNanos(nowNanos));
-        call.answer(outcome);
+        call.answer(outcome, nowNanos);
     }
 }

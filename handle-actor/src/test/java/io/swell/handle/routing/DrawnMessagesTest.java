@@ -8,6 +8,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.transport.MessageArrivals;
 import io.swell.testsupport.Seeds;
@@ -174,6 +175,7 @@ class DrawnMessagesTest {
             Call message = routing.newMessage(
                     number,
                     CallContext.NONE,
+                    CallChain.NONE,
                     outcome -> {
                         if (outcome instanceof RequestOutcome.Failure) {
                             seen.add(Seen.GIVEN_UP);

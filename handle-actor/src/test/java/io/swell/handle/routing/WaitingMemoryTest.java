@@ -41,7 +41,7 @@ class WaitingMemoryTest {
         Object shared = new Object();
         assertThat(fill("a", 0, () -> shared)).isGreaterThan(40_000);
 
-        held.forEach(call -> call.answer(new Completed("done")));
+        held.forEach(call -> call.answer(new Completed("done"), 0));
         assertThat(memory.used()).isZero();
     }
 

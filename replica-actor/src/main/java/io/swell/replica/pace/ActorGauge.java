@@ -13,12 +13,16 @@ public final class ActorGauge {
 
     private static final int TIMES_THE_USUAL_TURN = 4;
 
-    /** One request at the actor. */
+    /**
+     * One request at the actor. Its methods take the time for which its nested calls have waited so far. That is left out of the actor's
+     * pace, or the queue of another deployment would look like one in this actor.
+     */
     public final class Visit {
         private final long deliveredNanos;
         private long begunNanos;
         private long waitedNanos;
         private long endedNanos;
+        private long nestedInTurnNanos;
         private boolean hasBegun;
         private boolean hasHadTurn;
         private boolean hasEnded;
@@ -36,7 +40,7 @@ public final class ActorGauge {
             }
         }
 
-        public void turnEnds(long nowNanos) {
+        public void turnEnds(long nestedNanos, long nowNanos) {
             boolean wasAwaited;
             synchronized (ActorGauge.this) {
                 hasHadTurn = true;
@@ -45,7 +49,8 @@ public final class ActorGauge {
                 progressNanos = nowNanos;
                 long afterReply = hasEnded ? Math.max(0, Math.min(nowNanos - begunNanos, nowNanos - endedNanos)) : 0;
                 afterRepliesNanos += afterReply;
-                pace.turnTook(nowNanos - begunNanos, hasEnded, afterReply);
+                nestedInTurnNanos = nestedNanos;
+                pace.turnTook(Math.max(0, nowNanos - begunNanos - nestedNanos), hasEnded, afterReply);
                 afterTurn = hasEnded ? null : pace.leftOpen(line, nowNanos);
                 wasAwaited = wasFull;
                 wasFull = false;
@@ -60,7 +65,7 @@ public final class ActorGauge {
          *
          * @param isReply false if the actor has thrown, or has forgotten it
          */
-        public long ends(boolean isReply, long nowNanos) {
+        public long ends(boolean isReply, long nestedNanos, long nowNanos) {
             synchronized (ActorGauge.this) {
                 if (hasEnded) {
                     return 0;
@@ -71,7 +76,7 @@ public final class ActorGauge {
                 progressNanos = hasBegun && !hasHadTurn ? nowNanos : progressNanos;
                 if (afterTurn != null && isReply) {
                     longestReplyNanos = Math.max(longestReplyNanos, nowNanos - begunNanos);
-                    return waitedNanos + pace.replied(afterTurn, nowNanos);
+                    return waitedNanos + pace.replied(afterTurn, nowNanos - (nestedNanos - nestedInTurnNanos));
                 } else if (afterTurn != null) {
                     pace.lost(afterTurn);
                 }

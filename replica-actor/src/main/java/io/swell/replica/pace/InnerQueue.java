@@ -166,7 +166,7 @@ final class InnerQueue {
             return 0;
         }
         forget(request);
-        request.repliedNanos = nowNanos;
+        request.repliedNanos = request.begunNanos + Math.max(1, nowNanos - request.begunNanos);
         while (candidates.size() <= Math.min(ahead.length, MOST_LANES - 1)) {
             candidates.add(new Lanes(
                     candidates.size() + 1,
@@ -177,7 +177,9 @@ final class InnerQueue {
         }
         judge();
         Request awaited = found == null ? null : at(ahead, found.count - 1);
-        return awaited == null || awaited.isOpen || awaited.isLost ? 0 : awaited.repliedNanos - request.begunNanos;
+        return awaited == null || awaited.isOpen || awaited.isLost
+                ? 0
+                : Math.max(0, awaited.repliedNanos - request.begunNanos);
     }
 
     /** So many children were seen to work while a message waited for one. Replies must still agree: that may be no request's message. */

@@ -12,8 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one call of a replica, or one request of a server, waits for on its node: a slot or thread, a CPU, connections and the garbage
- * collector. It is late if the sum exceeds {@code slo.wait}. Thread-safe.
+ * What one call of a replica, or one request of a server, waits for on its node: a slot or thread, a CPU, connections, the garbage
+ * collector, and whatever its nested calls wait for. It is late if the sum exceeds {@code slo.wait}. Thread-safe.
  *
  * <p>Linux counts the wait for a CPU for each thread, so that is read before and after the call's code. Where no reading is taken, the
  * call is charged the share of their time that all calls of its {@link WaitGauge} have lately waited. The wait for a connection is the
@@ -88,6 +88,8 @@ public final class CallWaits {
     private long slotNanos;
     private long cpuNanos;
     private long connectionNanos;
+    private long nestedNanos;
+    private long nestedUntilNanos;
 
     /** On threads whose wait for a CPU was not read. */
     private long unreadNanos;
@@ -100,6 +102,7 @@ public final class CallWaits {
     CallWaits(WaitGauge gauge, long begunNanos, long queuedNanos) {
         this.gauge = gauge;
         this.begunNanos = begunNanos;
+        this.nestedUntilNanos = begunNanos;
         this.queuedNanos = queuedNanos;
     }
 
@@ -156,6 +159,19 @@ public final class CallWaits {
     /** Another thread has waited for a connection on its behalf. */
     public synchronized void waitedForConnection(long nanos) {
         connectionNanos += nanos;
+    }
+
+    /** A nested call has waited from its beginning on. The waits of parallel calls overlap, and count once. */
+    public synchronized void waitedForCall(long beganNanos, long nanos) {
+        long more = Math.min(nanos, beganNanos + nanos - nestedUntilNanos);
+        if (more > 0) {
+            nestedNanos += more;
+            nestedUntilNanos = beganNanos + nanos;
+        }
+    }
+
+    public synchronized long nestedNanos() {
+        return nestedNanos;
     }
 
     /** A server's request has returned a connection. Its route may be known only at its end. */
@@ -229,10 +245,12 @@ public final class CallWaits {
         hasEnded = true;
         long tookNanos = nowNanos - begunNanos;
         gauge.ended(queuedNanos + tookNanos, nowNanos);
-        long unread = (areThreadsKnown ? unreadNanos : tookNanos - slotNanos) - connectionNanos;
+        long unread = (areThreadsKnown ? unreadNanos : tookNanos - slotNanos) - connectionNanos - nestedNanos;
         long forCpu = Math.max(cpuNanos, (long) (gauge.cpuWaitShare() * (double) unread));
         // The clocks of slots and pools run on during a pause.
-        long held = Math.max(slotNanos + connectionNanos, gauge.pauses(nowNanos).waitBetween(begunNanos, nowNanos));
+        long held = Math.max(
+                slotNanos + connectionNanos + nestedNanos,
+                gauge.pauses(nowNanos).waitBetween(begunNanos, nowNanos));
         long waited = queuedNanos + Math.min(tookNanos, held + forCpu);
         return waited < NOTABLE_NANOS ? 0 : waited;
     }

@@ -16,6 +16,7 @@ import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.Routee;
+import io.swell.shared.trace.CallOrigin;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,6 +40,10 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
 
         /** The actor's {@code receive} is about to get the message, which this returns. */
         M begins();
+
+        /** Of the calls that the actor makes meanwhile; null outside of a replica. */
+        @Nullable
+        CallOrigin origin();
 
         /** The {@code receive} has returned or thrown. Returns whether the request was still open, so that its caller learns of a failure. */
         boolean ends(@Nullable Throwable failure);
@@ -178,7 +183,10 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
         hasHadRequest = true;
         Behavior<M> next;
         try {
-            next = unlessFailed(target.apply(context, (M) turn.begins()));
+            M own = (M) turn.begins();
+            CallOrigin origin = turn.origin();
+            next = unlessFailed(
+                    origin == null ? target.apply(context, own) : origin.asOriginOf(() -> target.apply(context, own)));
         } catch (Throwable e) {
             throw failed(causeOf(e), turn.ends(causeOf(e)));
         }

@@ -13,6 +13,8 @@ import io.swell.replica.pace.ActorPace;
 import io.swell.replica.processors.CallWaits;
 import io.swell.replica.processors.ChildActors;
 import io.swell.shared.timer.SameThread;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallOrigin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,7 @@ public final class HostedActor<M> implements AskingHandler {
 
     private ActorGauge gauge = new ActorGauge(new ActorPace());
     private @Nullable ChildActors children;
+    private @Nullable ReplicaOrigin replica;
     private @Nullable ActorSystem<?> system;
 
     public HostedActor(Routee<M> routee) {
@@ -61,6 +64,8 @@ public final class HostedActor<M> implements AskingHandler {
             children = new ChildActors(
                     life.actor(), own.gauge().borrowed(), own.gauge().pace()::childrenHaveWorked);
             gauge = own.gauge().hostActor(children);
+            replica = own.origin();
+            replica.hostActor();
         }
         return ready;
     }
@@ -85,6 +90,10 @@ public final class HostedActor<M> implements AskingHandler {
         ActorRef<Object> actor = life.actor();
         Delivery<R> delivery = new Delivery<>(null, request, null);
         unanswered.put(request, delivery);
+        if (replica != null) {
+            replica.askBegins(
+                    request instanceof ActiveRequest active ? active.execute().chain() : CallChain.NONE);
+        }
         try {
             AskPattern.<Object, R>ask(
                             actor,
@@ -148,6 +157,7 @@ public final class HostedActor<M> implements AskingHandler {
         private volatile @Nullable ActorRef<R> replyTo;
         private volatile ActorGauge.@Nullable Visit visit;
         private volatile boolean hasHadTurn;
+        private long turnEndedNanos;
 
         Delivery(@Nullable M message, RequestContext request, @Nullable R afterTurn) {
             this.message = message;
@@ -180,6 +190,11 @@ public final class HostedActor<M> implements AskingHandler {
         }
 
         @Override
+        public @Nullable CallOrigin origin() {
+            return work == null ? null : new TurnOrigin(work, end);
+        }
+
+        @Override
         public boolean ends(@Nullable Throwable failure) {
             long nowNanos = System.nanoTime();
             boolean wasOpen = !end.isDone();
@@ -191,7 +206,8 @@ public final class HostedActor<M> implements AskingHandler {
             } else if (afterTurn != null) {
                 ended(afterTurn, null);
             }
-            Objects.requireNonNull(visit).turnEnds(nowNanos);
+            Objects.requireNonNull(visit).turnEnds(nestedWaitNanos(), nowNanos);
+            turnEndedNanos = nowNanos;
             hasHadTurn = true;
             if (children != null) {
                 children.turnHasEnded();
@@ -211,16 +227,25 @@ public final class HostedActor<M> implements AskingHandler {
             }
         }
 
+        private long nestedWaitNanos() {
+            return work == null ? 0 : work.nestedWaitNanos();
+        }
+
         /** Only the first end counts. */
         boolean ended(@Nullable R reply, @Nullable Throwable failure) {
-            if (afterTurn == null) {
-                unanswered.remove(request, this);
+            long nowNanos = System.nanoTime();
+            if (afterTurn == null && unanswered.remove(request, this) && replica != null) {
+                replica.askEnds();
+                if (waits != null && hasHadTurn) {
+                    long nanos = Math.min(replica.waitSince(turnEndedNanos), nowNanos - turnEndedNanos);
+                    waits.waitedForCall(nowNanos - nanos, nanos);
+                }
             }
             if (failure == null) {
                 life.hasAnswered();
             }
             ActorGauge.Visit its = visit;
-            long waitedNanos = its == null ? 0 : its.ends(failure == null, System.nanoTime());
+            long waitedNanos = its == null ? 0 : its.ends(failure == null, nestedWaitNanos(), nowNanos);
             if (work != null && waitedNanos > 0) {
                 work.waitedInActor(waitedNanos);
             }

@@ -221,11 +221,11 @@ final class ServedCalls implements Work {
             return;
         }
         long nowNanos = System.nanoTime();
+        CallChain chain = graph.add(execute.chain(), replica.deployment().name(), nowNanos);
         if (execute.routed().filter(ReplicaCommand.Routed::forced).isPresent()) {
             run(execute, nowNanos);
             return;
         }
-        CallChain chain = graph.add(execute.chain(), replica.deployment().name(), nowNanos);
         if (requests.hasUnsentAnswers() && answers.areTooMany()) {
             answers.refuse(execute, false, false);
         } else if (chain.spareSlots() > 0) {

@@ -18,6 +18,8 @@ import io.swell.shared.config.BatchConfig;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.HostCommand.ReplicaSpec;
+import io.swell.shared.trace.CallOrigin;
+import io.swell.shared.trace.NestedCalls;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -33,6 +35,7 @@ record SpawningContext(
         SpareThreads spareThreads,
         ReplicaMetrics metrics,
         RequestGauge gauge,
+        ReplicaOrigin origin,
         ActorContext<?> actor)
         implements ReplicaContext, SpareThreads.Owner {
 
@@ -48,6 +51,8 @@ record SpawningContext(
                     "handler-config of deployment " + replica.deployment() + " cannot be read", e);
         }
         BatchConfig batch = spec.batch().orElse(BatchConfig.DEFAULT);
+        ReplicaOrigin origin = new ReplicaOrigin(replica.deployment(), CallGraph.of(actor.getSystem()));
+        NestedCalls.of(actor.getSystem()).register(actor.getSelf(), origin);
         return new SpawningContext(
                 replica,
                 new AtomicReference<>(config),
@@ -57,6 +62,7 @@ record SpawningContext(
                 SpareThreads.ofThisThread(),
                 new ReplicaMetrics(metrics -> host.tell(new ReplicaNews.Records(replica, metrics))),
                 gauge,
+                origin,
                 actor);
     }
 
@@ -77,8 +83,8 @@ record SpawningContext(
 
     @Override
     public <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
-        ActorRef<T> spawned =
-                actor.spawn(ErrorGuard.around(behavior, actor.getSelf()), name, DispatcherSelector.sameAsParent());
+        ActorRef<T> spawned = actor.spawn(
+                ErrorGuard.around(behavior, actor.getSelf(), origin), name, DispatcherSelector.sameAsParent());
         actor.watch(spawned);
         return spawned;
     }
@@ -90,16 +96,18 @@ record SpawningContext(
     private static final class ErrorGuard<T> extends BehaviorInterceptor<T, T> {
 
         private final ActorRef<?> replica;
+        private final CallOrigin origin;
 
-        private ErrorGuard(Class<T> messages, ActorRef<?> replica) {
+        private ErrorGuard(Class<T> messages, ActorRef<?> replica, CallOrigin origin) {
             super(messages);
             this.replica = replica;
+            this.origin = origin;
         }
 
         /** Intercepts all messages. */
         @SuppressWarnings("unchecked")
-        static <T> Behavior<T> around(Behavior<T> behavior, ActorRef<?> replica) {
-            return Behaviors.intercept(() -> new ErrorGuard<>((Class<T>) Object.class, replica), behavior);
+        static <T> Behavior<T> around(Behavior<T> behavior, ActorRef<?> replica, CallOrigin origin) {
+            return Behaviors.intercept(() -> new ErrorGuard<>((Class<T>) Object.class, replica, origin), behavior);
         }
 
         @Override
@@ -116,7 +124,7 @@ record SpawningContext(
         @Override
         public Behavior<T> aroundReceive(TypedActorContext<T> context, T message, ReceiveTarget<T> target) {
             try {
-                return CurrentReplica.call(replica, () -> target.apply(context, message));
+                return CurrentReplica.call(replica, () -> origin.asOriginOf(() -> target.apply(context, message)));
             } catch (Error e) {
                 throw new IllegalStateException(e);
             } catch (Exception e) {

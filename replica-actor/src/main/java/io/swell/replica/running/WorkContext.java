@@ -2,6 +2,7 @@ package io.swell.replica.running;
 
 import io.swell.replica.RequestContext;
 import io.swell.replica.processors.CallWaits;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.SizedPool;
 import io.swell.shared.trace.ParentRequest;
@@ -160,13 +161,32 @@ public abstract class WorkContext extends ParentRequest implements RequestContex
     }
 
     @Override
-    protected final boolean isOver() {
-        return answered && !isStreaming;
+    public final DeploymentId caller() {
+        return replica.deployment();
+    }
+
+    @Override
+    public final boolean awaitsCalls() {
+        return !answered || isStreaming;
+    }
+
+    @Override
+    public final void callHasWaited(long beganNanos, long waitedNanos, long nowNanos) {
+        CallWaits waits = waits();
+        if (waits != null) {
+            waits.waitedForCall(beganNanos, waitedNanos);
+        }
+    }
+
+    /** For how long its nested calls have waited so far. */
+    final long nestedWaitNanos() {
+        CallWaits waits = waits();
+        return waits == null ? 0 : waits.nestedNanos();
     }
 
     /** Runs user code for this request. */
     public final <T extends @Nullable Object> T run(Callable<T> work) throws Exception {
-        return asParentOf(() -> step.within(work));
+        return asOriginOf(() -> step.within(work));
     }
 
     @Override

@@ -24,8 +24,8 @@ final class ActorGaugeTest {
         for (int i = 0; i < requests; i++) {
             ActorGauge.Visit visit = begin();
             now += nanosOfEach;
-            visit.ends(true, now);
-            visit.turnEnds(now);
+            visit.ends(true, 0, now);
+            visit.turnEnds(0, now);
         }
     }
 
@@ -38,7 +38,7 @@ final class ActorGaugeTest {
 
         ActorGauge.Visit visit = begin();
         assertThat(gauge.room(now)).isZero();
-        visit.turnEnds(now + 200 * MILLI);
+        visit.turnEnds(0, now + 200 * MILLI);
 
         assertThat(wakeUps).hasValue(1);
         assertThat(gauge.room(now + 200 * MILLI)).isOne();
@@ -69,7 +69,7 @@ final class ActorGaugeTest {
 
         assertThat(gauge.room(now + 10 * MILLI)).isGreaterThan(1_000);
         assertThat(gauge.room(now + 30 * MILLI)).isZero();
-        slow.turnEnds(now + 500 * MILLI);
+        slow.turnEnds(0, now + 500 * MILLI);
         assertThat(gauge.room(now + 500 * MILLI)).isPositive();
     }
 
@@ -78,27 +78,27 @@ final class ActorGaugeTest {
         ActorGauge.Visit visit = gauge.deliver(now);
         visit.turnBegins(now + 700 * MILLI);
 
-        assertThat(visit.ends(true, now + 900 * MILLI)).isEqualTo(700 * MILLI);
+        assertThat(visit.ends(true, 0, now + 900 * MILLI)).isEqualTo(700 * MILLI);
     }
 
     @Test
     void anActorThatRepliesFirstIsFullWhileItWorks() {
         ActorGauge.Visit visit = begin();
-        visit.ends(true, now);
+        visit.ends(true, 0, now);
         assertThat(gauge.room(now + 200 * MILLI)).isZero();
-        visit.turnEnds(now + 200 * MILLI);
+        visit.turnEnds(0, now + 200 * MILLI);
 
         assertThat(gauge.takeSecondsAfterReplies()).isEqualTo(0.2);
         assertThat(pace.read()).isEqualTo(new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 0.2));
         now += 200 * MILLI;
-        begin().ends(true, now);
+        begin().ends(true, 0, now);
         assertThat(gauge.room(now)).as("it is known to go on").isZero();
     }
 
     @Test
     void theNextRequestMayArriveBetweenAReplyAndTheEndOfItsTurn() {
         answerInTurn(3, 200 * MILLI);
-        begin().ends(true, now + 200 * MILLI);
+        begin().ends(true, 0, now + 200 * MILLI);
 
         assertThat(gauge.room(now + 201 * MILLI)).isOne();
     }
@@ -106,7 +106,7 @@ final class ActorGaugeTest {
     @Test
     void anActorThatHangsAfterItsReplyGetsOneRequestThatShowsIt() {
         answerInTurn(3, 200 * MILLI);
-        begin().ends(true, now);
+        begin().ends(true, 0, now);
         now += 2_000 * MILLI;
 
         assertThat(gauge.room(now)).isOne();
@@ -120,9 +120,9 @@ final class ActorGaugeTest {
             ActorGauge.Visit visit = begin();
             now += i % 20 == 0 ? 100 * MILLI : 10_000;
             if (i % 20 == 0) {
-                visit.ends(true, now);
+                visit.ends(true, 0, now);
             }
-            visit.turnEnds(now);
+            visit.turnEnds(0, now);
         }
 
         assertThat(pace.read().slots()).isZero();

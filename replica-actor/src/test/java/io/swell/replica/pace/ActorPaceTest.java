@@ -42,6 +42,10 @@ final class ActorPaceTest {
         double trueWait;
         double measuredWait;
         boolean wasEverLimited;
+
+        /** Whether the lanes are those of another deployment, which the actor calls. */
+        boolean passesOn;
+
         private int open;
         private int queued;
         private long numbers;
@@ -127,9 +131,11 @@ final class ActorPaceTest {
                 open++;
                 ActorGauge.Visit visit = gauge.deliver(nanos());
                 visit.turnBegins(nanos());
-                visit.turnEnds(nanos() + 20_000);
+                visit.turnEnds(0, nanos() + 20_000);
+                long sent = nanos();
                 actor.accept(() -> {
-                    measuredWait += visit.ends(true, nanos()) / 1e9;
+                    long nested = passesOn ? nanos() - sent - (long) (WORK * 1e9) : 0;
+                    measuredWait += visit.ends(true, nested, nanos()) / 1e9;
                     wasEverLimited |= pace.read().slots() > 0;
                     open--;
                     after(0.001, this::send);
@@ -157,6 +163,17 @@ final class ActorPaceTest {
                                 .slots()
                         == 1))
                 .isGreaterThan(scatter < 0.5 ? 0.9 : 0.6);
+    }
+
+    @Test
+    void takesTheQueueOfADeploymentThatItCallsForNoStash() {
+        Seeds.check(1, 20, seed -> {
+            Story story = new Story(seed);
+            story.passesOn = true;
+            story.withLanes(1, story.work(0)).play(2, 50).play(25, 10);
+
+            assertThat(story.wasEverLimited).isFalse();
+        });
     }
 
     @Test

@@ -70,6 +70,17 @@ class CallWaitsTest {
     }
 
     @Test
+    void theWaitsOfNestedCallsAddUpUnlessTheyOverlap() {
+        CallWaits call = waits.begin(now, now);
+        call.waitedForCall(now, 300 * MILLI);
+        call.waitedForCall(now, 200 * MILLI);
+        call.waitedForCall(now + 100 * MILLI, 250 * MILLI);
+        call.waitedForCall(now + 600 * MILLI, 100 * MILLI);
+
+        assertThat(call.end(now + 900 * MILLI)).isEqualTo(450 * MILLI);
+    }
+
+    @Test
     void quickCallsCostNoReading() {
         for (int i = 0; i < 1_000; i++) {
             assertThat(call(MILLI / 10, MILLI / 20, true)).isZero();

@@ -1,8 +1,10 @@
 package io.swell.shared.protocol;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.load.EdgeUse;
 import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
@@ -18,6 +20,7 @@ import java.util.List;
  * @param canaries the latest counts of each
  * @param unexplained requests since the last report
  * @param pools the latest reading of each deployment, if it is new
+ * @param edges those that have had calls since the last report
  */
 public record Readings(
         List<BacklogOffer> offers,
@@ -25,7 +28,8 @@ public record Readings(
         List<HostMetrics> host,
         List<CanaryReading> canaries,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Unexplained> unexplained,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<PoolReading> pools)
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<PoolReading> pools,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EdgeUse> edges)
         implements WireMessage {
 
     public static final Readings NONE = new Readings(List.of(), List.of(), List.of(), List.of());
@@ -33,9 +37,9 @@ public record Readings(
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public Readings {}
 
-    /** Without unexplained requests and pools. */
+    /** Without unexplained requests, pools and edges. */
     public Readings(
             List<BacklogOffer> offers, List<ServerUse> servers, List<HostMetrics> host, List<CanaryReading> canaries) {
-        this(offers, servers, host, canaries, List.of(), List.of());
+        this(offers, servers, host, canaries, List.of(), List.of(), List.of());
     }
 }

@@ -1,6 +1,8 @@
 package io.swell.shared.report;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.EdgeMeter;
+import io.swell.shared.load.EdgeUse;
 import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.BacklogOffer;
@@ -17,6 +19,7 @@ import io.swell.shared.protocol.hosts.HostUse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +31,7 @@ import java.util.function.Consumer;
 
 /**
  * Keeps the {@link Readings} of a process for its next report. Offers, canaries and the host's metrics are repeated until they are
- * acknowledged. Readings of servers and pools, and unexplained requests, describe a moment, and are sent once.
+ * acknowledged. Readings of servers and pools, unexplained requests and edges describe a moment, and are sent once.
  *
  * <p>A report has readings only if the one before it was acknowledged. Otherwise the controller may be gone or new, and the servers'
  * readings would be lost. Methods that return a {@code boolean} say whether the next report is urgent.
@@ -50,6 +53,9 @@ public final class PendingReadings {
     /** The same for a canary, with its deployment's name and an actor's address. */
     private static final int CANARY_BYTES = 640;
 
+    /** The same for an edge, without its two names. */
+    private static final int EDGE_BYTES = 112;
+
     /** Limits what piles up while no controller takes readings. */
     private static final long SERVER_NANOS = 2 * LONGEST_INTERVAL.toNanos();
 
@@ -69,6 +75,7 @@ public final class PendingReadings {
     private final List<Noted<ServerUse>> servers = new ArrayList<>();
     private final Map<DeploymentId, Noted<Unexplained>> unexplained = new LinkedHashMap<>();
     private final Map<DeploymentId, Noted<PoolReading>> pools = new LinkedHashMap<>();
+    private final Map<EdgeMeter.Edge, EdgeUse> edges = new LinkedHashMap<>();
     private final List<HostMetrics> host = new ArrayList<>();
     private final PendingCanaries canaries = new PendingCanaries();
 
@@ -117,6 +124,10 @@ public final class PendingReadings {
         pools.put(reading.deployment(), new Noted<>(reading, nowNanos));
     }
 
+    public void note(EdgeUse use) {
+        edges.merge(new EdgeMeter.Edge(use.caller(), use.callee()), use, EdgeUse::plus);
+    }
+
     public boolean note(HostMetrics part) {
         host.removeIf(earlier -> earlier.sequence() < part.sequence());
         host.add(part);
@@ -155,6 +166,8 @@ public final class PendingReadings {
         room -= slow.stream().mapToInt(PendingReadings::textBytes).sum();
         List<PoolReading> used = takePools(room / 2, nowNanos);
         room -= used.stream().mapToInt(PendingReadings::bytes).sum();
+        List<EdgeUse> called = takeEdges(room / 2);
+        room -= called.stream().mapToInt(PendingReadings::bytes).sum();
         List<BacklogOffer> fitting = new ArrayList<>();
         for (DeploymentId deployment : changed) {
             BacklogOffer offer = offerOf(deployment);
@@ -169,7 +182,7 @@ public final class PendingReadings {
             host.forEach(tooLarge);
             host.clear();
         }
-        inFlight = new Readings(fitting, takeServers(), List.copyOf(host), counted, slow, used);
+        inFlight = new Readings(fitting, takeServers(), List.copyOf(host), counted, slow, used, called);
         inFlightSequence = part.sequence();
         return inFlight;
     }
@@ -187,6 +200,7 @@ public final class PendingReadings {
         isAcknowledged = true;
         if (!ack.term().equals(term)) {
             term = ack.term();
+            edges.clear(); // a new controller has not counted the requests that made these calls
             changed.addAll(offers.keySet());
             return !changed.isEmpty() || !servers.isEmpty() || canaries.areAny();
         }
@@ -240,6 +254,22 @@ public final class PendingReadings {
         return taken;
     }
 
+    /** The same for edges. */
+    private List<EdgeUse> takeEdges(int room) {
+        List<EdgeUse> taken = new ArrayList<>();
+        int left = room;
+        for (Iterator<EdgeUse> waiting = edges.values().iterator(); waiting.hasNext(); ) {
+            EdgeUse next = waiting.next();
+            left -= bytes(next);
+            if (left < 0) {
+                break;
+            }
+            taken.add(next);
+            waiting.remove();
+        }
+        return taken;
+    }
+
     private List<ServerUse> takeServers() {
         List<ServerUse> taken = servers.stream().map(Noted::value).toList();
         servers.clear();
@@ -249,6 +279,10 @@ public final class PendingReadings {
     /** A record's text has all its field names and values, and so is longer than its CBOR. */
     private static int textBytes(Record entry) {
         return entry.toString().getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    private static int bytes(EdgeUse edge) {
+        return EDGE_BYTES + edge.caller().name().length() + edge.callee().name().length();
     }
 
     private static int bytes(PoolReading reading) {

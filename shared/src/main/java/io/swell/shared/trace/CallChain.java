@@ -32,6 +32,16 @@ public record CallChain(List<String> callers, String cycle, boolean repeated, in
                 priority);
     }
 
+    /** Without the priority and the mark of a retry, which only the calls of a {@link ParentRequest} inherit. */
+    public CallChain callersOnly() {
+        return new CallChain(callers, cycle, false, 0);
+    }
+
+    /** Only the callers after the last place of this deployment. */
+    public CallChain since(String deployment) {
+        return new CallChain(callers.subList(callers.lastIndexOf(deployment) + 1, callers.size()), "", false, 0);
+    }
+
     public CallChain withCycle(String other) {
         return new CallChain(callers, other, repeated, priority);
     }
