@@ -56,11 +56,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import scala.Some;
@@ -131,6 +134,10 @@ public final class PayloadFormat implements Extension {
     private final List<ValueModule> modules = new CopyOnWriteArrayList<>();
     private final ObjectMapper mapper;
     private final Map<Class<?>, Optional<Serializer>> bound = new ConcurrentHashMap<>();
+
+    /** What each serializer may be given to read, by its id. */
+    private final Map<Integer, Predicate<String>> manifests = new ConcurrentHashMap<>();
+
     private final boolean copiesLocalValues;
     private final DeclaredType any;
     private final DeclaredType text;
@@ -170,6 +177,7 @@ public final class PayloadFormat implements Extension {
         system = next;
         serialization = SerializationExtension.get(next);
         bound.clear();
+        manifests.clear();
         return this;
     }
 
@@ -415,19 +423,29 @@ public final class PayloadFormat implements Extension {
 
     /** Jackson's serializers load the named class before they check whether it is bound. */
     private boolean mayBeNamed(Encoded encoded) {
-        Object serializer = serialization.serializerByIdentity().getOrElse(encoded.serializerId(), () -> null);
-        if (!(serializer instanceof JacksonSerializer jackson)) {
-            return true;
+        Predicate<String> allowed = manifests.get(encoded.serializerId());
+        if (allowed == null) {
+            Object serializer = serialization.serializerByIdentity().getOrElse(encoded.serializerId(), () -> null);
+            allowed = serializer instanceof JacksonSerializer jackson ? manifestsOf(jackson) : manifest -> true;
+            if (serializer != null) {
+                manifests.put(encoded.serializerId(), allowed);
+            }
         }
+        return allowed.test(encoded.manifest());
+    }
+
+    private Predicate<String> manifestsOf(JacksonSerializer jackson) {
         Config config = system.settings().config();
-        String name = encoded.manifest().split("#", 2)[0];
-        return !config.getConfig(JACKSON + "migrations").isEmpty()
+        List<Class<?>> types = CollectionConverters.asJava(serialization.bindings()).stream()
+                .filter(binding -> binding._2() == jackson)
+                .<Class<?>>map(binding -> binding._1())
+                .filter(type -> !WireMessage.class.equals(type))
+                .toList();
+        boolean takesOthers = !config.getConfig(JACKSON + "migrations").isEmpty()
                 || !config.getStringList(JACKSON + "allowed-class-prefix").isEmpty()
-                || CollectionConverters.asJava(serialization.bindings()).stream()
-                        .filter(binding -> binding._2() == jackson)
-                        .map(binding -> binding._1())
-                        .filter(type -> !WireMessage.class.equals(type))
-                        .anyMatch(type -> type.getName().equals(name) || !Modifier.isFinal(type.getModifiers()));
+                || types.stream().anyMatch(type -> !Modifier.isFinal(type.getModifiers()));
+        Set<String> names = types.stream().map(Class::getName).collect(Collectors.toSet());
+        return manifest -> takesOthers || names.contains(manifest.split("#", 2)[0]);
     }
 
     /** Refs to actors and streams are encoded and decoded with their actor system. */
