@@ -1,18 +1,23 @@
 package io.swell.handle;
 
+import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.AskPattern;
+import akka.actor.typed.javadsl.Adapter;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.Ticket;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;
+import io.swell.shared.timer.SameThread;
+import io.swell.shared.transport.ReplyRef;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import scala.concurrent.ExecutionContext;
 
 /**
  * Takes one call to the actor of its handle. While the node replaces its actor system, the call waits for the next one, within its
@@ -26,7 +31,9 @@ final class SentCall {
     }
 
     /** Added to a call's timeout, so that the handle's own failure arrives first: its message says more. */
-    private static final Duration ASK_MARGIN = Duration.ofSeconds(5);
+    private static final Duration MARGIN = Duration.ofSeconds(5);
+
+    private static final ExecutionContext SCHEDULERS_THREAD = ExecutionContext.fromExecutor(SameThread.INSTANCE);
 
     private final DeploymentId deployment;
     private final HandleLink link;
@@ -69,15 +76,31 @@ final class SentCall {
         }
         ActorRef<HandleCommand> actor = link.actor();
         Ticket ticket = new Ticket();
-        Duration limit = timeout.plus(ASK_MARGIN);
-        CompletionStage<RequestOutcome> asked =
-                AskPattern.ask(actor, replyTo -> message.create(timeout, replyTo, ticket), limit, system.scheduler());
+        Duration limit = timeout.plus(MARGIN);
+        CompletableFuture<RequestOutcome> reply = new CompletableFuture<>();
+        Cancellable timer = failIfSilent(actor, reply, limit, system);
+        actor.tell(message.create(timeout, ReplyRef.completing(reply, system), ticket));
         cancelWith(() -> actor.tell(new HandleCommand.Cancel(ticket)));
         if (link.isReplaced(system)) { // the actor may stop before it reads the call, and the system's timers with it
             var unused = outcome.orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS);
         }
-        // Without an executor, Scala's stage would change to a thread of the common pool.
-        asked.whenCompleteAsync((arrived, error) -> answered(system, arrived, error), Runnable::run);
+        var unused = reply.whenComplete((arrived, error) -> {
+            timer.cancel();
+            answered(system, arrived, error);
+        });
+    }
+
+    /** The actor times out its calls, unless it has stopped or hangs. */
+    @SuppressWarnings("deprecation") // Akka's ask makes the same check
+    private static Cancellable failIfSilent(
+            ActorRef<?> actor, CompletableFuture<?> reply, Duration limit, ActorSystem<?> system) {
+        Runnable fail = () -> reply.completeExceptionally(new TimeoutException());
+        if (Adapter.toClassic(actor).isTerminated()) {
+            fail.run();
+            return Cancellable.alreadyCancelled();
+        }
+        // On the scheduler's thread, which runs its last tasks after the system's dispatchers have ended.
+        return system.scheduler().scheduleOnce(limit, fail, SCHEDULERS_THREAD);
     }
 
     private void answered(ActorSystem<?> system, @Nullable RequestOutcome arrived, @Nullable Throwable error) {
