@@ -1,10 +1,8 @@
 package io.swell.replica.running;
 
 import akka.Done;
-import akka.actor.Status;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.AskPattern;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.Routee;
@@ -12,9 +10,9 @@ import io.swell.replica.pace.ActorGauge;
 import io.swell.replica.pace.ActorPace;
 import io.swell.replica.processors.CallWaits;
 import io.swell.replica.processors.ChildActors;
-import io.swell.shared.timer.SameThread;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallOrigin;
+import io.swell.shared.transport.ReplyRef;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,12 +31,6 @@ import org.jspecify.annotations.Nullable;
  * @param <M> class of the actor's messages
  */
 public final class HostedActor<M> implements AskingHandler {
-
-    /**
-     * Not the caller's timeout: an actor that is blocked still has the request then, so the replica decides when an ask ends. Akka refuses
-     * timers of 25 days if they tick every millisecond.
-     */
-    private static final Duration LONGEST_ASK = Duration.ofDays(24);
 
     /** Least time for which a reply is awaited after a restart. Replies that were piped to the actor survive it, and those in its state do not. */
     private static final long AFTER_RESTART_NANOS = Duration.ofSeconds(1).toNanos();
@@ -85,7 +77,10 @@ public final class HostedActor<M> implements AskingHandler {
         return delivery.end;
     }
 
-    /** Delivers a message whose request is over with its reply. The stage fails if the actor throws in its turn. */
+    /**
+     * Delivers a message whose request is over with its reply. The stage fails if the actor throws in its turn. It has no timeout: an actor
+     * that is blocked still has the request then, so the replica decides when an ask ends.
+     */
     public <R> CompletionStage<R> ask(Function<ActorRef<R>, M> message, RequestContext request) {
         ActorRef<Object> actor = life.actor();
         Delivery<R> delivery = new Delivery<>(null, request, null);
@@ -95,22 +90,15 @@ public final class HostedActor<M> implements AskingHandler {
                     request instanceof ActiveRequest active ? active.execute().chain() : CallChain.NONE);
         }
         try {
-            AskPattern.<Object, R>ask(
-                            actor,
-                            replyTo -> {
-                                delivery.replyTo = replyTo;
-                                delivery.message =
-                                        Objects.requireNonNull(message.apply(replyTo), "the message is null");
-                                delivery.arrives();
-                                return delivery;
-                            },
-                            LONGEST_ASK,
-                            Objects.requireNonNull(system).scheduler())
-                    .handleAsync(delivery::ended, SameThread.INSTANCE);
+            ActorRef<R> replyTo = ReplyRef.completing(delivery.result, Objects.requireNonNull(system));
+            delivery.message = Objects.requireNonNull(message.apply(replyTo), "the message is null");
+
         } catch (Throwable noMessage) {
-            endAsk(request);
+            delivery.fail(noMessage);
+            delivery.ended(null, noMessage);
             throw noMessage;
         }
+        delivery.send(actor);
         return delivery.end;
     }
 
@@ -122,7 +110,7 @@ public final class HostedActor<M> implements AskingHandler {
         }
     }
 
-    /** Ends what the actor has not answered, whose timers would keep the requests in memory for days. Completes when the actor may be stopped. */
+    /** Ends what the actor has not answered, which a serialized {@code replyTo} would keep in memory for days. Completes when the actor may be stopped. */
     public CompletionStage<Void> stop() {
         unanswered.keySet().forEach(this::endAsk);
         return life.stop();
@@ -146,7 +134,11 @@ public final class HostedActor<M> implements AskingHandler {
     /** A request on its way through the actor. */
     private final class Delivery<R> implements ActorLife.Turn<M> {
 
+        /** The first of a reply, a failure, and the end of a turn that needs no reply. */
+        final CompletableFuture<R> result = new CompletableFuture<>();
+        /** Follows the result, once that has been counted. */
         final CompletableFuture<R> end = new CompletableFuture<>();
+
         private final RequestContext request;
         private final @Nullable WorkContext work;
         private final @Nullable CallWaits waits;
@@ -154,7 +146,7 @@ public final class HostedActor<M> implements AskingHandler {
         private final @Nullable R afterTurn;
 
         private @Nullable M message;
-        private volatile @Nullable ActorRef<R> replyTo;
+
         private volatile ActorGauge.@Nullable Visit visit;
         private volatile boolean hasHadTurn;
         private long turnEndedNanos;
@@ -168,15 +160,13 @@ public final class HostedActor<M> implements AskingHandler {
         }
 
         void send(ActorRef<Object> actor) {
-            arrives();
-            actor.tell(this);
-        }
 
-        void arrives() {
             visit = gauge.deliver(System.nanoTime());
             if (work != null) {
                 work.setAwaitsActor(true);
             }
+            var unused = result.handle(this::ended);
+            actor.tell(this);
         }
 
         @Override
@@ -204,7 +194,7 @@ public final class HostedActor<M> implements AskingHandler {
             if (failure != null) {
                 fail(failure);
             } else if (afterTurn != null) {
-                ended(afterTurn, null);
+                result.complete(afterTurn);
             }
             Objects.requireNonNull(visit).turnEnds(nestedWaitNanos(), nowNanos);
             turnEndedNanos = nowNanos;
@@ -218,21 +208,15 @@ public final class HostedActor<M> implements AskingHandler {
             return wasOpen;
         }
 
-        /** Also ends the ask, and with it its timer. */
         void fail(Throwable failure) {
-            ended(null, failure);
-            ActorRef<R> asking = replyTo;
-            if (asking != null) {
-                asking.<Object>unsafeUpcast().tell(new Status.Failure(new TimeoutException("the request has ended")));
-            }
+            result.completeExceptionally(failure);
         }
 
         private long nestedWaitNanos() {
             return work == null ? 0 : work.nestedWaitNanos();
         }
 
-        /** Only the first end counts. */
-        boolean ended(@Nullable R reply, @Nullable Throwable failure) {
+        private boolean ended(@Nullable R reply, @Nullable Throwable failure) {
             long nowNanos = System.nanoTime();
             if (afterTurn == null && unanswered.remove(request, this) && replica != null) {
                 replica.askEnds();
