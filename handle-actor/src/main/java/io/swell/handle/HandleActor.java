@@ -33,9 +33,11 @@ import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.HandleCommand.SlotOffered;
 import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.PackedCalls;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Completed;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;
+import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.transport.StreamReader;
 import java.time.Duration;
@@ -194,6 +196,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     }
 
     private Behavior<HandleCommand> onCommand(HandleCommand command) {
+        if (command instanceof PackedCalls.Arrived frame) {
+            return onFrame(frame);
+        }
         long now = nanoTime.getAsLong();
         if (command instanceof HandleCommand.Call call) {
             onCall(call, now);
@@ -220,6 +225,14 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
                         && !ongoing.hasStreams()
                 ? Behaviors.stopped()
                 : this;
+    }
+
+    private Behavior<HandleCommand> onFrame(PackedCalls.Arrived frame) {
+        Behavior<HandleCommand> next = this;
+        for (WireMessage response : frame.messages()) {
+            next = onCommand((HandleCommand) response);
+        }
+        return next;
     }
 
     private void onCall(HandleCommand.Call message, long now) {

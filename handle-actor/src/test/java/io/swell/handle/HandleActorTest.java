@@ -13,16 +13,20 @@ import io.swell.handle.directory.SubscribeHandle;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
+import io.swell.shared.protocol.PackedCalls;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.RequestOutcome.Completed;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.protocol.RequestOutcome.ReplicaDied;
+import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +61,20 @@ class HandleActorTest {
         assertThat(load.ongoing()).isZero();
         assertThat(load.get(COMPLETIONS)).isEqualTo(1);
         assertThat(bench.loadOf("r1").reserved()).isZero();
+    }
+
+    @Test
+    void passesOnEachResponseOfAFrame() {
+        bench.route(handle, 2, -1, "r1");
+        bench.call(handle, 1);
+        bench.call(handle, 2);
+
+        handle.tell(new PackedCalls.Arrived(List.of(
+                new RequestCompleted(bench.executed("r1", 1).requestId(), Payload.of("one"), false, false),
+                new RequestCompleted(bench.executed("r1", 2).requestId(), Payload.of("two"), false, false))));
+
+        bench.caller.expectMessage(new Completed("one"));
+        bench.caller.expectMessage(new Completed("two"));
     }
 
     @Test

@@ -8,11 +8,13 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
+import io.swell.shared.protocol.PackedCalls;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.payload.WireFormat;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * Refuses requests that reach a replica of this process after its end, so that their handles send them to other
@@ -30,10 +32,15 @@ public final class LateRequests {
             context.getSystem().eventStream().tell(new EventStream.Subscribe<>(DeadLetter.class, context.getSelf()));
             return Behaviors.receiveMessage(letter -> {
                 ActorPath replica = letter.recipient().path();
-                if (letter.message() instanceof Execute execute
-                        && replica.parent().equals(host)) {
-                    execute.replyTo()
-                            .tell(new RequestRefused(execute.requestId(), replicaNamed(replica.name()), true, false));
+                List<?> messages = letter.message() instanceof PackedCalls.Arrived several
+                        ? several.messages()
+                        : List.of(letter.message());
+                for (Object message : messages) {
+                    if (message instanceof Execute execute && replica.parent().equals(host)) {
+                        execute.replyTo()
+                                .tell(new RequestRefused(
+                                        execute.requestId(), replicaNamed(replica.name()), true, false));
+                    }
                 }
                 return Behaviors.same();
             });

@@ -8,6 +8,7 @@ import akka.dispatch.MessageQueue;
 import akka.dispatch.ProducesMessageQueue;
 import akka.dispatch.UnboundedMessageQueueSemantics;
 import com.typesafe.config.Config;
+import io.swell.shared.protocol.PackedCalls;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import java.util.Queue;
@@ -18,7 +19,8 @@ import scala.Option;
 
 /**
  * The mailbox of a replica, whose handler may block the actor's thread. It notes when each message arrived, so that a deadline
- * includes the wait in here. An {@link Abandon} overtakes other messages, and is reported as soon as it arrives.
+ * includes the wait in here. An {@link Abandon} overtakes other messages, and is reported as soon as it arrives. Requests that
+ * shared a frame become messages of their own.
  */
 public final class ReplicaMailbox implements MailboxType, ProducesMessageQueue<ReplicaMailbox.Messages> {
 
@@ -67,6 +69,8 @@ public final class ReplicaMailbox implements MailboxType, ProducesMessageQueue<R
                 if (linked != null) {
                     linked.abandonArrives.accept(order);
                 }
+            } else if (message instanceof PackedCalls.Arrived several) {
+                several.messages().forEach(each -> enqueue(receiver, envelope.copy(each, envelope.sender())));
             } else if (message instanceof Link first) {
                 link = first;
             } else {

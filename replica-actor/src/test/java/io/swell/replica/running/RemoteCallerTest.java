@@ -6,7 +6,6 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
-import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
@@ -23,6 +22,7 @@ import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.SlotOffered;
 import io.swell.shared.protocol.HostCommand;
+import io.swell.shared.protocol.PackedCalls;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.payload.Payload;
@@ -35,6 +35,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,7 +87,7 @@ final class RemoteCallerTest {
                         host.getRef(),
                         TestSystems.gauge(),
                         new FailedStarts()),
-                DispatcherSelector.fromConfig(TestSystems.DISPATCHER));
+                ReplicaActor.props(TestSystems.DISPATCHER));
     }
 
     private ActorRef<ReplicaCommand> fromAfar(ActorRef<ReplicaCommand> replica) {
@@ -118,6 +119,24 @@ final class RemoteCallerTest {
         RequestCompleted completed = handle.expectMessageClass(RequestCompleted.class, LONG);
         assertThat(completed.requestId()).isEqualTo(1);
         assertThat(completed.response().decode(serialization)).isEqualTo(new Letter("re: hello", 2));
+    }
+
+    @Test
+    void runsTheRequestsOfOneFrameInOrder() throws Exception {
+        remote.<Object>unsafeUpcast().tell(frameOfTwo(new Letter("unbound", 1), handle.getRef()));
+
+        assertThat(handle.receiveSeveralMessages(2, LONG))
+                .extracting(answer -> ((RequestFailed) answer).requestId())
+                .containsExactly(1L, 2L);
+    }
+
+    private PackedCalls frameOfTwo(Letter letter, ActorRef<HandleCommand> replyTo) throws NotSerializableException {
+        Payload payload = Payload.of(letter).encode(serialization);
+        LongFunction<ReplicaCommand.Execute> request =
+                id -> new ReplicaCommand.Execute(id, payload, LONG, replyTo, 0, 0, CallContext.NONE, CallChain.NONE);
+        PackedCalls frame = new PackedCalls(request.apply(1), 1);
+        frame.add(request.apply(2), 1);
+        return frame;
     }
 
     @Test
@@ -201,6 +220,10 @@ final class RemoteCallerTest {
                     6, request, LONG, caller.getRef(), 0, 0, CallContext.NONE, CallChain.NONE));
             return caller.expectMessage(Duration.ofMillis(500), new RequestRefused(6, replica, true, false));
         });
+
+        late.<Object>unsafeUpcast().tell(frameOfTwo(new Letter("late", 1), handle.getRef()));
+        handle.expectMessage(LONG, new RequestRefused(1, replica, true, false));
+        handle.expectMessage(LONG, new RequestRefused(2, replica, true, false));
     }
 
     private final class Correspondent implements RequestHandler<Letter, Object> {

@@ -14,6 +14,8 @@ import io.swell.shared.protocol.payload.PackedOutput;
 import java.io.NotSerializableException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +31,8 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
     private static final String REQUEST = "q";
     private static final String RESPONSE = "r";
 
-    /** Usually enough for all but the payload. */
-    private static final int REQUEST_BYTES = 256;
-
-    private static final int RESPONSE_BYTES = 96;
+    /** Enough for a message with a small payload. */
+    private static final int MESSAGE_BYTES = 256;
 
     private final ExtendedActorSystem system;
     private volatile @Nullable ActorRefResolver resolver;
@@ -48,23 +48,30 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
 
     @Override
     public String manifest(Object packed) {
-        return ((PackedCall) packed).message() instanceof Execute ? REQUEST : RESPONSE;
+        return ((PackedCalls) packed).hasRequests() ? REQUEST : RESPONSE;
     }
 
     @Override
     public byte[] toBinary(Object packed) {
-        return write((PackedCall) packed).toBytes();
+        return write((PackedCalls) packed).toBytes();
     }
 
     @Override
     public void toBinary(Object packed, ByteBuffer buffer) {
-        write((PackedCall) packed).copyTo(buffer);
+        write((PackedCalls) packed).copyTo(buffer);
     }
 
-    private PackedOutput write(PackedCall packed) {
-        return packed.message() instanceof Execute request
-                ? writeRequest(request)
-                : writeResponse((RequestCompleted) packed.message());
+    private PackedOutput write(PackedCalls packed) {
+        List<WireMessage> messages = packed.close();
+        PackedOutput out = new PackedOutput(MESSAGE_BYTES * messages.size());
+        for (WireMessage message : messages) {
+            if (message instanceof Execute request) {
+                out.message(() -> writeRequest(request, out));
+            } else {
+                out.message(() -> writeResponse((RequestCompleted) message, out));
+            }
+        }
+        return out;
     }
 
     @Override
@@ -75,18 +82,26 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
     @Override
     public Object fromBinary(ByteBuffer buffer, String manifest) throws NotSerializableException {
         try {
-            return switch (manifest) {
-                case REQUEST -> readRequest(new PackedInput(buffer));
-                case RESPONSE -> readResponse(new PackedInput(buffer));
-                default -> throw new IllegalArgumentException("its manifest is unknown: " + manifest);
-            };
+            PackedInput in = new PackedInput(buffer);
+            List<WireMessage> messages = new ArrayList<>();
+            do {
+                messages.add(read(in.message(), manifest));
+            } while (in.hasMore());
+            return messages.size() == 1 ? messages.get(0) : new PackedCalls.Arrived(messages);
         } catch (IllegalArgumentException e) {
             throw new NotSerializableException("a call's message cannot be read: " + e.getMessage());
         }
     }
 
-    private PackedOutput writeRequest(Execute request) {
-        PackedOutput out = new PackedOutput(REQUEST_BYTES + request.request().encodedSize());
+    private WireMessage read(PackedInput in, String manifest) {
+        return switch (manifest) {
+            case REQUEST -> readRequest(in);
+            case RESPONSE -> readResponse(in);
+            default -> throw new IllegalArgumentException("its manifest is unknown: " + manifest);
+        };
+    }
+
+    private void writeRequest(Execute request, PackedOutput out) {
         out.number(request.requestId());
         out.payload(request.request());
         out.number(request.remaining().toNanos());
@@ -106,7 +121,6 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         out.textsByName(request.callerHeaders());
         out.flag(request.routed().isPresent());
         request.routed().ifPresent(routed -> writeRouted(routed, out));
-        return out;
     }
 
     private Execute readRequest(PackedInput in) {
@@ -142,15 +156,13 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         return new Routed(in.number(), in.flag(), in.flag() ? Optional.of(readRef(in)) : Optional.empty());
     }
 
-    private static PackedOutput writeResponse(RequestCompleted response) {
-        PackedOutput out = new PackedOutput(RESPONSE_BYTES + response.response().encodedSize());
+    private static void writeResponse(RequestCompleted response, PackedOutput out) {
         out.number(response.requestId());
         out.payload(response.response());
         out.flag(response.inLine());
         out.flag(response.streaming());
         out.number(response.waitedMicros());
         out.number(response.nodeLoad());
-        return out;
     }
 
     private static RequestCompleted readResponse(PackedInput in) {

@@ -11,7 +11,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.LargeMessage;
-import io.swell.shared.protocol.PackedCall;
+import io.swell.shared.protocol.PackedCalls;
 import io.swell.shared.protocol.ReplicaCommand;
 import java.time.Duration;
 import java.util.function.Predicate;
@@ -52,7 +52,7 @@ final class DroppedMessages {
     private static boolean isOfSwell(Object message) {
         return message instanceof ReplicaCommand
                 || message instanceof HandleCommand
-                || message instanceof PackedCall
+                || message instanceof PackedCalls
                 || message instanceof LargeMessage
                 || message instanceof HostCommand;
     }

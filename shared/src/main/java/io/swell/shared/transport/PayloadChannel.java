@@ -19,14 +19,11 @@ import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.LargeMessage;
 import io.swell.shared.protocol.LargeMessage.Offer;
 import io.swell.shared.protocol.LargeMessage.Piece;
-import io.swell.shared.protocol.PackedCall;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
-import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
-import io.swell.shared.protocol.payload.WireFormat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -188,7 +185,7 @@ public final class PayloadChannel implements Extension {
             sendLarge(new LargeMessage.Request(execute, replica), execute.request(), replica);
         };
         Unsent unsent = bytes <= longestOrdinary
-                ? peer.ordinary().send(bytes, () -> tellRemote(request.get(), replica), () -> {})
+                ? peer.ordinary().send(bytes, () -> tell(request.get(), bytes, replica, peer), () -> {})
                 : peer.large().send(bytes, large, () -> {});
         return unsent == null ? null : unsent::withdraw;
     }
@@ -291,15 +288,11 @@ public final class PayloadChannel implements Extension {
             receiver.tell(message);
             return true;
         }
-        return peer.ordinary().send(bytes, () -> tellRemote(message, receiver), whenSent) == null;
+        return peer.ordinary().send(bytes, () -> tell(message, bytes, receiver, peer), whenSent) == null;
     }
 
-    private static <T> void tellRemote(T message, ActorRef<T> receiver) {
-        boolean isPacked =
-                (message instanceof Execute execute && execute.request().format() == WireFormat.PACKED)
-                        || (message instanceof RequestCompleted completed
-                                && completed.response().format() == WireFormat.PACKED);
-        receiver.<Object>unsafeUpcast().tell(isPacked ? new PackedCall((WireMessage) message) : message);
+    private static <T> void tell(T message, int bytes, ActorRef<T> receiver, Peer peer) {
+        peer.frames().send(message, bytes + FRAME_OVERHEAD, receiver, System.nanoTime());
     }
 
     /** Sends a message that its sender repeats; does nothing if the connection has no room. */
@@ -325,7 +318,8 @@ public final class PayloadChannel implements Extension {
         List<akka.actor.ActorRef> large = List.of(actor(address + PATH));
         return new Peer(
                 new Outlet(ordinaryLimits, outlet -> mark(address, ordinary, outlet, FIRST_TIMEOUT), waitingBytes),
-                new Outlet(largeLimits, outlet -> mark(address, large, outlet, FIRST_TIMEOUT), waitingBytes));
+                new Outlet(largeLimits, outlet -> mark(address, large, outlet, FIRST_TIMEOUT), waitingBytes),
+                new OpenFrames(Math.min(LARGE, longestOrdinary)));
     }
 
     private akka.actor.ActorRef actor(String path) {

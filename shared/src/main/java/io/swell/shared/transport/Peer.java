@@ -5,10 +5,12 @@ public final class Peer {
 
     private final Outlet ordinary;
     private final Outlet large;
+    private final OpenFrames frames;
 
-    Peer(Outlet ordinary, Outlet large) {
+    Peer(Outlet ordinary, Outlet large, OpenFrames frames) {
         this.ordinary = ordinary;
         this.large = large;
+        this.frames = frames;
     }
 
     /** Whether an ordinary message would be sent at once. */
@@ -22,5 +24,9 @@ public final class Peer {
 
     Outlet large() {
         return large;
+    }
+
+    OpenFrames frames() {
+        return frames;
     }
 }

@@ -8,7 +8,7 @@ import akka.serialization.Serializer;
 import akka.serialization.Serializers;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.JsonCall;
-import io.swell.shared.protocol.PackedCall;
+import io.swell.shared.protocol.PackedCalls;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.payload.DeclaredType;
@@ -79,7 +79,7 @@ public final class SampleCall {
     }
 
     private Object copy(WireMessage sent) {
-        Object message = format == WireFormat.PACKED ? new PackedCall(sent) : sent;
+        Object message = format == WireFormat.PACKED ? new PackedCalls(sent, 0) : sent;
         Serializer serializer = serialization.findSerializerFor(message);
         byte[] bytes = serialization.serialize(message).get();
         return serialization

@@ -19,6 +19,7 @@ import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.OutsideCaller;
 import java.io.NotSerializableException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -137,12 +138,20 @@ class PackedCallSerializerTest {
         return Payload.of(value).encode(SERIALIZATION, WireFormat.PACKED);
     }
 
+    /** Without the length before it. */
     private static byte[] bytesOf(WireMessage message) {
-        return SERIALIZATION.serialize(new PackedCall(message)).get();
+        byte[] frame = SERIALIZATION.serialize(new PackedCalls(message, 0)).get();
+        return Arrays.copyOfRange(frame, Integer.BYTES, frame.length);
     }
 
+    /** Reads it as the second of two in a frame. */
     private static Object read(byte[] bytes, String manifest) {
-        return SERIALIZATION.deserialize(bytes, 7305, manifest).get();
+        ByteBuffer frame = ByteBuffer.allocate(2 * (Integer.BYTES + bytes.length));
+        frame.putInt(bytes.length).put(bytes).putInt(bytes.length).put(bytes);
+        return ((PackedCalls.Arrived)
+                        SERIALIZATION.deserialize(frame.array(), 7305, manifest).get())
+                .messages()
+                .get(1);
     }
 
     private static void isRead(byte[] bytes, WireMessage expected) {

@@ -12,10 +12,12 @@ import akka.serialization.SerializationExtension;
 import com.typesafe.config.ConfigFactory;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
+import io.swell.shared.protocol.PackedCalls;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.WireFormat;
 import java.io.NotSerializableException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -129,8 +131,11 @@ class FullQueueTest {
         /** The ids of this many answers, as they arrived. */
         Set<Long> arrived(int answers) {
             Set<Long> ids = new HashSet<>();
-            for (int i = 0; i < answers; i++) {
-                ids.add(handle.expectMessageClass(RequestCompleted.class).requestId());
+            for (int count = 0; count < answers; ) {
+                HandleCommand next = handle.receiveMessage();
+                List<?> frame = next instanceof PackedCalls.Arrived several ? several.messages() : List.of(next);
+                frame.forEach(answer -> ids.add(((RequestCompleted) answer).requestId()));
+                count += frame.size();
             }
             return ids;
         }

@@ -21,7 +21,7 @@ public final class PackedInput {
 
     /** @param buffer ends where the message does */
     public PackedInput(ByteBuffer buffer) {
-        this.buffer = buffer;
+        this.buffer = buffer.slice(); // big-endian, whatever the order of the transport
     }
 
     /** False where the sender's version has no further field. */
@@ -87,6 +87,15 @@ public final class PackedInput {
 
     Encoded encoded() {
         return new Encoded((int) number(), text(), bytes(), (int) number(), list(this::bytes));
+    }
+
+    /** The fields of the next message. */
+    public PackedInput message() {
+        checked(Integer.BYTES);
+        int length = checked(buffer.getInt());
+        int start = buffer.position();
+        buffer.position(start + length);
+        return new PackedInput(buffer.slice(start, length));
     }
 
     private int checked(long length) {

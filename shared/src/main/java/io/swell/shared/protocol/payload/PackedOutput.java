@@ -81,6 +81,13 @@ public final class PackedOutput {
         return Arrays.copyOf(buffer.array(), buffer.position());
     }
 
+    /** Writes a whole message after its length in four bytes, so that a reader can skip the fields that it does not know. */
+    public void message(Runnable fields) {
+        int start = withRoom(Integer.BYTES).putInt(0).position();
+        fields.run();
+        buffer.putInt(start - Integer.BYTES, buffer.position() - start);
+    }
+
     public void copyTo(ByteBuffer target) {
         target.put(buffer.array(), 0, buffer.position());
     }
