@@ -29,9 +29,9 @@ final class UserThreads extends ExecutorServiceConfigurator {
         super(dispatcher, prerequisites);
         this.most = dispatcher.getInt("thread-pool-executor.fixed-pool-size");
         // Up to version 0.8, the key was in the dispatcher's section.
-        this.virtual = dispatcher
-                .withFallback(prerequisites.settings().config().getConfig("swell.replica-host"))
-                .getBoolean("virtual-threads");
+        this.virtual = dispatcher.hasPath("virtual-threads")
+                ? dispatcher.getBoolean("virtual-threads")
+                : prerequisites.settings().config().getBoolean("swell.replica-host.virtual-threads");
     }
 
     @Override

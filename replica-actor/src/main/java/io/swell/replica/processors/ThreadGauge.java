@@ -67,6 +67,11 @@ public final class ThreadGauge {
 
     private final Set<Measured> threads = ConcurrentHashMap.newKeySet();
 
+    /** Of the factory's threads that have ended: the CPU time that is not read yet, and all that they have allocated. */
+    private long endedCpuNanos;
+
+    private long endedBytes;
+
     /** A factory whose threads are measured. */
     public ThreadFactory measuring(ThreadFactory factory) {
         return task -> factory.newThread(() -> {
@@ -75,9 +80,17 @@ public final class ThreadGauge {
             try {
                 task.run();
             } finally {
-                threads.remove(own);
+                ends(own);
             }
         });
+    }
+
+    private synchronized void ends(Measured own) {
+        threads.remove(own);
+        endedBytes += allocatedBy(own);
+        if (THREADS.isThreadCpuTimeSupported()) {
+            endedCpuNanos += Math.max(0, THREADS.getCurrentThreadCpuTime() - own.cpuNanos);
+        }
     }
 
     /** Measures the calling thread from now on, until it ends or another gauge adopts it. A virtual thread cannot be measured. */
@@ -99,13 +112,19 @@ public final class ThreadGauge {
         return threads.stream().map(each -> each.thread).toList();
     }
 
-    /** What its present threads have allocated so far, garbage included. */
+    public boolean hasThreads() {
+        return !threads.isEmpty();
+    }
+
+    /** What its threads have allocated so far, garbage included. */
+    public synchronized long allocatedBytes() {
+        return endedBytes + threads.stream().mapToLong(ThreadGauge::allocatedBy).sum();
+    }
+
     @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
-    public long allocatedBytes() {
+    private static long allocatedBy(Measured measured) {
         return THREADS instanceof com.sun.management.ThreadMXBean counting
-                ? threads.stream()
-                        .mapToLong(each -> Math.max(0, counting.getThreadAllocatedBytes(each.thread.getId())))
-                        .sum()
+                ? Math.max(0, counting.getThreadAllocatedBytes(measured.thread.getId()))
                 : 0;
     }
 
@@ -125,12 +144,13 @@ public final class ThreadGauge {
      * @param isProcessBusy whether the process used all its processors; otherwise runnable threads wait for input
      */
     @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
-    public Reading read(double seconds, boolean isProcessBusy) {
-        if (threads.isEmpty() || !THREADS.isThreadCpuTimeSupported()) {
+    public synchronized Reading read(double seconds, boolean isProcessBusy) {
+        if ((threads.isEmpty() && endedCpuNanos == 0) || !THREADS.isThreadCpuTimeSupported()) {
             return Reading.IDLE;
         }
         threads.removeIf(each -> !each.thread.isAlive());
-        long cpuNanos = 0;
+        long cpuNanos = endedCpuNanos;
+        endedCpuNanos = 0;
         List<Measured> ran = new ArrayList<>();
         for (Measured each : threads) {
             long now = THREADS.getThreadCpuTime(each.thread.getId());

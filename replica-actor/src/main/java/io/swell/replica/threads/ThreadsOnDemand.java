@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.AbstractExecutorService;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A pool for tasks that may block. A thread runs short tasks one after the other, since waking a second one takes longer
  * than they do. Another thread is started, up to a limit, if queued tasks would probably wait longer than that, or if
- * one has waited for a millisecond because something blocks. Threads end after a minute without work.
+ * one has waited for a millisecond because something blocks. {@link CachedThreads} says when threads end.
  *
  * <p>Unlimited tasks neither count towards the limit nor wait because of it.
  */
@@ -34,9 +32,13 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
     private static final ThreadLocal<ThreadsOnDemand> CURRENT = new ThreadLocal<>();
 
     private final int most;
-    private final ExecutorService threads;
+    private final CachedThreads threads;
     private final Runnable worker = this::work;
     private final Runnable watcher = this::watch;
+
+    /** Stands in for the watcher while threads are scarce, so that a deployment with few and short calls needs only one. */
+    private final Runnable timer = this::startIfStillWaiting;
+
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private final Queue<Runnable> waitingUnlimited = new ArrayDeque<>();
     /** Threads that run tasks, or are about to. */
@@ -48,12 +50,13 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
     private boolean isWatched;
 
     private long taken;
+    private long takenBeforeWatch;
     /** How long tasks take, on average. */
     private long typicalNanos;
 
     public ThreadsOnDemand(int most, ThreadFactory factory) {
         this.most = most;
-        this.threads = Executors.newCachedThreadPool(life -> factory.newThread(() -> {
+        this.threads = new CachedThreads(life -> factory.newThread(() -> {
             CURRENT.set(this);
             life.run();
         }));
@@ -98,7 +101,8 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
         if (tasks == 0) {
             return null;
         }
-        if (busy == 0 || tasks * typicalNanos > busy * WAKING_NANOS) {
+        boolean isScarce = threads.isScarceBeyond(busy);
+        if (busy == 0 || tasks * typicalNanos > busy * (isScarce ? PATIENCE_NANOS : WAKING_NANOS)) {
             busy++;
             return worker;
         }
@@ -106,13 +110,16 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
             return null;
         }
         isWatched = true;
-        return watcher;
+        takenBeforeWatch = taken;
+        return isScarce ? timer : watcher;
     }
 
     /** Returns false if the system has no more threads: then those that are busy run all tasks. */
     private boolean start(@Nullable Runnable missing) {
         try {
-            if (missing != null) {
+            if (missing == timer) {
+                CachedThreads.later(timer, PATIENCE_NANOS);
+            } else if (missing != null) {
                 threads.execute(missing);
             }
             return true;
@@ -129,22 +136,33 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
     }
 
     private void watch() {
-        long before;
         synchronized (waiting) {
-            before = taken;
+            takenBeforeWatch = taken;
         }
         LockSupport.parkNanos(PATIENCE_NANOS);
+        if (needsWorkerAfterWatch()) {
+            work();
+        }
+    }
+
+    private void startIfStillWaiting() {
+        if (needsWorkerAfterWatch()) {
+            start(worker);
+        }
+    }
+
+    private boolean needsWorkerAfterWatch() {
         synchronized (waiting) {
             isWatched = false;
             if (waiting.isEmpty() && waitingUnlimited.isEmpty()) {
-                return;
+                return false;
             }
-            if (taken == before) {
+            if (taken == takenBeforeWatch) {
                 typicalNanos = Math.max(typicalNanos, PATIENCE_NANOS);
             }
             busy++;
+            return true;
         }
-        work();
     }
 
     private void work() {

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -37,6 +39,22 @@ class GaugesTest {
         } finally {
             pool.shutdownNow();
         }
+    }
+
+    @Test
+    void aThreadThatHasEndedCountsOnce() throws InterruptedException {
+        ThreadGauge gauge = new ThreadGauge();
+        List<byte[]> kept = new ArrayList<>();
+        Thread thread = gauge.measuring(Thread::new).newThread(() -> {
+            kept.add(new byte[1_000_000]);
+            computeUntil(50);
+        });
+        thread.start();
+        thread.join();
+
+        assertThat(gauge.allocatedBytes()).isGreaterThan(kept.get(0).length);
+        assertThat(gauge.read(1, false).cpu()).isGreaterThanOrEqualTo(0.05);
+        assertThat(gauge.read(1, false).cpu()).isZero();
     }
 
     @Test

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +39,30 @@ final class ThreadsOnDemandTest {
         pool.execute(done::countDown);
 
         await(done);
+    }
+
+    @Test
+    void idleThreadsEndWhenManyOtherPoolsWereUsedAndBusyOnesGoOn() throws Exception {
+        Future<Boolean> busy = pool.submit(() -> release.await(1, TimeUnit.MINUTES));
+        List<ThreadsOnDemand> others = Stream.generate(() -> new ThreadsOnDemand(1, Thread::new))
+                .limit(CachedThreads.MOST_THREADS + 1)
+                .toList();
+        try {
+            List<Thread> used = new ArrayList<>();
+            for (ThreadsOnDemand other : others) {
+                used.add(other.submit(Thread::currentThread).get());
+            }
+
+            used.get(0).join(30_000);
+            assertThat(used.get(0).isAlive()).isFalse();
+            assertThat(used.get(used.size() - 1).isAlive()).isTrue();
+            assertThat(others.get(0).submit(() -> "again").get()).isEqualTo("again");
+            assertThat(pool.submit(() -> "beside").get(30, TimeUnit.SECONDS)).isEqualTo("beside");
+            release.countDown();
+            assertThat(busy.get()).isTrue();
+        } finally {
+            others.forEach(ThreadsOnDemand::shutdown);
+        }
     }
 
     @Test
