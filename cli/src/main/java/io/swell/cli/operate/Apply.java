@@ -99,15 +99,10 @@ public final class Apply {
                 replay(step.judged(), deployment, load, lastHour);
             }
         }
-        DeploymentsView cluster = cluster();
-        for (DeploymentView present :
-                request.deployments().isEmpty() ? List.<DeploymentView>of() : cluster.deployments()) {
-            if (request.deployments().stream()
-                    .noneMatch(each -> each.id().name().equals(present.name()))) {
-                if (request.prune()) {
+        if (request.prune() && !request.deployments().isEmpty()) {
+            for (DeploymentView present : cluster().deployments()) {
+                if (!versions.containsKey(present.name())) {
                     steps.add(judge(present.name(), "DELETE", "", answers));
-                } else {
-                    out.println(present.name() + ": not in this file, stays as it is (--prune removes it)");
                 }
             }
         }
@@ -181,8 +176,11 @@ public final class Apply {
     private Step judge(String deployment, String method, String body, PrintStream answers)
             throws NotDone, JsonProcessingException {
         ChangeView judged = send(deployment, method, DRY_RUN + (body.isEmpty() ? "" : canary()), body, answers);
-        ApplyText.of(judged).forEach(out::println);
-        return new Step(deployment, method, body, judged);
+        Step step = new Step(deployment, method, body, judged);
+        if (step.isChange()) {
+            ApplyText.of(judged).forEach(out::println);
+        }
+        return step;
     }
 
     /** Makes the changes that {@link #preview} has shown. */

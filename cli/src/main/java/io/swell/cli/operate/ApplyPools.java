@@ -50,13 +50,18 @@ final class ApplyPools {
             return;
         }
         known.add(name);
-        out.println("pool " + name + ": " + judged.outcome() + consequence(judged.differences()));
+        boolean isChange = !judged.outcome().equals(ChangeView.UNCHANGED);
+        boolean hasOtherProvider =
+                pool.namesProvider() && judged.providerHash() != PoolSettingsText.providerHash(pool.config());
+        if (isChange || hasOtherProvider) {
+            out.println("pool " + name + ": " + judged.outcome() + consequence(judged.differences()));
+        }
         judged.differences().forEach(difference -> out.println("    " + difference));
-        if (pool.namesProvider() && judged.providerHash() != PoolSettingsText.providerHash(pool.config())) {
+        if (hasOtherProvider) {
             out.println(
                     "    not applied: its provider or the provider's settings differ; only the nodes' files set them");
         }
-        if (!judged.outcome().equals(ChangeView.UNCHANGED)) {
+        if (isChange) {
             steps.add(new PoolStep(settings, judged));
         }
     }

@@ -226,7 +226,7 @@ class OperatorCommandsTest {
         assertThat(swell("apply", file.toString(), "--dry-run", "--url", url)).isEqualTo(ExitCode.OK);
         assertThat(out())
                 .startsWith("added: added\n    autoscaling.max-replicas: 3\n    handler: io.swell")
-                .contains("echo: not in this file, stays as it is (--prune removes it)\n")
+                .doesNotContain("echo:")
                 .endsWith("nothing was changed (--dry-run)\n");
 
         assertThat(swell("apply", file.toString(), "--wait", "--url", url)).isEqualTo(ExitCode.OK);
@@ -238,7 +238,7 @@ class OperatorCommandsTest {
                 .startsWith("added: changed; its replicas go on running\n    autoscaling.max-replicas: 3 → 5\n")
                 .endsWith("applied: added (version 2)\n");
         assertThat(swell("apply", file.toString(), "--url", url)).isEqualTo(ExitCode.OK);
-        assertThat(out()).startsWith("added: unchanged\n").endsWith("nothing to change\n");
+        assertThat(out()).isEqualTo("nothing to change\n");
         assertThat(swell("apply", file.toString(), "--dry-run", "--json", "--url", url))
                 .isEqualTo(ExitCode.OK);
         assertThat(out())
@@ -383,7 +383,7 @@ class OperatorCommandsTest {
         Files.writeString(file, idle("row-b", 3) + idle("row-d", 4));
         assertThat(swell("apply", file.toString(), "--dry-run", "--prune", "--url", url))
                 .isEqualTo(ExitCode.OK);
-        assertThat(out()).contains("row-b: unchanged\n", "row-d: unchanged\n").doesNotContain("row-a");
+        assertThat(out()).contains("echo: removed").doesNotContain("row-a", "row-b", "row-d");
     }
 
     /** Configurations are saved in 64 maps by the hash of their names; six of this size fit into one. */
