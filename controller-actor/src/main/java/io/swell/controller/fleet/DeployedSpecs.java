@@ -11,7 +11,9 @@ import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,17 +50,22 @@ public final class DeployedSpecs {
         applied.put(config.id(), status);
         tried.remove(config.id());
         if (isNew) {
-            inOrder = configs.keySet().stream().sorted().toList();
+            List<DeploymentId> more = new ArrayList<>(inOrder);
+            more.add(-Collections.binarySearch(more, config.id()) - 1, config.id());
+            inOrder = Collections.unmodifiableList(more);
         } else {
             forgetShared();
         }
     }
 
     public void remove(DeploymentId deployment) {
-        configs.remove(deployment);
+        if (configs.remove(deployment) != null) {
+            List<DeploymentId> fewer = new ArrayList<>(inOrder);
+            fewer.remove(Collections.binarySearch(fewer, deployment));
+            inOrder = Collections.unmodifiableList(fewer);
+        }
         applied.remove(deployment);
         tried.remove(deployment);
-        inOrder = configs.keySet().stream().sorted().toList();
         forgetShared();
     }
 

@@ -2,6 +2,7 @@ package io.swell.shared.config;
 
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
@@ -39,6 +40,9 @@ final class DeploymentsReader {
     private final ConfigObject defaults;
     private final List<ConfigProblem> problems;
     private final Map<Object, Object> parts = new HashMap<>();
+
+    /** By the text that declares them. Reading one takes longer than starting its replica, and most of ten thousand are alike. */
+    private final Map<String, DeploymentConfig> valid = new HashMap<>();
 
     /**
      * Checks the defaults.
@@ -106,7 +110,24 @@ final class DeploymentsReader {
                     origin)));
             return Optional.empty();
         }
-        return read(new DeploymentId(name), path, object);
+        return readOrCopy(new DeploymentId(name), path, object);
+    }
+
+    private Optional<DeploymentConfig> readOrCopy(DeploymentId id, String path, ConfigObject declared) {
+        if (!ConfigurationLimits.hasFewLevels(declared)) {
+            return read(id, path, declared);
+        }
+        String text = declared.render(ConfigRenderOptions.concise());
+        DeploymentConfig alike = valid.get(text);
+        if (alike != null) {
+            return Optional.of(alike.named(id));
+        }
+        int earlierProblems = problems.size();
+        Optional<DeploymentConfig> config = read(id, path, declared);
+        if (problems.size() == earlierProblems) {
+            config.ifPresent(first -> valid.put(text, first));
+        }
+        return config;
     }
 
     /** Finds {@code team.checkout { … }}, which HOCON reads as an object {@code team} with deployments in it. */
