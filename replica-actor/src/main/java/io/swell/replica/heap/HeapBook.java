@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToIntFunction;
 
 /**
@@ -32,6 +33,9 @@ public final class HeapBook {
 
     /** Loading the classes of a first replica allocates about this much. */
     private static final long NOISE = 4L * HostHeap.MIB;
+
+    /** Any start may allocate this much, for its actors and reports. Thousands of small starts must not add up to a large one. */
+    private static final long OF_ANY_START = HostHeap.MIB;
 
     private static final double WORTH_CONFIRMING = 0.7;
     private static final int SHORTEST_PAUSE_SECONDS = 2;
@@ -61,6 +65,14 @@ public final class HeapBook {
     /** What all threads have allocated in such starts, since a start may use others. */
     private long allocated;
 
+    /** The part of that beyond {@link #OF_ANY_START} for each. */
+    private long excess;
+
+    private int endedSinceReading;
+
+    /** What small starts have allocated since the latest collection, and may have kept. */
+    private long ofSmallStarts;
+
     private long beforeStarts;
     private long live;
     private int pauseSeconds = SHORTEST_PAUSE_SECONDS;
@@ -78,6 +90,12 @@ public final class HeapBook {
 
     /** Takes in a collection that the JVM has made by itself; at most one a second. */
     public void observe(Collected heap) {
+        long kept = Math.max(0, Math.min(ofSmallStarts, heap.bytes() - latest.getLast()));
+        ofSmallStarts = 0;
+        live += kept;
+        if (kept >= NOTABLE * max) {
+            growth.excuse((double) live / max);
+        }
         if (!heap.isComplete()) {
             risePerSecond = (heap.bytes() - latest.getLast()) / Math.max(1, secondsSinceReading);
         }
@@ -111,11 +129,28 @@ public final class HeapBook {
         }
         byDeployment.forEach((deployment, bytes) -> unmeasured.merge(deployment, bytes + 1, Long::sum));
         allocated += all;
+        long largest = unmeasured.values().stream().max(Long::compare).orElse(0L);
+        excess = Math.max(0, Math.max(largest - OF_ANY_START, excess + all - endedSinceReading * OF_ANY_START));
+        if (excess == 0 && endedSinceReading > 0) {
+            leaveToNextCollection();
+        }
+        endedSinceReading = 0;
+    }
+
+    /** The starts that have ended are too small for a size of their own. They count once the JVM has collected by itself. */
+    private void leaveToNextCollection() {
+        for (DeploymentId deployment : endedUnmeasured.keySet()) {
+            ofSmallStarts += Objects.requireNonNullElse(unmeasured.remove(deployment), 0L);
+        }
+        endedUnmeasured.clear();
+        allocated = 0;
+        beforeStarts = latest.getLast();
     }
 
     /** A start has ended. Until it is measured it does not count, or the replicas before it would seem smaller. */
     public void started(DeploymentId deployment) {
         endedUnmeasured.merge(deployment, 1, Integer::sum);
+        endedSinceReading++;
     }
 
     /** The share of the heap that was in use after the latest collection. It may include old garbage, but shows what calls hold at once. */
@@ -130,7 +165,7 @@ public final class HeapBook {
 
     /** Whether the starts so far must be measured before the next one. */
     public boolean hasLargeStarts() {
-        return allocated >= LARGE * max;
+        return excess >= LARGE * max;
     }
 
     /**
@@ -140,9 +175,10 @@ public final class HeapBook {
      */
     public boolean isCollectionDue(boolean canBeComplete) {
         growth.tick();
-        if (isNotable(allocated)) {
+        if (isNotable(excess)) {
             return true;
         }
+        leaveToNextCollection();
         forgetStarts();
         long unseenRise = ++secondsSinceReading < QUIET_SECONDS ? 0 : risePerSecond * secondsSinceReading;
         long upper = latest.getLast() + Math.max(0, unseenRise);
@@ -164,6 +200,8 @@ public final class HeapBook {
         if (grown >= NOTABLE * max) {
             growth.excuse((double) live / max);
         }
+        // Each report visits them, and has only whole MiB.
+        taken.values().removeIf(bytes -> bytes < OF_ANY_START / 2);
         forgetStarts();
         observe(heap);
         risePerSecond = grown > 0 ? 0 : (live - before) / Math.max(1, waitedSeconds);
@@ -177,6 +215,7 @@ public final class HeapBook {
         unmeasured.clear();
         endedUnmeasured.clear();
         allocated = 0;
+        excess = 0;
     }
 
     /**

@@ -4,6 +4,7 @@ import com.sun.management.GarbageCollectorMXBean;
 import com.sun.management.GcInfo;
 import com.sun.management.ThreadMXBean;
 import io.swell.replica.heap.HeapBook.Collected;
+import io.swell.replica.processors.JvmThreads;
 import io.swell.shared.protocol.hosts.HostHeap;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
 /**
  * Reads this JVM's heap after collections, and causes one on request. A full collection stops all threads for about a millisecond per
@@ -33,13 +35,27 @@ public final class HeapGauge {
     /** Counts what all threads allocate between two readings. A thread that ends in between is missed. */
     public static final class Allocations {
 
+        private final Predicate<String> isLeftOut;
         private Map<Long, Long> byThread = Map.of();
 
+        public Allocations() {
+            this(name -> false);
+        }
+
+        /** Without the threads of some names. */
+        public Allocations(Predicate<String> isLeftOut) {
+            this.isLeftOut = isLeftOut;
+        }
+
+        @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
         public long sinceLastReading() {
             if (!(ManagementFactory.getThreadMXBean() instanceof ThreadMXBean threads)) {
                 return 0;
             }
-            long[] ids = threads.getAllThreadIds();
+            long[] ids = JvmThreads.all().stream()
+                    .filter(thread -> !isLeftOut.test(thread.getName()))
+                    .mapToLong(Thread::getId)
+                    .toArray();
             long[] bytes = threads.getThreadAllocatedBytes(ids);
             Map<Long, Long> present = new HashMap<>();
             long sum = 0;

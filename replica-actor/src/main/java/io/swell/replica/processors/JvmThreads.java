@@ -94,7 +94,7 @@ public final class JvmThreads {
     }
 
     /** Unlike {@link Thread#getAllStackTraces}, this stops no thread. */
-    private static List<Thread> all() {
+    public static List<Thread> all() {
         ThreadGroup root = Thread.currentThread().getThreadGroup();
         while (root.getParent() != null) {
             root = root.getParent();

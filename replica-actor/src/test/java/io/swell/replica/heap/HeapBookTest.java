@@ -175,4 +175,35 @@ class HeapBookTest {
             assertThat(collections).isLessThan(40);
         });
     }
+
+    private void startSmall(int tenants) {
+        for (int each = 0; each < tenants; each++) {
+            DeploymentId tenant = new DeploymentId("tenant-" + each);
+            book.starting(Map.of(tenant, 0L), 0);
+            book.started(tenant);
+            book.starting(Map.of(tenant, MIB / 2), 3 * MIB / 4);
+        }
+    }
+
+    @Test
+    void smallStartsCauseNoCollectionAndCountAfterTheNextOne() {
+        startSmall(1_000);
+        assertThat(book.hasLargeStarts()).isFalse();
+        assertThat(book.isCollectionDue(true)).isFalse();
+
+        book.observe(new Collected(430 * MIB, false));
+        assertThat(report(1).liveMib()).isEqualTo(430);
+    }
+
+    @Test
+    void smallStartsDoNotHideOneThatLoadsOnOtherThreads() {
+        startSmall(1_000);
+        book.starting(Map.of(MODEL, 0L), 0);
+        book.started(MODEL);
+        book.starting(Map.of(MODEL, 0L), 100 * MIB);
+        assertThat(book.hasLargeStarts()).isTrue();
+
+        book.measured(new Collected(130 * MIB, true));
+        assertThat(report(1).replicaMib()).isEqualTo(Map.of("model", 100));
+    }
 }
