@@ -31,7 +31,7 @@ public final class PreparedNode implements AutoCloseable {
         this.builder = builder;
         this.config = config;
         this.settings = settings;
-        this.metrics = NodeMetrics.beforeStart(registries);
+        this.metrics = NodeMetrics.beforeStart(config, registries);
         metrics.declare(settings.deployments());
         if (!needsStart()) {
             metrics.measureAlone(settings.deployments());

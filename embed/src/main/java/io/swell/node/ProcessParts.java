@@ -60,6 +60,7 @@ import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.removal.RemovedDeployments;
 import io.swell.shared.timer.PreciseTimer;
 import io.swell.shared.transport.SampleCall;
 import java.io.File;
@@ -220,6 +221,7 @@ public final class ProcessParts implements HandleRegistry {
         this.leaving =
                 new Leaving(system, settings, time, new Leaving.Parts(controller, pusher, host, recorder, this::http));
         RequestBookActor.start(system, requests);
+        RemovedDeployments.get(system).onRemoved(requests::forget);
         ServiceTimesActor.start(system, servedForHistory);
         servers.connect(new Servers.Links(system, process, pusher, directory, this));
         QueueWorkers.get(system).connect(pusher, this::slotUsed, (worker, jobs) -> NodeMetrics.get(system)

@@ -26,6 +26,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
+import io.swell.shared.removal.RemovedDeployments;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -50,7 +51,9 @@ public final class NodeMetrics implements Extension {
         @Override
         public NodeMetrics createExtension(ActorSystem<?> system) {
             return LastingNode.get(system)
-                    .keep(NodeMetrics.class, NodeMetrics::new)
+                    .keep(
+                            NodeMetrics.class,
+                            () -> new NodeMetrics(system.settings().config()))
                     .startIn(system);
         }
     };
@@ -65,10 +68,16 @@ public final class NodeMetrics implements Extension {
     /** Below the 10 s after which Prometheus gives up, so that a controller that lags is still seen. */
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(8);
 
+    /** A scrape waits for it, so a controller that has died must cost little. */
+    private static final Duration REMOVALS_LIMIT = Duration.ofSeconds(1);
+
+    /** Prometheus regards a series as stale after this time, so no useful scrapes are further apart. */
+    private static final Duration LONGEST_SCRAPE_INTERVAL = Duration.ofMinutes(5);
+
     private final CompositeMeterRegistry registries = new CompositeMeterRegistry();
     private final Set<String> servers = ConcurrentHashMap.newKeySet();
-    private final RequestMeters requests = new RequestMeters(registries, servers::contains);
-    private final ReplicaMeters replicas = new ReplicaMeters(registries, System::nanoTime);
+    private final RequestMeters requests;
+    private final ReplicaMeters replicas;
     private final ClusterMeters cluster = new ClusterMeters(registries, servers::contains);
 
     /** Passes on the meters that end with one actor system. All others go on counting when the node rejoins. */
@@ -83,15 +92,19 @@ public final class NodeMetrics implements Extension {
     private volatile boolean refreshesRegularly;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
     private volatile boolean isCounting;
+    private volatile long refreshExpectedUntilNanos = System.nanoTime();
 
     /** Deployments that did not exist at the last refresh. */
     private Set<DeploymentId> removedBefore = Set.of();
 
-    private NodeMetrics() {}
+    private NodeMetrics(Config node) {
+        this.requests = new RequestMeters(registries, Buckets.of(node), servers::contains);
+        this.replicas = new ReplicaMeters(registries, Buckets.of(node), System::nanoTime);
+    }
 
     /** Metrics that only count requests, until a {@link LastingNode} keeps them. */
-    public static NodeMetrics beforeStart(List<MeterRegistry> registries) {
-        NodeMetrics metrics = new NodeMetrics();
+    public static NodeMetrics beforeStart(Config node, List<MeterRegistry> registries) {
+        NodeMetrics metrics = new NodeMetrics(node);
         registries.forEach(metrics.registries::add);
         metrics.isCounting = !registries.isEmpty();
         return metrics;
@@ -128,6 +141,7 @@ public final class NodeMetrics implements Extension {
         }
         current = next;
         count(replicas::allEnded);
+        RemovedDeployments.get(next).onRemoved(this::forgetUnlessScraped);
         if (refreshesRegularly) {
             refreshRegularly();
         }
@@ -199,24 +213,36 @@ public final class NodeMetrics implements Extension {
 
     /** Updates the controller's metrics, and ends those of removed deployments. */
     public CompletionStage<Done> refresh() {
+        refreshExpectedUntilNanos = System.nanoTime() + LONGEST_SCRAPE_INTERVAL.toNanos();
         List<DeploymentId> counted = Stream.concat(requests.deployments().stream(), replicas.deployments().stream())
                 .distinct()
                 .toList();
-        return RemovedDeployments.among(counted, system())
+        return RemovedDeployments.get(system())
+                .among(counted, REMOVALS_LIMIT)
                 .thenAccept(removed -> count(() -> forget(removed)))
                 .thenCombine(refreshController(), (forgotten, done) -> done);
     }
 
     /** Keeps the metrics for one more refresh, so that their last values are scraped. */
     private synchronized void forget(Set<DeploymentId> removed) {
-        removed.stream()
-                .filter(removedBefore::contains)
-                .filter(deployment -> !replicas.hasReplicas(deployment))
-                .forEach(deployment -> {
-                    requests.forget(deployment);
-                    replicas.forget(deployment);
-                });
+        removed.stream().filter(removedBefore::contains).forEach(this::forget);
         removedBefore = removed;
+    }
+
+    private void forget(DeploymentId removed) {
+        if (!replicas.hasReplicas(removed)) {
+            requests.forget(removed);
+            replicas.forget(removed);
+        }
+    }
+
+    /** If the expected scrape never comes, a later check finds the deployment again. */
+    private void forgetUnlessScraped(DeploymentId removed) {
+        if (System.nanoTime() - refreshExpectedUntilNanos >= 0) {
+            count(() -> forget(removed));
+        } else if (requests.has(removed) || replicas.has(removed)) {
+            RemovedDeployments.get(system()).unused(removed);
+        }
     }
 
     /**

@@ -86,13 +86,15 @@ final class ReplicaMeters implements ReplicaListener {
     }
 
     private final MeterRegistry registry;
+    private final Buckets buckets;
     private final LongSupplier nanoTime;
     private final Map<ReplicaId, State> states = new HashMap<>();
     private final Map<DeploymentId, Held> held = new HashMap<>();
     private final Map<DeploymentId, Timer> services = new ConcurrentHashMap<>();
 
-    ReplicaMeters(MeterRegistry registry, LongSupplier nanoTime) {
+    ReplicaMeters(MeterRegistry registry, Buckets buckets, LongSupplier nanoTime) {
         this.registry = registry;
+        this.buckets = buckets;
         this.nanoTime = nanoTime;
     }
 
@@ -122,6 +124,10 @@ final class ReplicaMeters implements ReplicaListener {
         return List.copyOf(held.keySet());
     }
 
+    synchronized boolean has(DeploymentId deployment) {
+        return held.containsKey(deployment);
+    }
+
     synchronized boolean hasReplicas(DeploymentId deployment) {
         Held its = held.get(deployment);
         return its != null && Stream.of(State.values()).anyMatch(state -> its.count(state) > 0);
@@ -145,7 +151,7 @@ final class ReplicaMeters implements ReplicaListener {
     }
 
     private Timer service(DeploymentId deployment) {
-        return Buckets.timer("swell.request.service", "How long user code worked on requests.", deployment.name())
+        return buckets.timer("swell.request.service", "How long user code worked on requests.", deployment.name())
                 .register(registry);
     }
 

@@ -57,12 +57,12 @@ final class RequestMeters {
                     .description("Requests that took much longer than usual, which no known wait explains.")
                     .tag("deployment", deployment)
                     .register(registry);
-            this.waits = Buckets.timer(
+            this.waits = buckets.timer(
                             "swell.request.wait",
                             "How long requests waited for a slot and for a CPU, or until they were given up.",
                             deployment)
                     .register(registry);
-            this.durations = Buckets.timer(
+            this.durations = buckets.timer(
                             "swell.request.duration",
                             "How long callers waited for their answer or failure.",
                             deployment)
@@ -107,11 +107,13 @@ final class RequestMeters {
 
     private final Predicate<String> isServer;
     private final MeterRegistry registry;
+    private final Buckets buckets;
     private final Map<String, Meters> byDeployment = new ConcurrentHashMap<>();
 
-    RequestMeters(MeterRegistry registry, Predicate<String> isServer) {
+    RequestMeters(MeterRegistry registry, Buckets buckets, Predicate<String> isServer) {
         this.isServer = isServer;
         this.registry = registry;
+        this.buckets = buckets;
     }
 
     void answered(AnsweredRequest request) {
@@ -143,6 +145,10 @@ final class RequestMeters {
                 .filter(name -> !name.equals(UNKNOWN))
                 .map(DeploymentId::new)
                 .toList();
+    }
+
+    boolean has(DeploymentId deployment) {
+        return byDeployment.containsKey(deployment.name());
     }
 
     void forget(DeploymentId deployment) {

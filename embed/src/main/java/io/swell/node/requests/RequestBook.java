@@ -66,6 +66,11 @@ public final class RequestBook {
                 .happened(event);
     }
 
+    public void forget(DeploymentId removed) {
+        deployments.remove(removed);
+        times.remove(removed);
+    }
+
     /** Forgets old requests. To be called once a minute. */
     void turnMinute() {
         deployments.values().removeIf(requests -> requests.turnMinute(clock.millis()));

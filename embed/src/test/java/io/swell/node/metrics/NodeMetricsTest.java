@@ -13,10 +13,14 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.swell.Swell;
 import io.swell.handle.DeploymentHandle;
+import io.swell.node.requests.RequestBookActor;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
+import io.swell.shared.protocol.NotableRequests;
+import io.swell.shared.removal.RemovedDeployments;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +28,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Swell's meters in the registry of the program that embeds it. */
 class NodeMetricsTest {
@@ -134,6 +140,51 @@ class NodeMetricsTest {
                 return registry;
             });
             assertThat(requests("halves", "completed")).isPositive();
+        } finally {
+            system.terminate();
+            system.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aKeyLeavesOutTheBuckets(boolean histograms) {
+        NodeMetrics.beforeStart(
+                        ConfigFactory.parseString("swell.metrics.histograms = " + histograms), List.of(registry))
+                .answered(RequestMetersTest.completed("halves"));
+
+        assertThat(registry.get("swell.request.wait").timer().takeSnapshot().histogramCounts())
+                .hasSize(histograms ? 22 : 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRemovedDeploymentIsForgottenWithoutAScrape(boolean closesHandle) throws Exception {
+        ActorSystem<Void> system = system();
+        try {
+            Swell swell = Swell.node(system)
+                    .handler("halves", context -> new Halves())
+                    .start();
+            NodeMetrics.get(system).add(registry);
+            DeploymentHandle<Integer, Integer> halves = swell.handle("halves", Integer.class, Integer.class);
+            answered(halves.call(2));
+            assertThat(requests("halves", "completed")).isOne();
+            if (closesHandle) {
+                halves.close();
+            }
+
+            answered(swell.deployments().remove("halves"));
+
+            TestProbe.create(system).awaitAssert(Duration.ofSeconds(60), () -> {
+                RemovedDeployments.get(system).check();
+                assertThat(registry.getMeters())
+                        .noneMatch(meter -> "halves".equals(meter.getId().getTag("deployment")));
+                return assertThat(RequestBookActor.askAll(system, halves.deployment())
+                                .toCompletableFuture()
+                                .join()
+                                .values())
+                        .containsExactly(Optional.of(NotableRequests.NONE));
+            });
         } finally {
             system.terminate();
             system.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);

@@ -18,7 +18,7 @@ class ReplicaMetersTest {
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private long nowNanos;
-    private final ReplicaMeters meters = new ReplicaMeters(registry, () -> nowNanos);
+    private final ReplicaMeters meters = new ReplicaMeters(registry, Buckets.USUAL, () -> nowNanos);
 
     @Test
     void countsStartingRunningAndDrainingReplicas() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class RequestMetersTest {
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final RequestMeters meters = new RequestMeters(registry, "shop"::equals);
+    private final RequestMeters meters = new RequestMeters(registry, Buckets.USUAL, "shop"::equals);
 
     @Test
     void aServerHasOnlyTheCountersOfWhatCanHappenToIt() {

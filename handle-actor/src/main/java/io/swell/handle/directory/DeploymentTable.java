@@ -27,12 +27,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The replicas of one deployment, and the handles that use them. Used by the directory only. */
 final class DeploymentTable {
 
-    private final String hintIfUnknown;
+    private final Supplier<String> hintIfUnknown;
     private final WaitingLine line = new WaitingLine();
     private final CallHistory history = new CallHistory();
     private final Map<ReplicaId, KnownReplica> replicas = new LinkedHashMap<>();
@@ -40,10 +41,12 @@ final class DeploymentTable {
     private @Nullable DeploymentRoutes latest;
     private @Nullable Routes published;
     private long version;
+    private boolean hasExisted;
+    private boolean isRemoved;
     private @Nullable CanaryTrial trial;
 
     /** @param hintIfUnknown what this process knows if the controller has no such deployment; follows the controller's reason */
-    DeploymentTable(String hintIfUnknown) {
+    DeploymentTable(Supplier<String> hintIfUnknown) {
         this.hintIfUnknown = hintIfUnknown;
     }
 
@@ -65,7 +68,22 @@ final class DeploymentTable {
      * would go on saying so.
      */
     boolean isNeeded() {
-        return hasHandles() || (latest != null && latest.availability() == Availability.DEPLOYED);
+        return hasHandles() || (!isRemoved && latest != null && latest.availability() == Availability.DEPLOYED);
+    }
+
+    /** Whether the deployment exists, as far as the controller has told. */
+    boolean exists() {
+        return latest != null && latest.availability() != Availability.UNKNOWN;
+    }
+
+    /** False for a name that only callers know. */
+    boolean hasExisted() {
+        return hasExisted;
+    }
+
+    /** The deployment was removed, which the controller tells only to a process with handles. */
+    void markRemoved() {
+        isRemoved = true;
     }
 
     /** Adds a handle and sends it the table, if there is one. */
@@ -86,6 +104,8 @@ final class DeploymentTable {
      */
     List<KnownReplica> apply(DeploymentRoutes update, boolean complete) {
         latest = update;
+        hasExisted |= exists();
+        isRemoved = false;
         Collection<ReplicaId> gone = complete ? absentFrom(update.added()) : update.removed();
         gone.forEach(this::delist);
         List<KnownReplica> news = new ArrayList<>();
@@ -266,7 +286,7 @@ final class DeploymentTable {
         RunningReplicas running = new RunningReplicas(
                 ++version,
                 state.availability(),
-                state.availability() == Availability.UNKNOWN ? state.detail() + hintIfUnknown : state.detail(),
+                state.availability() == Availability.UNKNOWN ? state.detail() + hintIfUnknown.get() : state.detail(),
                 state.limits(),
                 routable,
                 line,

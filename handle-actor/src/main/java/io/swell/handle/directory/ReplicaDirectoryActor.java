@@ -30,6 +30,7 @@ import io.swell.shared.protocol.DirectoryCommand.RoutingUpdate;
 import io.swell.shared.protocol.DirectoryCommand.TryReplicas;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.routes.RoutesReader;
+import io.swell.shared.removal.RemovedDeployments;
 import io.swell.shared.transport.PayloadChannel;
 import io.swell.shared.transport.Peer;
 import java.time.Duration;
@@ -69,6 +70,8 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     /** No handle has used the deployment for a while. */
     private record Unused(DeploymentId deployment) implements DirectoryCommand.Local {}
 
+    private record Removed(DeploymentId deployment) implements DirectoryCommand.Local {}
+
     private record HandleTerminated(DeploymentId deployment, ActorRef<HandleCommand> handle)
             implements DirectoryCommand.Local {}
 
@@ -101,6 +104,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     private final RoutingListener listener;
     private final PayloadChannel channel;
     private final RoutesReader reader;
+    private final RemovedDeployments removals;
     /** Deployments that the configuration of this process declares. */
     private final Set<String> declared;
 
@@ -141,6 +145,9 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
                 .config()
                 .getObject("swell.deployments")
                 .keySet();
+        this.removals = RemovedDeployments.get(context.getSystem());
+        ActorRef<DirectoryCommand> self = context.getSelf();
+        removals.onRemoved(deployment -> self.tell(new Removed(deployment)));
     }
 
     @Override
@@ -160,6 +167,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
                 .onMessage(GraceOver.class, this::onGraceOver)
                 .onMessage(HandleTerminated.class, this::onHandleTerminated)
                 .onMessage(Unused.class, this::onUnused)
+                .onMessage(Removed.class, this::onRemoved)
                 .onMessage(CountReplicas.class, this::onCountReplicas)
                 .build();
     }
@@ -345,7 +353,24 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     private Behavior<DirectoryCommand> onHandleTerminated(HandleTerminated terminated) {
         find(terminated.deployment()).ifPresent(table -> {
             table.unsubscribe(terminated.handle());
-            removeLaterIfUnused(terminated.deployment(), table);
+            noteUse(terminated.deployment(), table);
+        });
+        return this;
+    }
+
+    private void noteUse(DeploymentId deployment, DeploymentTable table) {
+        if (table.hasHandles() && table.exists()) {
+            removals.used(deployment);
+        } else if (table.hasExisted()) {
+            removals.unused(deployment);
+        }
+        removeLaterIfUnused(deployment, table);
+    }
+
+    private Behavior<DirectoryCommand> onRemoved(Removed removed) {
+        find(removed.deployment()).ifPresent(table -> {
+            table.markRemoved();
+            removeLaterIfUnused(removed.deployment(), table);
         });
         return this;
     }
@@ -392,7 +417,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
             DeploymentTable table = table(routes.deployment());
             connect(table.apply(routes, routes.complete()));
             table.publish();
-            removeLaterIfUnused(routes.deployment(), table);
+            noteUse(routes.deployment(), table);
         }
     }
 
@@ -429,7 +454,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     }
 
     private DeploymentTable table(DeploymentId deployment) {
-        return tables.computeIfAbsent(deployment, id -> new DeploymentTable(hintIfUnknown(id.name())));
+        return tables.computeIfAbsent(deployment, id -> new DeploymentTable(() -> hintIfUnknown(id.name())));
     }
 
     private String hintIfUnknown(String deployment) {

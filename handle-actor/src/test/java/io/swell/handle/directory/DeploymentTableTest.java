@@ -32,7 +32,7 @@ class DeploymentTableTest {
     private final TestProbe<HandleCommand> handle = kit.createTestProbe();
     private final ReplicaAddress one = address("one");
     private final ReplicaAddress two = address("two");
-    private final DeploymentTable table = new DeploymentTable("");
+    private final DeploymentTable table = new DeploymentTable(() -> "");
 
     @AfterEach
     void stop() {

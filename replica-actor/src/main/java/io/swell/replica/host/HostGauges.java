@@ -7,6 +7,7 @@ import io.swell.replica.heap.HeapGauge;
 import io.swell.replica.processors.ProcessGauge;
 import io.swell.replica.processors.ServiceThreads;
 import io.swell.replica.running.ReplicaNews;
+import io.swell.replica.running.RequestGauge;
 import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -21,11 +22,9 @@ import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Everything that a host measures: its heap, its CPU use, its pools, the warm-up of its code, and the metrics that its replicas record. It keeps
@@ -34,14 +33,13 @@ import java.util.Set;
 final class HostGauges {
 
     /** A message of the gauges to themselves, which the host passes to {@link #receive}. */
-    sealed interface Message extends HostCommand.Local permits Tick, CheckUse, HostMemory.Measured {}
+    sealed interface Message extends HostCommand.Local permits Tick, HostMemory.Measured {}
 
     private enum Tick implements Message {
         READ_METRICS,
+        CHECK_USE,
         CHECK_WARMTH
     }
-
-    private record CheckUse(HostProcessors processors) implements Message {}
 
     private final ActorContext<HostCommand> context;
     private final TimerScheduler<HostCommand> timers;
@@ -52,6 +50,8 @@ final class HostGauges {
     private final HostMetricsBook metrics;
     private final WarmUps warmUps;
     private final Map<DeploymentId, PoolGauge> pools = new HashMap<>();
+    private final ActiveDeployments active = new ActiveDeployments();
+    private Optional<HostProcessors> processors = Optional.empty();
     private Optional<HostMemory> memory = Optional.empty();
 
     HostGauges(
@@ -60,13 +60,12 @@ final class HostGauges {
             ProcessId process,
             ReplicaHostSettings settings,
             ReplicaInventory inventory,
-            UserDispatchers dispatchers,
             ControllerLink link) {
         this.context = context;
         this.timers = timers;
         this.settings = settings;
         this.inventory = inventory;
-        this.dispatchers = dispatchers;
+        this.dispatchers = new UserDispatchers(context.getSystem(), settings.dispatcher(), active::used);
         this.link = link;
         this.metrics = new HostMetricsBook(process, inventory, settings.reportInterval());
         this.warmUps = new WarmUps(inventory, settings.maxWarmUp());
@@ -76,10 +75,25 @@ final class HostGauges {
     void measure(ProcessGauge process) {
         memory = HeapGauge.ofThisJvm().map(gauge -> new HostMemory(context, gauge, dispatchers));
         ServiceThreads services = ServiceThreads.get(context.getSystem());
-        timers.startTimerWithFixedDelay(
-                CheckUse.class,
-                new CheckUse(new HostProcessors(process, inventory, dispatchers, services, settings)),
-                HostProcessors.INTERVAL);
+        processors = Optional.of(new HostProcessors(process, active::used, dispatchers, services, settings));
+        timers.startTimerWithFixedDelay(Tick.CHECK_USE, HostProcessors.INTERVAL);
+    }
+
+    /** Measures the requests and threads of a new replica. Returns the dispatcher that it must run on. */
+    String follow(DeploymentId deployment, RequestGauge replica) {
+        replica.whenUsed(() -> active.used(deployment));
+        return dispatchers.of(deployment);
+    }
+
+    /** The deployment's last replica here has ended. */
+    void release(DeploymentId deployment) {
+        dispatchers.release(deployment);
+        ServiceThreads.get(context.getSystem()).release(deployment);
+    }
+
+    void forget(DeploymentId removed) {
+        warmUps.forget(removed);
+        processors.ifPresent(it -> it.forget(removed));
     }
 
     /** To be called before the replica's code runs. Returns the warm-up that must count its calls. */
@@ -116,8 +130,8 @@ final class HostGauges {
 
     /** @param reports is told what has changed, of the things that the host's reports carry */
     void receive(Message message, HostReports reports) {
-        if (message instanceof CheckUse due) {
-            checkUse(due.processors(), reports);
+        if (message == Tick.CHECK_USE) {
+            checkUse(reports);
         } else if (message instanceof HostMemory.Measured measured) {
             memory.orElseThrow().take(measured);
             reports.changed();
@@ -128,31 +142,34 @@ final class HostGauges {
         }
     }
 
-    private void checkUse(HostProcessors processors, HostReports reports) {
+    private void checkUse(HostReports reports) {
+        Map<DeploymentId, List<HostedEntry>> hosted = active.next(inventory);
         HostUse use = processors
-                .check(cpu -> context.getSystem().eventStream().tell(new EventStream.Publish<>(cpu)))
+                .orElseThrow()
+                .check(hosted, cpu -> context.getSystem().eventStream().tell(new EventStream.Publish<>(cpu)))
                 .withCollectedHeap(memory.map(HostMemory::fill).orElse(0.0))
                 .withPauses(PauseWatch.share(), PauseWatch.longestMillis())
                 .withMemory(ProcessGauge.MEMORY_MIB);
         context.getSystem().eventStream().tell(new EventStream.Publish<>(use)); // for a recording
         tell(metrics.used(use));
-        readPools(use.cpu() / use.processors());
+        readPools(hosted, use.cpu() / use.processors());
         if (memory.filter(HostMemory::check).isPresent()) {
             reports.changed();
         }
     }
 
-    private void readPools(double cpu) {
+    private void readPools(Map<DeploymentId, List<HostedEntry>> hosted, double cpu) {
         long nowNanos = System.nanoTime();
-        Set<DeploymentId> hosted = new HashSet<>();
-        for (HostedEntry entry : inventory.all()) {
-            DeploymentId deployment = entry.replica().deployment();
-            hosted.add(deployment);
-            entry.gauge().waits().reportHoldsTo(pools.computeIfAbsent(deployment, first -> new PoolGauge(nowNanos)));
-        }
-        pools.keySet().retainAll(hosted);
-        pools.forEach((deployment, gauge) -> gauge.everySecond(deployment, cpu, nowNanos)
-                .ifPresent(context.getSystem().classicSystem().eventStream()::publish));
+        pools.keySet().retainAll(hosted.keySet());
+        hosted.forEach((deployment, entries) -> {
+            PoolGauge gauge = pools.computeIfAbsent(deployment, first -> new PoolGauge(nowNanos));
+            entries.forEach(entry -> entry.gauge().waits().reportHoldsTo(gauge));
+            gauge.everySecond(deployment, cpu, nowNanos)
+                    .ifPresent(context.getSystem().classicSystem().eventStream()::publish);
+            if (gauge.hasPools()) { // their sizes are reported while they are idle too
+                active.used(deployment);
+            }
+        });
     }
 
     private void checkWarmth(HostReports reports) {

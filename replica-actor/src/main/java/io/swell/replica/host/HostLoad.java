@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntSupplier;
 
 /**
  * Lets the answers of a host's replicas report its {@linkplain NodeLoads load}. The weights of calls are measured once a second, and the
@@ -22,9 +21,8 @@ final class HostLoad {
     private record Weighted(RequestGauge replica, double cpusOfCall) {}
 
     /** Read by the replicas' threads. */
-    private record Report(List<Weighted> replicas, double background, double processors) implements IntSupplier {
-        @Override
-        public int getAsInt() {
+    private record Report(List<Weighted> replicas, double background, double processors) {
+        int load() {
             double needed = background;
             for (Weighted each : replicas) {
                 needed += each.cpusOfCall * each.replica.ongoing();
@@ -34,6 +32,9 @@ final class HostLoad {
     }
 
     private final Map<DeploymentId, CallWeight> weights = new HashMap<>();
+
+    /** An idle replica is not observed, and must find the latest one when it is called again. */
+    private volatile Report report = new Report(List.of(), 0, 1);
 
     /** @param otherCpu what the process uses beside its replicas, such as for a web server */
     void observe(Map<DeploymentId, Reading> deployments, double otherCpu, double processors) {
@@ -49,7 +50,7 @@ final class HostLoad {
                 reading.replicas().forEach(replica -> weighted.add(new Weighted(replica, weight.cpus())));
             }
         }
-        Report report = new Report(weighted, background, processors);
-        weighted.forEach(each -> each.replica.reportNodeLoad(report, each.cpusOfCall));
+        report = new Report(weighted, background, processors);
+        weighted.forEach(each -> each.replica.reportNodeLoad(() -> report.load(), each.cpusOfCall));
     }
 }

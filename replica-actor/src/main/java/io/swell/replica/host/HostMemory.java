@@ -38,7 +38,7 @@ final class HostMemory {
     private final HeapBook book;
     private final ThreadLeak threads;
     private final UserDispatchers dispatchers;
-    private final HeapGauge.Allocations allocations = new HeapGauge.Allocations();
+    private final HeapGauge.Allocations allocations;
     private final Set<ReplicaId> starting = new HashSet<>();
     private final Map<DeploymentId, Set<ReplicaId>> started = new HashMap<>();
     /** What the threads of each starting deployment had allocated at the last reading. */
@@ -62,6 +62,10 @@ final class HostMemory {
         this.book =
                 new HeapBook(Runtime.getRuntime().maxMemory(), gauge.latest().bytes());
         this.threads = new ThreadLeak(context.getSystem().name());
+        // The controller and Akka's replicator are busiest while many replicas start, and run none of their code.
+        String controller = context.getSystem().name() + "-swell.controller.";
+        String internal = context.getSystem().name() + "-akka.actor.internal-dispatcher";
+        this.allocations = new HeapGauge.Allocations(name -> name.startsWith(controller) || name.startsWith(internal));
         this.reported = present();
     }
 
@@ -85,7 +89,8 @@ final class HostMemory {
             isLoading |= wasLoading;
         }
         starting.add(replica);
-        allocated.computeIfAbsent(replica.deployment(), dispatchers::allocatedBytes);
+        allocated.computeIfAbsent(
+                replica.deployment(), first -> dispatchers.gauge(first).allocatedBytes());
         book.starting(Map.of(replica.deployment(), 0L), 0);
     }
 
@@ -113,11 +118,14 @@ final class HostMemory {
     private void readStarts() {
         Map<DeploymentId, Long> own = new HashMap<>();
         allocated.replaceAll((deployment, before) -> {
-            long now = dispatchers.allocatedBytes(deployment);
+            long now = dispatchers.gauge(deployment).allocatedBytes();
             own.put(deployment, Math.max(0, now - before));
             return now;
         });
-        long all = allocations.sinceLastReading();
+        // Only the gauges count threads that have ended.
+        long all = Math.max(
+                allocations.sinceLastReading(),
+                own.values().stream().mapToLong(Long::longValue).sum());
         book.starting(own, all);
         isCollectionStale |= isCollecting && book.isNotable(all);
         boolean hasEnded = allocated

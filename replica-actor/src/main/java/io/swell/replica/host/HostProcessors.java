@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +49,12 @@ final class HostProcessors {
         ThreadGauge.Reading threads = ThreadGauge.Reading.IDLE;
         double calls;
         double borrowedCpu;
+        boolean hasThreads;
+
+        void read(ThreadGauge gauge, double seconds, boolean isBusy) {
+            add(gauge.read(seconds, isBusy));
+            hasThreads |= gauge.hasThreads();
+        }
 
         void add(ThreadGauge.Reading more) {
             threads = threads.plus(more);
@@ -64,7 +71,7 @@ final class HostProcessors {
     private final HostLoad load = new HostLoad();
     private final ProcessorGuard guard;
     private final ServiceThreads services;
-    private final ReplicaInventory inventory;
+    private final Consumer<DeploymentId> inUse;
     private final UserDispatchers dispatchers;
     /** Processors that the host offers to replicas, which may be more than it has. */
     private final double offeredCpu;
@@ -76,47 +83,55 @@ final class HostProcessors {
     private long compiledMillis = JvmThreads.compiledMillis();
     private int turn;
 
+    /** @param inUse is told of the deployments that must be read again */
     HostProcessors(
             ProcessGauge process,
-            ReplicaInventory inventory,
+            Consumer<DeploymentId> inUse,
             UserDispatchers dispatchers,
             ServiceThreads services,
             ReplicaHostSettings settings) {
         this.process = process;
-        this.inventory = inventory;
+        this.inUse = inUse;
         this.dispatchers = dispatchers;
         this.services = services;
         this.guard = new ProcessorGuard(settings.processorGuard());
         this.offeredCpu = settings.resources().amounts().getOrDefault("cpu", 0.0);
     }
 
-    /** Measures, sets the limits, and returns the use of the replicas. The rest goes to {@code application}. */
-    HostUse check(Consumer<ApplicationCpu> application) {
+    /** Measures these replicas, sets their limits, and returns their use. The rest goes to {@code application}. */
+    HostUse check(Map<DeploymentId, List<HostedEntry>> hosted, Consumer<ApplicationCpu> application) {
         long now = System.nanoTime();
         double seconds = Math.max(1e-3, (now - readNanos) / 1e9);
         readNanos = now;
         ProcessGauge.Reading whole = process.read(seconds);
-        Map<DeploymentId, List<HostedEntry>> replicas = inventory.running();
-        Map<DeploymentId, Use> active = readActive(seconds, ProcessorGuard.isBusy(whole));
-        replicas.keySet().retainAll(active.keySet());
+        Map<DeploymentId, Use> active = readActive(hosted, seconds, ProcessorGuard.isBusy(whole));
+        Map<DeploymentId, List<HostedEntry>> replicas = active.keySet().stream()
+                .flatMap(deployment -> hosted.getOrDefault(deployment, List.of()).stream())
+                .filter(HostedEntry::isRunning)
+                .collect(Collectors.groupingBy(entry -> entry.replica().deployment()));
         List<Tenant> tenants = replicas.isEmpty() ? List.of() : tenants(replicas, active, whole);
         HostUse use = guard.observe(whole, tenants);
         turn = (turn + 1) % Short.MAX_VALUE;
         replicas.forEach(this::limit);
-        tellWaits(use);
+        tellWaits(hosted, use);
         long compiledBefore = compiledMillis;
         compiledMillis = JvmThreads.compiledMillis();
         double rest = whole.cpu()
                 - tenants.stream().mapToDouble(each -> each.threads().cpu()).sum()
                 - (compiledMillis - compiledBefore) / 1e3 / seconds;
         application.accept(new ApplicationCpu(whole.processors(), Math.max(0, rest), ProcessorGuard.isBusy(whole)));
-        load.observe(readings(tenants), Math.max(0, rest), whole.processors());
+        load.observe(readings(hosted, tenants), Math.max(0, rest), whole.processors());
         return withActors(withPoolWaits(use, replicas), replicas)
                 .plusCpu(children.read(seconds, !use.deployments().isEmpty()));
     }
 
-    /** Of all deployments, since an idle one may get a call before the next check. */
-    private Map<DeploymentId, HostLoad.Reading> readings(List<Tenant> active) {
+    void forget(DeploymentId removed) {
+        logged.remove(removed);
+    }
+
+    /** Also of those without a call in this second, since they may get one before the next check. */
+    private static Map<DeploymentId, HostLoad.Reading> readings(
+            Map<DeploymentId, List<HostedEntry>> hosted, List<Tenant> active) {
         Map<DeploymentId, HostLoad.Reading> readings = new HashMap<>();
         for (Tenant each : active) {
             readings.put(
@@ -127,22 +142,24 @@ final class HostProcessors {
                             each.ongoing(),
                             each.threads().waiting()));
         }
-        for (HostedEntry entry : inventory.all()) {
-            readings.computeIfAbsent(
-                            entry.replica().deployment(), idle -> new HostLoad.Reading(new ArrayList<>(), 0, 0, 0))
-                    .replicas()
-                    .add(entry.gauge());
-        }
+        hosted.forEach((deployment, entries) -> readings.computeIfAbsent(
+                        deployment, idle -> new HostLoad.Reading(new ArrayList<>(), 0, 0, 0))
+                .replicas()
+                .addAll(entries.stream().map(HostedEntry::gauge).toList()));
         return readings;
     }
 
-    private void tellWaits(HostUse use) {
+    private static void tellWaits(Map<DeploymentId, List<HostedEntry>> hosted, HostUse use) {
         Map<DeploymentId, HostUse.Share> shares = new HashMap<>();
         use.deployments().forEach(share -> shares.put(share.deployment(), share));
-        for (HostedEntry entry : inventory.all()) {
-            HostUse.Share share = shares.get(entry.replica().deployment());
-            entry.gauge().waits().lately(share == null ? 0 : share.calls(), share == null ? 0 : share.waitingForCpu());
-        }
+        hosted.forEach((deployment, entries) -> {
+            HostUse.Share share = shares.get(deployment);
+            for (HostedEntry entry : entries) {
+                entry.gauge()
+                        .waits()
+                        .lately(share == null ? 0 : share.calls(), share == null ? 0 : share.waitingForCpu());
+            }
+        });
     }
 
     private static HostUse withActors(HostUse use, Map<DeploymentId, List<HostedEntry>> replicas) {
@@ -164,7 +181,8 @@ final class HostProcessors {
                     if (share.calls() < FEWEST_CALLS_FOR_POOL_WAITS) {
                         return share;
                     }
-                    List<Thread> threads = new ArrayList<>(dispatchers.threads(share.deployment()));
+                    List<Thread> threads = new ArrayList<>(
+                            dispatchers.gauge(share.deployment()).threads());
                     threads.addAll(services.threads(share.deployment()));
                     if (share.measuredSlots() == 0) {
                         entries.forEach(entry ->
@@ -179,21 +197,26 @@ final class HostProcessors {
     }
 
     /** Of the deployments that compute or have calls, or that the guard follows. */
-    private Map<DeploymentId, Use> readActive(double seconds, boolean isBusy) {
+    private Map<DeploymentId, Use> readActive(
+            Map<DeploymentId, List<HostedEntry>> hosted, double seconds, boolean isBusy) {
         Map<DeploymentId, Use> uses = new HashMap<>();
-        for (HostedEntry entry : inventory.all()) {
-            Use use = uses.computeIfAbsent(entry.replica().deployment(), first -> new Use());
-            double busySeconds = entry.gauge().takeBusySeconds();
-            use.calls += busySeconds / seconds;
-            use.borrowedCpu += entry.gauge().borrowed().takeSeconds(busySeconds) / seconds;
-            use.borrowedCpu += entry.gauge().takeSecondsOfChildren(busySeconds > 0) / seconds;
-            use.add(entry.gauge().jobThreads().read(seconds, isBusy));
-        }
-        dispatchers.forEachGauge((deployment, gauge) ->
-                uses.computeIfAbsent(deployment, first -> new Use()).add(gauge.read(seconds, isBusy)));
-        uses.entrySet()
-                .removeIf(each -> Math.max(each.getValue().cpu(), each.getValue().calls) < NEGLIGIBLE
-                        && !guard.follows(each.getKey()));
+        hosted.forEach((deployment, entries) -> {
+            Use use = new Use();
+            use.read(dispatchers.gauge(deployment), seconds, isBusy);
+            for (HostedEntry entry : entries) {
+                double busySeconds = entry.gauge().takeBusySeconds();
+                use.calls += busySeconds / seconds;
+                use.borrowedCpu += entry.gauge().borrowed().takeSeconds(busySeconds) / seconds;
+                use.borrowedCpu += entry.gauge().takeSecondsOfChildren(busySeconds > 0) / seconds;
+                use.read(entry.gauge().jobThreads(), seconds, isBusy);
+            }
+            if (Math.max(use.cpu(), use.calls) >= NEGLIGIBLE || guard.follows(deployment)) {
+                uses.put(deployment, use);
+            }
+            if (use.hasThreads || uses.containsKey(deployment)) {
+                inUse.accept(deployment);
+            }
+        });
         return uses;
     }
 

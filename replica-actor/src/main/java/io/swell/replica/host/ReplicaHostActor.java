@@ -42,11 +42,14 @@ import io.swell.shared.protocol.HostCommand.StopReplica;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.hosts.HostNode;
+import io.swell.shared.removal.RemovedDeployments;
 import io.swell.shared.transport.ServiceKeys;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -118,6 +121,8 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
      */
     private record Overdue(HostedEntry entry, boolean wasInterrupted) implements HostCommand.Local {}
 
+    private record Removed(DeploymentId deployment) implements HostCommand.Local {}
+
     private final TimerScheduler<HostCommand> timers;
     private final ProcessId process;
     private final ReplicaHostSettings settings;
@@ -130,11 +135,11 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     private final PoolMember member;
     private final FormerHosts formerHosts;
     private final HostReports reports;
-    private final UserDispatchers dispatchers;
+    private final RemovedDeployments removals;
     private final HostGauges gauges;
     private final FailedStarts failedStarts = new FailedStarts();
     private final Set<DeploymentId> warnedOfBlocking = new HashSet<>();
-    private final Set<String> warnedOfValues = new HashSet<>();
+    private final Map<DeploymentId, Set<String>> warnedOfValues = new HashMap<>();
     private ReplicaJournal journal;
     private long spawned;
     private CompletableFuture<Done> checks = CompletableFuture.completedFuture(Done.getInstance());
@@ -165,10 +170,11 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         this.journal = new ReplicaJournal(Optional.empty(), process);
         this.reports =
                 new HostReports(process, settings, inventory, departure, this::node, link, timers, context.getSelf());
-        this.dispatchers = new UserDispatchers(context.getSystem(), settings.dispatcher());
-        this.gauges = new HostGauges(context, timers, process, settings, inventory, dispatchers, link);
+        this.removals = RemovedDeployments.get(context.getSystem());
+        this.gauges = new HostGauges(context, timers, process, settings, inventory, link);
         context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(settings.dispatcher()));
         ActorRef<HostCommand> self = context.getSelf();
+        removals.onRemoved(deployment -> self.tell(new Removed(deployment)));
         factories.onOffer(() -> self.tell(Tick.HANDLER_WAS_REGISTERED));
         reports.offer(factories.offered());
         context.spawn(LateRequests.create(context.getSelf().path()), "late-requests");
@@ -218,6 +224,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(Leave.class, this::onLeave)
                 .onMessage(Abort.class, this::onAbort)
                 .onMessage(Overdue.class, this::onOverdue)
+                .onMessage(Removed.class, removed -> onRemoved(removed.deployment()))
                 .onMessage(HostReports.Due.class, due -> onReportDue())
                 .onMessageEquals(Tick.COUNT_REQUESTS, this::onCountDue)
                 .onMessageEquals(Tick.HANDLER_WAS_REGISTERED, this::onHandlerRegistered)
@@ -259,6 +266,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         } else if (inventory.find(replica).isEmpty()) {
             listener.starts(replica, order.spec().gracefulShutdownTimeout());
             formerHosts.startsReplica(process);
+            removals.used(replica.deployment());
             journal.starts(replica, order.spec().version());
             WarmUp warmUp = gauges.starts(order, factories.isServer(replica.deployment()));
             RequestGauge gauge = new RequestGauge(order.spec().gracefulShutdownTimeout(), System::nanoTime, nanos -> {
@@ -287,7 +295,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                         ReplicaActor.create(
                                 replica, order.spec(), factories, getContext().getSelf(), gauge, failedStarts),
                         LateRequests.nameOf(replica, ++spawned), // unique even if the first one is still ending
-                        ReplicaActor.props(dispatchers.of(replica.deployment())));
+                        ReplicaActor.props(gauges.follow(replica.deployment(), gauge)));
         getContext().watch(ref);
         return ref;
     }
@@ -381,7 +389,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         if (overdue.wasInterrupted()) {
             log.lost(entry.replica());
             entry.ended();
-            inventory.forget(entry);
+            forget(entry);
             reportChange(entry.replica());
             return answerIfLeft();
         }
@@ -398,11 +406,31 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     private void stop(HostedEntry entry) {
         if (!entry.isLiving()) {
-            inventory.forget(entry);
+            forget(entry);
         } else if (entry.stop()) {
             entry.ref().tell(ReplicaActor.Order.STOP);
             awaitEnd(entry);
         }
+    }
+
+    private void forget(HostedEntry entry) {
+        inventory.forget(entry);
+        DeploymentId deployment = entry.replica().deployment();
+        if (!inventory.has(deployment)) {
+            gauges.release(deployment);
+            removals.unused(deployment);
+        }
+    }
+
+    /** While replicas still drain it is too early; the message comes again after the last one. */
+    private Behavior<HostCommand> onRemoved(DeploymentId deployment) {
+        if (!inventory.has(deployment)) {
+            gauges.forget(deployment);
+            failedStarts.forget(deployment);
+            warnedOfBlocking.remove(deployment);
+            warnedOfValues.remove(deployment);
+        }
+        return this;
     }
 
     private Behavior<HostCommand> onSetSlots(HostCommand.SetSlots order) {
@@ -503,7 +531,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     private Behavior<HostCommand> onOnlyLocal(ReplicaNews.OnlyLocal news) {
         DeploymentId deployment = news.replica().deployment();
-        if (warnedOfValues.add(deployment + "." + news.method())) {
+        if (warnedOfValues.computeIfAbsent(deployment, first -> new HashSet<>()).add(news.method())) {
             log.worksOnlyLocally(deployment, news.finding());
         }
         inventory.find(news.replica()).ifPresent(entry -> entry.onlyLocal(news.finding()));
@@ -528,7 +556,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             entry.ended();
             timers.cancel(entry.ref());
             if (entry.isStopping()) {
-                inventory.forget(entry);
+                forget(entry);
             } else if (entry.failed(detail)) {
                 log.replicaEndedUnasked(entry.replica(), detail);
             }
@@ -595,7 +623,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> answerIfLeft() {
-        return departure.hasBegun() && inventory.living() == 0 ? onLimitPassed() : this;
+        return departure.hasBegun() && !inventory.hasLiving() ? onLimitPassed() : this;
     }
 
     private Behavior<HostCommand> onLimitPassed() {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** The replicas that run on a host, and the ids of stopped replicas, which a repeated command must not start again. */
 final class ReplicaInventory {
@@ -47,11 +46,8 @@ final class ReplicaInventory {
         return List.copyOf(byDeployment.getOrDefault(deployment, List.of()));
     }
 
-    /** The running replicas by deployment. */
-    Map<DeploymentId, List<HostedEntry>> running() {
-        return entries.values().stream()
-                .filter(HostedEntry::isRunning)
-                .collect(Collectors.groupingBy(entry -> entry.replica().deployment()));
+    boolean has(DeploymentId deployment) {
+        return byDeployment.containsKey(deployment);
     }
 
     Collection<HostedEntry> all() {
@@ -77,6 +73,10 @@ final class ReplicaInventory {
                 .map(HostedEntry::gracefulShutdownTimeout)
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
+    }
+
+    boolean hasLiving() {
+        return entries.values().stream().anyMatch(HostedEntry::isLiving);
     }
 
     int living() {

@@ -7,92 +7,140 @@ import akka.dispatch.DispatcherPrerequisites;
 import akka.dispatch.Dispatchers;
 import akka.dispatch.ExecutorServiceConfigurator;
 import akka.dispatch.ExecutorServiceFactory;
+import akka.dispatch.MessageDispatcher;
+import akka.dispatch.MessageDispatcherConfigurator;
 import akka.dispatch.MonitorableThreadFactory;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.swell.replica.processors.ThreadGauge;
 import io.swell.shared.id.DeploymentId;
+import java.util.ArrayDeque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.BiConsumer;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * Chooses the dispatcher for user code. With Swell's default, each deployment has its own threads, so that replicas
  * that block do not affect other deployments. All deployments share a dispatcher that an operator configured.
+ *
+ * <p>Akka cannot unregister a dispatcher. So they are registered under numbers, and a deployment has a number only while it has replicas.
  */
 final class UserDispatchers {
 
     private static final String DEFAULT = "swell.replica-host.user-code-dispatcher";
 
     private static final String SWELLS_EXECUTOR = "io.swell.replica.UserThreads";
+    private static final AtomicLong REGISTERED = new AtomicLong();
+
+    /** A registered id, which gives each of its deployments a new dispatcher. */
+    private static final class Registration extends MessageDispatcherConfigurator {
+        final Config settings;
+        volatile MessageDispatcher present;
+
+        Registration(Config settings, Dispatchers dispatchers) {
+            super(settings, dispatchers.prerequisites());
+            this.settings = settings;
+            this.present = dispatchers.lookup(DEFAULT);
+        }
+
+        @Override
+        public MessageDispatcher dispatcher() {
+            return present;
+        }
+    }
+
+    private record Own(Registration registration, ThreadGauge gauge) {}
 
     private final Dispatchers dispatchers;
     private final String configured;
+    private final Config template;
     private final boolean isCopied;
-    private final Map<DeploymentId, String> byDeployment = new HashMap<>();
-    private final Map<DeploymentId, ThreadGauge> gauges = new HashMap<>();
+    private final Consumer<DeploymentId> threadStarts;
+    private final Map<DeploymentId, Own> byDeployment = new HashMap<>();
+    private final Queue<Registration> free = new ArrayDeque<>();
 
-    /** @param configured path of a dispatcher */
-    UserDispatchers(ActorSystem<?> system, String configured) {
+    /**
+     * @param configured path of a dispatcher
+     * @param threadStarts is told of each measured thread, on that thread
+     */
+    UserDispatchers(ActorSystem<?> system, String configured, Consumer<DeploymentId> threadStarts) {
         this.dispatchers = Adapter.toClassic(system).dispatchers();
         this.configured = configured;
-        this.isCopied = configured.equals(DEFAULT)
-                && dispatchers.config(DEFAULT).getString("type").equals("Dispatcher");
+        this.template = dispatchers.config(DEFAULT);
+        this.isCopied = configured.equals(DEFAULT) && template.getString("type").equals("Dispatcher");
+        this.threadStarts = threadStarts;
     }
 
     /** The dispatcher of a deployment. */
     String of(DeploymentId deployment) {
-        return isCopied ? byDeployment.computeIfAbsent(deployment, this::register) : configured;
+        return isCopied
+                ? byDeployment
+                        .computeIfAbsent(deployment, this::create)
+                        .registration
+                        .present
+                        .id()
+                : configured;
     }
 
-    /** Passes on the gauge of each deployment that has threads of its own. */
-    void forEachGauge(BiConsumer<DeploymentId, ThreadGauge> each) {
-        gauges.forEach(each);
+    /** Its last replica has ended. Akka shuts down a dispatcher that has no actors. */
+    void release(DeploymentId deployment) {
+        Own own = byDeployment.remove(deployment);
+        if (own != null) {
+            own.registration.present = dispatchers.lookup(DEFAULT);
+            free.add(own.registration);
+        }
     }
 
-    /** Empty if it has none of its own. */
-    List<Thread> threads(DeploymentId deployment) {
-        ThreadGauge gauge = gauges.get(deployment);
-        return gauge == null ? List.of() : gauge.threads();
+    /** It measures nothing if the deployment has no threads of its own. */
+    ThreadGauge gauge(DeploymentId deployment) {
+        Own own = byDeployment.get(deployment);
+        return own == null ? new ThreadGauge() : own.gauge;
     }
 
-    /** What the deployment's threads have allocated; 0 if it has none of its own. */
-    long allocatedBytes(DeploymentId deployment) {
-        ThreadGauge gauge = gauges.get(deployment);
-        return gauge == null ? 0 : gauge.allocatedBytes();
+    private Own create(DeploymentId deployment) {
+        Own own = new Own(free.isEmpty() ? register() : free.remove(), new ThreadGauge());
+        own.registration.present =
+                measured(own.registration.settings, deployment, own.gauge).dispatcher();
+        return own;
     }
 
-    private String register(DeploymentId deployment) {
-        String id = DEFAULT + "-" + deployment;
-        ThreadGauge gauge = new ThreadGauge();
-        gauges.put(deployment, gauge);
-        dispatchers.registerConfigurator(
-                id,
-                measured(
-                        dispatchers.config(DEFAULT).withValue("id", ConfigValueFactory.fromAnyRef(id)),
-                        dispatchers.prerequisites(),
-                        gauge));
-        return id;
+    private Registration register() {
+        String id = DEFAULT + "-" + REGISTERED.incrementAndGet();
+        Registration registration =
+                new Registration(template.withValue("id", ConfigValueFactory.fromAnyRef(id)), dispatchers);
+        dispatchers.registerConfigurator(id, registration);
+        return registration;
     }
 
-    private static DispatcherConfigurator measured(
-            Config dispatcher, DispatcherPrerequisites prerequisites, ThreadGauge gauge) {
+    /** Its threads are named after the deployment. */
+    private DispatcherConfigurator measured(Config dispatcher, DeploymentId deployment, ThreadGauge gauge) {
+        DispatcherPrerequisites prerequisites = dispatchers.prerequisites();
         return new DispatcherConfigurator(dispatcher, prerequisites) {
             @Override
             public ExecutorServiceConfigurator configureExecutor() {
                 ExecutorServiceConfigurator plain = super.configureExecutor();
-                if (!dispatcher.getString("executor").equals(SWELLS_EXECUTOR)) {
-                    return plain; // a fork-join pool takes Akka's factory only
-                }
+
                 return new ExecutorServiceConfigurator(dispatcher, prerequisites) {
                     @Override
                     public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threads) {
-                        ThreadFactory named = threads instanceof MonitorableThreadFactory akkas
-                                ? akkas.withName(akkas.name() + "-" + id)
-                                : threads;
-                        return plain.createExecutorServiceFactory(id, gauge.measuring(named));
+                        String name = DEFAULT + "-" + deployment;
+                        if (!dispatcher.getString("executor").equals(SWELLS_EXECUTOR)) {
+                            // A fork-join pool takes Akka's factory only.
+                            return plain.createExecutorServiceFactory(name, threads);
+                        }
+                        ThreadFactory measured = gauge.measuring(
+                                threads instanceof MonitorableThreadFactory akkas
+                                        ? akkas.withName(akkas.name() + "-" + name)
+                                        : threads);
+                        return plain.createExecutorServiceFactory(
+                                name,
+                                life -> measured.newThread(() -> {
+                                    threadStarts.accept(deployment);
+                                    life.run();
+                                }));
                     }
                 };
             }

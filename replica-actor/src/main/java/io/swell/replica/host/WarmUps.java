@@ -9,8 +9,10 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The {@link WarmUp} of each deployment on a host. It outlasts replicas and configurations, as compiled code does. One thread only. */
@@ -18,9 +20,10 @@ final class WarmUps {
 
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private record Code(DeploymentId deployment, String handler) {}
+    /** By deployment and handler. */
+    private final Map<DeploymentId, Map<String, WarmUp>> byCode = new HashMap<>();
 
-    private final Map<Code, WarmUp> byCode = new HashMap<>();
+    private final Set<ReplicaId> underWay = new LinkedHashSet<>();
     private final ReplicaInventory inventory;
     private final Duration limit;
 
@@ -30,20 +33,32 @@ final class WarmUps {
     }
 
     WarmUp of(StartReplica order) {
-        return byCode.computeIfAbsent(
-                new Code(order.replica().deployment(), order.spec().handler()),
-                first -> new WarmUp(Duration.of(order.usualCallMicros(), ChronoUnit.MICROS), limit));
+        WarmUp warmUp = byCode.computeIfAbsent(order.replica().deployment(), first -> new HashMap<>(2))
+                .computeIfAbsent(
+                        order.spec().handler(),
+                        first -> new WarmUp(Duration.of(order.usualCallMicros(), ChronoUnit.MICROS), limit));
+        if (!warmUp.isOver()) {
+            underWay.add(order.replica());
+        }
+        return warmUp;
+    }
+
+    void forget(DeploymentId removed) {
+        byCode.remove(removed);
     }
 
     /** Whether {@link #check} is still needed. */
     boolean areUnderWay() {
-        return inventory.all().stream().anyMatch(HostedEntry::isWarming);
+        underWay.removeIf(replica ->
+                inventory.find(replica).filter(HostedEntry::isWarming).isEmpty());
+        return !underWay.isEmpty();
     }
 
     /** Measures, and returns the replicas that have become warm. */
     List<ReplicaId> check() {
         WarmUp.Reading now = new WarmUp.Reading(System.nanoTime(), compiledNanos());
-        List<HostedEntry> warming = inventory.all().stream()
+        List<HostedEntry> warming = underWay.stream()
+                .flatMap(replica -> inventory.find(replica).stream())
                 .filter(entry -> entry.isRunning() && entry.isWarming())
                 .toList();
         warming.stream()

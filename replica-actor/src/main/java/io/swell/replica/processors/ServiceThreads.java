@@ -34,6 +34,11 @@ public final class ServiceThreads implements Extension {
         return byDeployment.computeIfAbsent(deployment, first -> new VirtualThreads());
     }
 
+    /** Its last replica has ended. */
+    public void release(DeploymentId deployment) {
+        byDeployment.remove(deployment);
+    }
+
     public List<Thread> threads(DeploymentId deployment) {
         VirtualThreads its = byDeployment.get(deployment);
         return its == null ? List.of() : its.threads();
@@ -42,11 +47,12 @@ public final class ServiceThreads implements Extension {
     /** Estimates a reading for each of these deployments that has virtual threads. One thread only. */
     public Map<DeploymentId, ThreadGauge.Reading> read(Set<DeploymentId> active, JvmThreads.Reading jvm) {
         Map<DeploymentId, VirtualThreads.Sample> samples = new HashMap<>();
-        byDeployment.forEach((deployment, threads) -> {
-            if (active.contains(deployment)) {
+        for (DeploymentId deployment : active) {
+            VirtualThreads threads = byDeployment.get(deployment);
+            if (threads != null) {
                 samples.put(deployment, threads.sample());
             }
-        });
+        }
         return shares.divide(samples, jvm.carriers(), jvm.activeCarriers());
     }
 }

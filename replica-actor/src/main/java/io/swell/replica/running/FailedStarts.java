@@ -30,7 +30,8 @@ public final class FailedStarts {
                 .length();
     }
 
-    void succeeded(DeploymentId deployment) {
+    /** A start has succeeded, or the deployment was removed. */
+    public void forget(DeploymentId deployment) {
         rows.remove(deployment);
     }
 

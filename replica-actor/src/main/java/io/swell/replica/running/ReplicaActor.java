@@ -222,7 +222,7 @@ public final class ReplicaActor {
             log.startFailed(detail, failedStarts.failed(replica.deployment(), version.name()), failure);
             return endFailed(detail, false);
         }
-        failedStarts.succeeded(replica.deployment());
+        failedStarts.forget(replica.deployment());
         work.begin();
         log.started();
         if (handler.isReconfigurable()) {

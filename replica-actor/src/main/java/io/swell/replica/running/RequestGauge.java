@@ -57,6 +57,8 @@ public final class RequestGauge {
     private volatile IntSupplier nodeLoad = () -> NodeLoads.NO_REPORT;
     private long changedNanos;
     private long busyNanos;
+    private Runnable whenUsed = () -> {};
+    private boolean isUseTold;
 
     /**
      * Starts without requests.
@@ -89,6 +91,15 @@ public final class RequestGauge {
         addBusyTime();
         oldestNanos = oldestBegunNanos;
         ongoing = requests;
+        if (!isUseTold) {
+            isUseTold = true;
+            whenUsed.run();
+        }
+    }
+
+    /** For the host: the action runs at the first request after each {@link #takeBusySeconds}, on the replica's thread. */
+    public synchronized void whenUsed(Runnable action) {
+        whenUsed = action;
     }
 
     /** Sets the number of further requests, which have no slot. They are no load, but a drain may interrupt them. */
@@ -107,6 +118,7 @@ public final class RequestGauge {
         addBusyTime();
         double seconds = busyNanos / 1e9;
         busyNanos = 0;
+        isUseTold = false;
         ActorGauge its = actor;
         return its == null ? seconds : seconds + its.takeSecondsAfterReplies();
     }

@@ -8,7 +8,9 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +40,7 @@ final class UserDispatchersTest {
 
     @Test
     void blockedThreadsOfOneDeploymentDoNotDelayAnother() throws Exception {
-        UserDispatchers dispatchers = new UserDispatchers(kit.system(), DEFAULT);
+        UserDispatchers dispatchers = new UserDispatchers(kit.system(), DEFAULT, any -> {});
         for (int i = 0; i < 10; i++) {
             executor(dispatchers.of(BLOCKS)).execute(this::block);
         }
@@ -52,15 +54,34 @@ final class UserDispatchersTest {
     }
 
     @Test
+    void theNextDeploymentGetsAReleasedIdWithThreadsOfItsOwn() throws Exception {
+        Set<DeploymentId> withThreads = ConcurrentHashMap.newKeySet();
+        UserDispatchers dispatchers = new UserDispatchers(kit.system(), DEFAULT, withThreads::add);
+        String id = dispatchers.of(BLOCKS);
+        for (int i = 0; i < 10; i++) {
+            executor(id).execute(this::block);
+        }
+
+        dispatchers.release(BLOCKS);
+
+        assertThat(dispatchers.of(WORKS)).isEqualTo(id);
+        assertThat(CompletableFuture.supplyAsync(() -> Thread.currentThread().getName(), executor(id))
+                        .get(10, TimeUnit.SECONDS))
+                .contains("works");
+        assertThat(withThreads).contains(WORKS);
+    }
+
+    @Test
     void aDispatcherSetByTheOperatorIsUsedUnchanged() {
-        UserDispatchers dispatchers = new UserDispatchers(kit.system(), "akka.actor.default-blocking-io-dispatcher");
+        UserDispatchers dispatchers =
+                new UserDispatchers(kit.system(), "akka.actor.default-blocking-io-dispatcher", any -> {});
 
         assertThat(dispatchers.of(WORKS)).isEqualTo("akka.actor.default-blocking-io-dispatcher");
     }
 
     @Test
     void tasksBeyondTheLimitWaitForAThread() throws Exception {
-        Executor executor = executor(new UserDispatchers(kit.system(), DEFAULT).of(WORKS));
+        Executor executor = executor(new UserDispatchers(kit.system(), DEFAULT, any -> {}).of(WORKS));
         AtomicInteger running = new AtomicInteger();
         List<CompletableFuture<Integer>> all = new ArrayList<>();
         CountDownLatch three = new CountDownLatch(3);
@@ -89,7 +110,7 @@ final class UserDispatchersTest {
         ActorTestKit virtual = ActorTestKit.create(
                 ConfigFactory.parseString(section + ".virtual-threads = true").withFallback(ConfigFactory.load()));
         try {
-            String dispatcher = new UserDispatchers(virtual.system(), DEFAULT).of(WORKS);
+            String dispatcher = new UserDispatchers(virtual.system(), DEFAULT, any -> {}).of(WORKS);
             String thread = CompletableFuture.supplyAsync(
                             () -> Thread.currentThread().toString(),
                             virtual.system().dispatchers().lookup(DispatcherSelector.fromConfig(dispatcher)))

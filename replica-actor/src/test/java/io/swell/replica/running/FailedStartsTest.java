@@ -47,7 +47,7 @@ class FailedStartsTest {
         assertThat(starts.failed(SEARCH, "v1")).isEqualTo(2);
         assertThat(starts.failed(new DeploymentId("other"), "v1")).isEqualTo(1);
         assertThat(starts.failed(SEARCH, "v2")).isEqualTo(1);
-        starts.succeeded(SEARCH);
+        starts.forget(SEARCH);
         assertThat(starts.failed(SEARCH, "v2")).isEqualTo(1);
     }
 }

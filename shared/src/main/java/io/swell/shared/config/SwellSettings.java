@@ -128,6 +128,8 @@ public record SwellSettings(
             // Only for their problems; nodes read these again when they start.
             ClusterSettings.read(swell.section("cluster"));
             HttpSettings.read(swell.section("http"));
+            ConfigSection metrics = swell.section("metrics");
+            metrics.build(() -> metrics.read("histograms", ValueType.TRUTH));
             swell.duration("longest-job"); // deployments have it as their default
             ConfigSection values = swell.section("values");
             boolean copiesLocal = values.read("copy-local", ValueType.TRUTH);

@@ -104,6 +104,10 @@ public final class PoolGauge {
         readNanos = nowNanos;
     }
 
+    public boolean hasPools() {
+        return !pools.isEmpty();
+    }
+
     /** Adds a pool before it is used. */
     public void add(SizedPool pool) {
         pools.computeIfAbsent(pool, Watched::new);
