@@ -22,6 +22,7 @@ import io.swell.bench.services.ValueFormats;
 import io.swell.bench.slots.KindsOfCode;
 import io.swell.bench.slots.RealSlots;
 import io.swell.bench.soak.Soak;
+import io.swell.bench.tenants.Tenants;
 import io.swell.bench.trial.LoadTrial;
 import io.swell.bench.truth.Truth;
 import java.io.IOException;
@@ -120,6 +121,7 @@ public final class BenchMain {
         benches.put("footprint", new Footprint());
         benches.put("reaction", new Reaction());
         benches.put("fleet", new Fleet());
+        benches.put("tenants", new Tenants());
         benches.put("calls", new Calls());
         benches.put("values", new ValueFormats());
         benches.put("http", new HttpCalls());
