@@ -15,6 +15,8 @@ import io.swell.replica.BehaviorRequest;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.Routee;
+import io.swell.shared.protocol.ChainStatus;
+import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.testsupport.FreePorts;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,12 +68,18 @@ class NestedActorsTest {
 
     private final Swell near = node(seed, "controller, replica, handle", "orders", "stock")
             .handler("front-within", replica -> handler(Way.WITHIN, "ledger", entered::add))
+            .handler("shop", replica -> handler(Way.TURN, "till", request -> {}))
             .handler("front-turn", replica -> handler(Way.TURN, "ledger", entered::add))
             .start();
 
     private final Swell far = node(0, "replica, handle", "stock", "orders")
             .handler("ledger", replica -> ledger())
+            .handler("till", replica -> till())
             .start();
+
+    private static RequestHandler<Integer, Integer> till() {
+        return (hops, request) -> new CompletableFuture<Integer>().completeOnTimeout(0, 200, TimeUnit.MILLISECONDS);
+    }
 
     private RequestHandler<Integer, Integer> ledger() {
         return (hops, request) -> {
@@ -93,6 +102,8 @@ class NestedActorsTest {
                 akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s] }
                 swell { cluster.state-folder = null, replica-host.resources.cpu = 100 }
                 swell.deployments { front-within {}, front-turn {}, ledger {}, %s }
+                swell.deployments.shop.autoscaling { max-replicas = 1, slo.wait = 100ms }
+                swell.deployments.till { max-ongoing-requests = 1, autoscaling.max-replicas = 1 }
                 """
                         .formatted(port, seed, roles, cycles)));
         for (Way way : List.of(Way.WITHIN, Way.TURN, Way.CHILD)) {
@@ -207,15 +218,60 @@ class NestedActorsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aBurstPassesACycleOfActorsWithOneSlotEach(Way way) {
+    void aBurstPassesACycleOfActorsWithOneSlotEachAndTheStatusListsItsEdges(Way way) {
         Supplier<CompletionStage<Integer>> calls = callsOf(way);
 
-        CompletableFuture<?>[] burst = Stream.generate(calls)
-                .limit(BURST)
+        burst(calls, BURST);
+
+        ChainStatus chain = awaitStatus(way.deployment("orders"), () -> burst(calls, 1), it -> it.more()
+                        .chain()
+                        .filter(known ->
+                                !known.callers().isEmpty() && !known.callees().isEmpty())
+                        .isPresent())
+                .more()
+                .chain()
+                .orElseThrow();
+        assertThat(Stream.concat(chain.callers().stream(), chain.callees().stream()))
+                .extracting(ChainStatus.Edge::deployment)
+                .containsOnly(way.deployment("stock"));
+    }
+
+    @Test
+    void theWaitOfANestedCallMakesItsRequestLateAndTheStatusNamesTheLink() {
+        var shop = near.handle("shop", Integer.class, Integer.class);
+        // Its slots take all five, so that they wait nowhere but at the till.
+        DeploymentStatus status = awaitStatus(
+                "shop",
+                () -> burst(() -> shop.call(1), 5),
+                it -> it.more()
+                                .lateness()
+                                .filter(late -> late.cause().equals("callee"))
+                                .isPresent()
+                        && it.degraded());
+
+        assertThat(status.detail()).contains("they wait over 100 ms for till, which is at max-replicas");
+        assertThat(status.more().chain().orElseThrow().waitsFor()).isEqualTo("till");
+    }
+
+    private static void burst(Supplier<CompletionStage<Integer>> calls, int size) {
+        CompletableFuture<?>[] all = Stream.generate(calls)
+                .limit(size)
                 .map(CompletionStage::toCompletableFuture)
                 .toArray(CompletableFuture<?>[]::new);
+        assertThat(CompletableFuture.allOf(all)).succeedsWithin(PATIENCE);
+    }
 
-        assertThat(CompletableFuture.allOf(burst)).succeedsWithin(PATIENCE);
+    private DeploymentStatus awaitStatus(String name, Runnable load, Predicate<DeploymentStatus> condition) {
+        for (long end = System.nanoTime() + PATIENCE.toNanos(); ; load.run()) {
+            DeploymentStatus status = near.status(PATIENCE).toCompletableFuture().join().deployments().stream()
+                    .filter(it -> it.deployment().name().equals(name))
+                    .findAny()
+                    .orElseThrow();
+            if (condition.test(status)) {
+                return status;
+            }
+            assertThat(end - System.nanoTime()).as("time left for %s", status).isPositive();
+        }
     }
 
     private Supplier<CompletionStage<Integer>> callsOf(Way way) {

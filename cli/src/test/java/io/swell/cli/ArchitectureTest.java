@@ -54,6 +54,7 @@ class ArchitectureTest {
             strings = {
                 "io.swell.controller.account",
                 "io.swell.controller.autoscaling",
+                "io.swell.controller.chain",
                 "io.swell.controller.crashes",
                 "io.swell.controller.cure",
                 "io.swell.controller.deploy.applied",

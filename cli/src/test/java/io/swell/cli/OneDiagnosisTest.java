@@ -7,6 +7,7 @@ import io.swell.cli.doctor.RunningCluster;
 import io.swell.controller.account.RecentMisses.Counts;
 import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.bottleneck.ProcessorUse;
+import io.swell.controller.chain.Link;
 import io.swell.controller.cure.Findings;
 import io.swell.controller.cure.Peak;
 import io.swell.controller.cure.Remedy;
@@ -120,6 +121,13 @@ class OneDiagnosisTest {
                     BEHIND,
                     "do not come back",
                     seen -> seen.present = Optional.of(Evidence.peak(new Remedy.Leak(5, 10)))),
+            new Row(
+                    Cause.CALLEE,
+                    "callee",
+                    Nodes.DO_NOT_HELP,
+                    BEHIND,
+                    "shop waits for ledger, which is at max-replicas",
+                    seen -> seen.link = Optional.of(new Link(new DeploymentId("ledger"), Link.Limit.MAX_REPLICAS))),
             new Row(
                     Cause.STALLED,
                     "unknown",
@@ -240,7 +248,7 @@ class OneDiagnosisTest {
         // Behind an unknown cause, the late requests may still wait for a thread.
         Stream.of(Part.values())
                 .filter(part -> part != Part.UNKNOWN && part.code().equals(expected.code()))
-                .forEach(part -> assertThat(shop.detail()).contains(part.awaited()));
+                .forEach(part -> assertThat(shop.detail()).contains(part == Part.CALLEE ? "ledger" : part.awaited()));
         assertThat(findings).isNotEmpty().allSatisfy(finding -> assertThat(finding)
                 .endsWith(cure));
     }
@@ -268,6 +276,7 @@ class OneDiagnosisTest {
         final ProcessorUse hosts = new ProcessorUse(SHOP);
         Optional<Counts> misses = missing(200, 0);
         double silentSeconds;
+        Optional<Link> link = Optional.empty();
         Slowdown slowdown = Slowdown.NONE;
         Optional<Symptoms.Plateau> plateau = flat(OptionalInt.empty());
         Optional<String> overloaded = Optional.empty();
@@ -299,7 +308,7 @@ class OneDiagnosisTest {
                     config,
                     misses,
                     Optional.of(window(100)),
-                    new Symptoms.Waits(0, Part.THREADS, Part.UNKNOWN, silentSeconds),
+                    new Symptoms.Waits(0, Part.THREADS, Part.UNKNOWN, silentSeconds, link),
                     slowdown,
                     plateau,
                     hosts,

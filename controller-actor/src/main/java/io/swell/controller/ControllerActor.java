@@ -230,6 +230,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
             readings.unexplained().forEach(found -> state.autoscaler().observeUnexplained(found, nowMicros));
             readings.pools()
                     .forEach(pools -> state.turn().cures().take(message.report().process(), pools, nowMicros));
+            readings.edges().forEach(edge -> state.autoscaler().chains().take(edge, nowMicros));
             readings.host().forEach(hostIntake::take);
             readings.canaries().forEach(operators::count);
         }

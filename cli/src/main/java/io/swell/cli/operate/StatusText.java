@@ -5,6 +5,7 @@ import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentView.Observed;
 import io.swell.node.management.view.DeploymentView.Order;
 import io.swell.node.management.view.DeploymentsView;
+import io.swell.shared.protocol.ChainStatus;
 import io.swell.shared.protocol.ClusterStatus.Performance;
 import io.swell.shared.protocol.ServerStatus;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Formats deployments as a table, with problems below it. */
@@ -70,12 +72,23 @@ final class StatusText {
                 && (deployment.server() != null || deployment.slotAdvice().isEmpty())) {
             lines.add(sizing(deployment) + ": " + deployment.slotReason());
         }
+        if (deployment.chain() != null) {
+            edges("called by: ", deployment.chain().callers()).ifPresent(lines::add);
+            edges("calls: ", deployment.chain().callees()).ifPresent(lines::add);
+        }
         lines.add("why: " + deployment.reason());
         if (!deployment.hosts().isEmpty()) {
             lines.add("on:  " + String.join(" ", deployment.hosts()));
         }
         lines.addAll(verdict(deployment));
         return lines;
+    }
+
+    private static Optional<String> edges(String label, List<ChainStatus.Edge> edges) {
+        return edges.stream()
+                .map(edge -> String.format(Locale.ROOT, "%s %.1f/s", edge.deployment(), edge.callsPerSecond()))
+                .reduce((earlier, next) -> earlier + ", " + next)
+                .map(label::concat);
     }
 
     /** Its sentence, and then its notes; nothing if the deployment has no verdict. */

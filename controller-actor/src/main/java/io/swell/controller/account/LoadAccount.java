@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * how full is it?                 {@link #fullness}, from its {@link Capacity}
  * how long does a call take?      {@link UsualTime}
  * do more slots help?             {@link #slowdown}
- * which load is demand?           {@link #countedMicros}: neither a warm-up nor a stall
+ * which load is demand?           {@link #countedMicros}: neither a warm-up, a stall nor the wait for a callee
  * </pre>
  */
 public final class LoadAccount {
@@ -41,6 +41,7 @@ public final class LoadAccount {
     private final Stall stall = new Stall(calls.usual());
     private final CountedLoad counted = new CountedLoad(stall);
     private final ColdCalls cold = new ColdCalls();
+    private final ChainLoad chain = new ChainLoad();
     private final BottleneckWatch bottleneck = new BottleneckWatch();
     private final RecentMisses misses = new RecentMisses();
     private final KeptTotals stepStart = new KeptTotals();
@@ -88,6 +89,10 @@ public final class LoadAccount {
         hasBacklog = has;
     }
 
+    public boolean hasBacklog() {
+        return hasBacklog;
+    }
+
     /** Whether a further replica needs no further node: the deployment is a small one among others, and reserves only what it uses. */
     public boolean hasCheapReplicas() {
         return hasCheapReplicas;
@@ -124,18 +129,25 @@ public final class LoadAccount {
      */
     public void watch(Totals now, long integralMicros, BottleneckWatch.@Nullable Terms terms) {
         lacksProcess = false;
+        calls.usual().setOwnShare(chain.isHeldUp() ? 0 : chain.own(1));
         cold.watch(now, () -> usualCallMicros(now.atMicros()));
         calls.setColdShare(cold.share());
         boolean wasContended = capacity.limit() == SlotLimit.CONTENTION;
         Step step = advance(now, integralMicros);
         if (step != null && isStepComplete) {
-            calls.add(step.window());
-            capacity.watch(step, slowdown(), bottleneck.limit() == null);
+            calls.add(step.window(), chain.isHindered());
+            if (chain.isHeldUp() || (chain.isHindered() && step.window().answers() == 0)) {
+                capacity.interrupt();
+            } else {
+                capacity.watch(step.withWork(chain.own(1)), slowdown(), bottleneck.limit() == null);
+            }
         }
         isStepComplete |= step != null;
         // Slots are tested before replicas, and never both together.
         if (capacity.isOnTrial() && !(wasContended && bottleneck.finding().isPresent())) {
             bottleneck.standBack();
+        } else if (chain.isHindered()) {
+            bottleneck.onlyMeasure(now);
         } else if (cold.areUnderWay()) {
             bottleneck.interrupt();
         } else {
@@ -163,7 +175,7 @@ public final class LoadAccount {
                     : Math.round(1e6
                             * step.window().seconds()
                             * Math.min(capacity.stalledCalls(), step.window().ongoing()));
-            long demand = countedMicros(integralMicros, now.atMicros()) - ofStalledReplicas;
+            long demand = withoutStallsAndWarmUps(integralMicros, now.atMicros()) - ofStalledReplicas;
             // Calls that compute are work, though none has ended. But the calls of a stall may fill the CPU as they
             // leave.
             boolean computes = step.window().answers() == 0 && capacity.slowdown(replicas) == Slowdown.CPU;
@@ -175,6 +187,7 @@ public final class LoadAccount {
                             : capacity.usualSeconds());
             counted.continueFrom(demand, integralMicros - cold.totalMicros(), now.atMicros());
         }
+        chain.watch(withoutStallsAndWarmUps(integralMicros, now.atMicros()), now.atMicros());
         return step;
     }
 
@@ -210,6 +223,8 @@ public final class LoadAccount {
             return Slowdown.STALLED;
         } else if (inReplicas == Slowdown.CPU) {
             return Slowdown.CPU;
+        } else if (chain.isHindered()) {
+            return Slowdown.CALLEE;
         } else if (bottleneck.isTested()) {
             return Slowdown.FULL_BEHIND;
         } else if (cold.share() > 0) {
@@ -222,6 +237,10 @@ public final class LoadAccount {
 
     /** The part of an integral of the ongoing requests that is demand. */
     public long countedMicros(long integralMicros, long nowMicros) {
+        return chain.integralMicros(withoutStallsAndWarmUps(integralMicros, nowMicros), nowMicros);
+    }
+
+    private long withoutStallsAndWarmUps(long integralMicros, long nowMicros) {
         return counted.integralMicros(integralMicros - cold.totalMicros(), nowMicros);
     }
 
@@ -240,7 +259,7 @@ public final class LoadAccount {
         if (!stall.isOn()) {
             return capacity.withTrials(needed);
         }
-        boolean triesOne = stall.hasLastedWithQueue() && capacity.mayCureStall();
+        boolean triesOne = stall.hasLastedWithQueue() && capacity.mayCureStall() && !chain.isHeldUp();
         return triesOne ? Math.max(needed, stall.replicasBefore() + 1) : needed;
     }
 
@@ -261,7 +280,7 @@ public final class LoadAccount {
 
     /** Whether calls wait for slots that may be added within seconds. */
     public boolean areSlotsGrowing() {
-        return (hasQueue || capacity.isOnTrial()) && capacity.canGrow();
+        return (hasQueue || capacity.isOnTrial()) && capacity.canGrow() && !chain.isHeldUp();
     }
 
     /** Whether those slots would find a CPU, so that no node is needed. */
@@ -271,7 +290,7 @@ public final class LoadAccount {
 
     /** Whether calls have waited for a measured slot for more than a moment. */
     public boolean hasLastingQueue() {
-        return hasQueue && capacity instanceof AutoSlots auto && auto.isStuck();
+        return hasQueue && capacity instanceof AutoSlots auto && auto.isStuck() && !chain.isHeldUp();
     }
 
     /** How long its recent calls took at its replicas; 0 if none has ended lately. */
@@ -303,6 +322,10 @@ public final class LoadAccount {
 
     public RecentMisses misses() {
         return misses;
+    }
+
+    public ChainLoad chain() {
+        return chain;
     }
 
     public ColdCalls cold() {

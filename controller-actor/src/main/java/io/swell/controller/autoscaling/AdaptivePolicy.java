@@ -1,5 +1,6 @@
 package io.swell.controller.autoscaling;
 
+import io.swell.controller.account.ChainLoad;
 import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
 import io.swell.controller.autoscaling.adaptive.Facts;
@@ -48,6 +49,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     private long seenArrivals;
     private long seenEnds;
     private long seenLate;
+    private double seenHeld;
     private double seenQueued;
     private double seenOngoing;
     private long dueMicros = Long.MIN_VALUE;
@@ -154,6 +156,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
                 || context.counts().arrivals() != seenArrivals
                 || context.counts().ends() != seenEnds
                 || context.liveOngoing() != seenOngoing
+                || account().chain().held().arrivals() > seenHeld
                 || (isIdle && hasBackgroundWork());
     }
 
@@ -189,29 +192,36 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         double queued = (seenQueued + interval.queued()) / 2;
         double forCpu = queued > interval.slots() * interval.busy() || use.poolSlots() > 0 ? 0 : use.waitingForCpu();
         double ofCpu = forCpu > 0 ? forCpu / (forCpu + queued) : 0;
-        double late = its.isLateByStall() ? 0 : interval.late();
+        double late = its.isLatenessIncurable() ? 0 : interval.late();
         account().headroom().observe(interval.seconds(), interval.ended(), late, ofCpu, allowed);
     }
 
     private Interval interval(AutoscalingContext context, double seconds) {
-        double ongoing = (context.integralMicros() - seenIntegral) / 1e6 / seconds;
-        double calls = Math.max(0, ongoing - (seenQueued + context.liveQueued()) / 2);
+        double ongoing = (ownIntegral(context) - seenIntegral) / 1e6 / seconds;
+        ChainLoad chain = account().chain();
+        double calls = chain.own(Math.max(0, ongoing - (seenQueued + context.liveQueued()) / 2));
         Fullness full = account().fullness(calls);
         if (account().config().isMeasured()) { // more are an error of the means
             calls = Math.min(calls, (double) account().capacity().present() * context.running());
         }
         return new Interval(
                 seconds,
-                (double) (context.counts().arrivals() - seenArrivals),
+                (double) (context.counts().arrivals() - seenArrivals)
+                        + (chain.held().arrivals() - seenHeld),
                 (double) (context.counts().ends() - seenEnds),
                 (double) (context.counts().lateWaits() - seenLate),
-                context.liveQueued() * full.curableShare(),
+                chain.isHeldUp() ? 0 : context.liveQueued() * full.curableShare(),
                 calls - account().capacity().use().waitingForCpu(),
                 full.busyReplicas(),
                 full.callsPerReplica(),
                 context.running(),
                 context.target() > context.running(),
                 pace());
+    }
+
+    /** Without the corrections for a chain, which this policy makes to the rate and the queue instead. */
+    private long ownIntegral(AutoscalingContext context) {
+        return context.integralMicros() - account().chain().addedMicros();
     }
 
     private Pace pace() {
@@ -249,13 +259,17 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
 
     private void remember(AutoscalingContext context) {
         seenMicros = context.nowMicros();
-        seenIntegral = context.integralMicros();
+        seenIntegral = ownIntegral(context);
+        seenHeld = account().chain().held().arrivals();
         seenArrivals = context.counts().arrivals();
         seenEnds = context.counts().ends();
         seenLate = context.counts().lateWaits();
         seenQueued = context.liveQueued();
         seenOngoing = context.liveOngoing();
-        isIdle = wanted <= Math.max(1, context.config().minReplicas()) && seenOngoing == 0 && !hasBackgroundWork();
+        isIdle = wanted <= Math.max(1, context.config().minReplicas())
+                && seenOngoing == 0
+                && !hasBackgroundWork()
+                && !account().chain().isAwaited();
         boolean awaitsZero = hadArrivals && minReplicas == 0;
         dueMicros = isIdle && !awaitsZero ? Long.MAX_VALUE : seenMicros + LONGEST_INTERVAL_MICROS;
     }
@@ -266,6 +280,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         boolean toZero = wanted <= 1
                 && context.liveOngoing() == 0
                 && !hadArrivals
+                && !account().chain().isAwaited()
                 && context.config().minReplicas() == 0;
         return toZero ? 0 : Math.max(0, wanted + context.assumedChange() / context.slots());
     }

@@ -143,6 +143,17 @@ public final class BottleneckWatch {
         doubt = null;
     }
 
+    /** Calls wait for another deployment, which is the bottleneck if there is one. Only {@link #recent} goes on. */
+    public void onlyMeasure(Totals now) {
+        if (windows.add(now, WINDOW_MICROS) > 0) {
+            windowMicros = now.atMicros();
+            windows.keepNewest();
+            finding = null;
+            doubt = null;
+            experiment = null;
+        }
+    }
+
     /** The bottleneck that the deployment has now. */
     public Optional<Finding> finding() {
         return Optional.ofNullable(finding);

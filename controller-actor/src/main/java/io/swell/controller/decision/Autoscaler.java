@@ -5,6 +5,7 @@ import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.PolicyLimit;
 import io.swell.controller.autoscaling.metric.CustomMetrics;
 import io.swell.controller.autoscaling.metric.RecordedMetrics;
+import io.swell.controller.chain.Chains;
 import io.swell.controller.decision.ScaledDeployments.Scaled;
 import io.swell.controller.load.ClusterLoad;
 import io.swell.controller.load.Reporters;
@@ -48,6 +49,7 @@ public final class Autoscaler {
     private final ClusterLoad load = new ClusterLoad(this::sample);
     private final CustomMetrics metrics = new CustomMetrics(this::touchIfCustom);
     private final ScaledDeployments deployments;
+    private final Chains chains;
     private final Budgets budgets = new Budgets();
     private final UndeclaredServers undeclaredServers = new UndeclaredServers();
 
@@ -70,11 +72,17 @@ public final class Autoscaler {
      */
     public Autoscaler(ControllerSettings settings, LongSupplier nanoTime) {
         this.deployments = new ScaledDeployments(settings, load, PolicyLimit.of(settings.policyTimeLimit(), nanoTime));
+        this.chains = new Chains(deployments::find);
     }
 
     /** The load of all deployments, which takes in the reports. */
     public ClusterLoad load() {
         return load;
+    }
+
+    /** Who calls whom. It takes in the reports of edges. */
+    public Chains chains() {
+        return chains;
     }
 
     /** Metrics that replicas recorded. Only custom policies use them. */
@@ -121,6 +129,7 @@ public final class Autoscaler {
 
     /** Removes a deployment. */
     public void withdraw(DeploymentId deployment) {
+        chains.remove(deployment);
         Scaled gone = deployments.remove(deployment);
         if (gone != null && gone.keeper != null) {
             policyStates.forget(gone.keeper);
@@ -371,7 +380,7 @@ public final class Autoscaler {
 
     /** When {@link #decide} is due though nothing happens; {@link Long#MAX_VALUE} for never. */
     public long dueMicros() {
-        return deployments.dueMicros();
+        return Math.min(deployments.dueMicros(), chains.dueMicros());
     }
 
     public int target(DeploymentId deployment) {
@@ -391,7 +400,14 @@ public final class Autoscaler {
             deployments.forEach(deployments::touch);
         }
         long pauseMicros = reporters.known() > MANY_PROCESSES ? PAUSE_MICROS : 0;
-        load.takeChanged(ordinal -> deployments.loadChanged(ordinal, pauseMicros, nowMicros));
+        load.takeChanged(ordinal -> {
+            deployments.loadChanged(ordinal, pauseMicros, nowMicros);
+            Scaled changed = chains.exist() ? deployments.at(ordinal) : null;
+            if (changed != null) {
+                chains.loadChanged(changed.state.id());
+            }
+        });
+        chains.update(nowMicros, changed -> deployments.touch(deployments.get(changed)));
         deployments.touchDue(nowMicros);
     }
 

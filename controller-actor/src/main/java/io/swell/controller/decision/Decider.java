@@ -37,6 +37,7 @@ final class Decider {
     private final Memory memory;
     private QueueLimits queue = QueueLimits.NONE;
     private long unchangedMicros = Long.MAX_VALUE;
+    private boolean isAwaited;
 
     /** Replicas decided last, between the bounds. */
     private final int current;
@@ -65,6 +66,12 @@ final class Decider {
     Decider within(QueueLimits limits, long sinceChangeMicros) {
         queue = limits;
         unchangedMicros = sinceChangeMicros;
+        return this;
+    }
+
+    /** Sets whether callers are about to call, which counts like a request that waits. */
+    Decider awaited(boolean is) {
+        isAwaited = is;
         return this;
     }
 
@@ -107,7 +114,8 @@ final class Decider {
 
     private boolean startsFromZero() {
         Coverage coverage = seen.coverage();
-        return seen.running() == 0 && (coverage.certain(load.ongoing()) > 0 || coverage.certain(seen.ongoing()) > 0);
+        return seen.running() == 0
+                && (isAwaited || coverage.certain(load.ongoing()) > 0 || coverage.certain(seen.ongoing()) > 0);
     }
 
     /** Without a delay. Few policies can say how many the waiting requests need. */
@@ -143,7 +151,7 @@ final class Decider {
         wanted = policy.hasMemory()
                 ? Math.max(WholeReplicas.up(answer), seen.ongoing() > 0 ? 1 : 0)
                 : rules.factors().next(answer, seen.running(), current);
-        wanted = queue.fit(wanted, rules.bounds());
+        wanted = queue.fit(Math.max(wanted, isAwaited ? 1 : 0), rules.bounds());
         return DecisionReason.AS_WANTED;
     }
 

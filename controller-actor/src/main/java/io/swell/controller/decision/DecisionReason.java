@@ -73,7 +73,9 @@ public enum DecisionReason {
     /** A budget has room again. */
     BUDGET_HAS_ROOM,
     /** More nodes of a server would open more than {@code max-connections}. */
-    AT_MAX_CONNECTIONS;
+    AT_MAX_CONNECTIONS,
+    /** A backlog wants more replicas, but its jobs mostly wait for another deployment. */
+    WAITS_FOR_CALLEE;
 
     /** Whether the target stays, however high the load is. */
     boolean freezesTarget() {

@@ -6,6 +6,7 @@ import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.autoscaling.PolicyOutlook;
 import io.swell.controller.autoscaling.adaptive.Facts;
 import io.swell.controller.bottleneck.BottleneckWatch;
+import io.swell.controller.chain.Link;
 import io.swell.controller.decision.Evaluation.Memory;
 import io.swell.controller.decision.LookBackWindow.Reading;
 import io.swell.controller.load.DeploymentLoad;
@@ -178,7 +179,9 @@ public final class DeploymentScaler {
 
     private Decider decider(DecisionRules now, Observation seen, Reading load) {
         long sinceChange = changedMicros == Long.MIN_VALUE ? Long.MAX_VALUE : seen.nowMicros() - changedMicros;
-        return new Decider(now.withSlots(slots().proven()), policy, seen, load, memory).within(queue, sinceChange);
+        return new Decider(now.withSlots(slots().proven()), policy, seen, load, memory)
+                .within(queue, sinceChange)
+                .awaited(account.chain().isAwaited());
     }
 
     /** The limits of its queue or scale target. */
@@ -432,6 +435,30 @@ public final class DeploymentScaler {
         return latest == null || latest.reason().freezesTarget();
     }
 
+    /** What keeps it from getting more replicas than its target. */
+    Link.Limit limit() {
+        return switch (latest == null ? DecisionReason.ENOUGH : latest.reason()) {
+            case CUT_BY_BUDGET, MINIMUMS_BEYOND_BUDGET -> Link.Limit.BUDGET;
+            case PAUSED, SCALED_BY_HAND, RECOMMENDS_ONLY -> Link.Limit.OPERATOR;
+            case AT_BOTTLENECK, TRIES_FEWER, TRIES_MORE -> Link.Limit.BOTTLENECK;
+            default -> target >= mostReplicas() ? Link.Limit.MAX_REPLICAS : Link.Limit.NONE;
+        };
+    }
+
+    /** The replicas that it could get for its queue. A backlog may be meant to take long, so it counts only for those that its policy wants. */
+    int reachableReplicas() {
+        if (limit() != Link.Limit.NONE) {
+            return target;
+        }
+        return account.hasBacklog() ? Math.min(mostReplicas(), Math.max(target, wanted())) : mostReplicas();
+    }
+
+    private int mostReplicas() {
+        return (latest == null ? rules : overrides.rulesAt(latest.atMicros()))
+                .bounds()
+                .upper();
+    }
+
     /** Present target. */
     public int target() {
         return target;
@@ -454,6 +481,9 @@ public final class DeploymentScaler {
      * If the slots stop growing and the queue stays, they get nodes one replica at a time.
      */
     public int worthNodes() {
+        if (account.hasBacklog() && account.chain().isHeldUp()) {
+            return target;
+        }
         return account.maySlotsClearQueue()
                 ? 1
                 : Math.max(policy.outlook().lastingReplicas(), account.hasLastingQueue() ? account.replicas() + 1 : 0);

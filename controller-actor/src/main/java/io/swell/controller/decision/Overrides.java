@@ -133,7 +133,7 @@ final class Overrides {
      * @param delay that ran before the decision
      */
     Evaluation apply(Evaluation decided, int target, ScalingDelay delay, LoadAccount account) {
-        Evaluation outcome = heldInStall(decided, delay, account);
+        Evaluation outcome = heldByCallee(heldInStall(decided, delay, account), delay, account);
         outcome = atLeast(account.withTrials(outcome.decision().target()), DecisionReason.TRIES_ONE_MORE, outcome);
         outcome = fallBack(atLeast(account.capacity().keptForUnknownSize(), DecisionReason.SIZE_UNKNOWN, outcome));
         Decision decision = outcome.decision();
@@ -179,6 +179,21 @@ final class Overrides {
         return outcome.continuedFrom(
                 decision.override(DecisionReason.STALLED, decision.before(), held, new Overridden(decision, "", 0)),
                 delay);
+    }
+
+    /** Policies for jobs read the backlog itself, from which the account cannot take the callee's part. */
+    private Evaluation heldByCallee(Evaluation outcome, ScalingDelay delay, LoadAccount account) {
+        Decision decision = outcome.decision();
+        int held = scheduled.bounds().clamp(Math.max(1, decision.before()));
+        return account.hasBacklog() && account.chain().isHeldUp() && decision.target() > held
+                ? outcome.continuedFrom(
+                        decision.override(
+                                DecisionReason.WAITS_FOR_CALLEE,
+                                decision.before(),
+                                held,
+                                new Overridden(decision, "", 0)),
+                        delay)
+                : outcome;
     }
 
     /** The policy goes on from its own target, so that the further replica goes with its cause, and repeated stalls do not add up. */

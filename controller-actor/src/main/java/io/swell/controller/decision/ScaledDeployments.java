@@ -1,8 +1,11 @@
 package io.swell.controller.decision;
 
+import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.autoscaling.PolicyLimit;
 import io.swell.controller.autoscaling.metric.RecordedMetrics;
+import io.swell.controller.chain.Chains;
+import io.swell.controller.chain.Link;
 import io.swell.controller.decision.Budgets.SharedBudget;
 import io.swell.controller.load.ClusterLoad;
 import io.swell.controller.load.DeploymentLoad;
@@ -41,7 +44,7 @@ final class ScaledDeployments {
     }
 
     /** One deployment with what the {@link Autoscaler} needs for its next decision. */
-    static final class Scaled {
+    static final class Scaled implements Chains.Member {
         final DeploymentScaler state;
         final DeploymentLoad load;
         private final DueDeployments.Slot<Scaled> slot = new DueDeployments.Slot<>(this);
@@ -63,6 +66,34 @@ final class ScaledDeployments {
         Scaled(DeploymentScaler state, DeploymentLoad load) {
             this.state = state;
             this.load = load;
+        }
+
+        @Override
+        public DeploymentLoad load() {
+            return load;
+        }
+
+        @Override
+        public LoadAccount account() {
+            return state.account();
+        }
+
+        @Override
+        public int running() {
+            return running;
+        }
+
+        @Override
+        public int reachableReplicas() {
+            return state.reachableReplicas();
+        }
+
+        @Override
+        public Link.Limit limit() {
+            if (account().isStalled()) {
+                return Link.Limit.STALLED;
+            }
+            return running < state.target() ? Link.Limit.STARTING : state.limit();
         }
     }
 

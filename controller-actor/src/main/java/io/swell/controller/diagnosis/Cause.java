@@ -21,6 +21,8 @@ public enum Cause {
     NO_CONNECTIONS(Relief.UNLIKELY),
     LEAK(Relief.UNLIKELY),
 
+    /** Its nested calls wait for another deployment. */
+    CALLEE(Relief.UNLIKELY),
     /** The deployment or one of its nodes answers nothing. */
     STALLED(Relief.UNPROVEN),
 
@@ -64,6 +66,7 @@ public enum Cause {
             case NO_CONNECTIONS ->
                 seen.server().filter(Symptoms.Server::lacksConnections).isPresent();
             case LEAK -> seen.findings().shows(Remedy.Leak.class);
+            case CALLEE -> seen.waits().link().isPresent();
             case STALLED -> seen.isHalted();
             case DATABASE -> seen.findings().shows(Remedy.FullDatabase.class);
             case BEHIND_HANDLER -> seen.slowdown() == Slowdown.FULL_BEHIND;
@@ -83,6 +86,7 @@ public enum Cause {
             case CPU -> Part.CPU;
             case NO_CONNECTIONS, LEAK -> Part.CONNECTIONS;
             case DATABASE -> Part.DATABASE;
+            case CALLEE -> Part.CALLEE;
             case STALLED, PILE_UP -> seen.waits().inside();
             // The replicas of a node share its pools.
             case BEHIND_HANDLER -> seen.knownWait() == Part.CONNECTIONS ? Part.CONNECTIONS : Part.UNKNOWN;
@@ -91,9 +95,9 @@ public enum Cause {
         };
     }
 
-    /** Unless a measured pool says more. */
-    Relief byNodes() {
-        return byNodes;
+    /** Unless a measured pool says more. A callee that can still grow may need nodes. */
+    Relief byNodes(Symptoms seen) {
+        return this == CALLEE && !seen.waits().link().orElseThrow().limit().isLasting() ? Relief.UNPROVEN : byNodes;
     }
 
     /** Whether it concerns single nodes. Then a throughput that does not rise says nothing about what lies behind them. */

@@ -1,6 +1,7 @@
 package io.swell.controller.diagnosis;
 
 import io.swell.controller.bottleneck.Bottleneck;
+import io.swell.controller.chain.Link;
 import io.swell.controller.cure.Peak;
 import io.swell.controller.cure.Relief;
 import io.swell.controller.cure.Remedy;
@@ -52,7 +53,7 @@ public record Diagnosis(Cause cause, Relief byNodes, Symptoms evidence, List<Adv
                 .present()
                 .filter(peak -> peak.remedy().part() == part && !cause.speaksForItself() && cause != Cause.STALLED)
                 .map(peak -> new Advice(peak.remedy(), true, Optional.of(peak)))
-                .or(() -> Optional.of(new Advice(new Remedy.Usual(part, cause.byNodes()), true, Optional.empty()))
+                .or(() -> Optional.of(new Advice(new Remedy.Usual(part, cause.byNodes(seen)), true, Optional.empty()))
                         .filter(any -> needsAdvice));
     }
 
@@ -64,6 +65,11 @@ public record Diagnosis(Cause cause, Relief byNodes, Symptoms evidence, List<Adv
     /** What the late requests wait for. That may be known although the cause behind it is not. */
     public Part awaited() {
         return part() == Part.UNKNOWN ? evidence.knownWait() : part();
+    }
+
+    /** The deployment that is the cause; empty if there is another. */
+    public Optional<Link> link() {
+        return evidence.waits().link().filter(any -> cause == Cause.CALLEE);
     }
 
     /** Whether its requests are so slow that the deployment is degraded. */

@@ -3,6 +3,8 @@ package io.swell.controller.diagnosis;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.account.LoadAccount;
+import io.swell.controller.account.RecentMisses.Counts;
+import io.swell.controller.chain.Link;
 import io.swell.controller.cure.CureFinder;
 import io.swell.controller.cure.Findings;
 import io.swell.controller.cure.RequestCounters;
@@ -65,15 +67,21 @@ public final class Examination implements Diagnoses.Source {
         LoadAccount account = autoscaler.of(config.id()).account();
         Capacity capacity = account.capacity();
         boolean measuresWaits = config.autoscaling().sloWait().isPresent() && config.hosted();
+        Optional<Counts> misses = measuresWaits ? account.misses().counts(turnMicros) : Optional.empty();
+        // Some calls wait at any callee.
+        boolean doWaitsMatter = account.chain().isHeldUp()
+                || misses.filter(counts -> counts.late() > 0).isPresent();
+        Optional<Link> link = doWaitsMatter ? autoscaler.chains().linkOf(config.id()) : Optional.empty();
         return new Symptoms(
                 config,
-                measuresWaits ? account.misses().counts(turnMicros) : Optional.empty(),
+                misses,
                 account.bottleneck().recent(turnMicros),
                 new Symptoms.Waits(
                         autoscaler.load().load(config.id()).queued(),
                         capacity.causeOfWaits(),
                         capacity.awaited(),
-                        account.silence().isLastingStall() ? account.silence().seconds() : 0),
+                        account.silence().isLastingStall() ? account.silence().seconds() : 0,
+                        link),
                 account.slowdown(),
                 account.finding()
                         .map(found -> new Symptoms.Plateau(

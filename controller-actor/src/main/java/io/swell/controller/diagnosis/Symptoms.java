@@ -2,6 +2,7 @@ package io.swell.controller.diagnosis;
 
 import io.swell.controller.account.RecentMisses.Counts;
 import io.swell.controller.bottleneck.ProcessorUse;
+import io.swell.controller.chain.Link;
 import io.swell.controller.cure.Findings;
 import io.swell.controller.slots.Slowdown;
 import io.swell.controller.throughput.Window;
@@ -44,8 +45,9 @@ public record Symptoms(
      * @param queuedAt what the queued ones wait for in the end, or would wait for under more load
      * @param inside what those inside the replicas wait for
      * @param silentSeconds since the last answer; 0 unless that is a lasting stall
+     * @param link empty unless they mostly wait for another deployment
      */
-    public record Waits(int queued, Part queuedAt, Part inside, double silentSeconds) {}
+    public record Waits(int queued, Part queuedAt, Part inside, double silentSeconds, Optional<Link> link) {}
 
     /**
      * A time with fewer concurrent requests, and one with more.

@@ -1,5 +1,6 @@
 package io.swell.controller.nodes;
 
+import io.swell.controller.account.ChainLoad;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.fleet.DeployedSpecs;
@@ -186,7 +187,10 @@ final class CpuReservations {
         use.dailyCpuSeconds =
                 Math.exp(-latest.seconds() / DAY_SECONDS) * use.dailyCpuSeconds + use.latestCpu * latest.seconds();
         double unhindered = calls.calls() > 0 ? Math.max(0, 1 - calls.waitingForCpu() / calls.calls()) : 1;
-        if (unhindered > UNHINDERED && fleet.warming(config.id()) == 0 && !isStalled(config)) {
+        if (unhindered > UNHINDERED
+                && fleet.warming(config.id()) == 0
+                && !isStalled(config)
+                && !chainOf(config).isHindered()) {
             boolean isCrowded = running > 0 && fleet.isCrowded(config.id());
             use.crowding.observe(
                     latest.seconds(),
@@ -203,7 +207,7 @@ final class CpuReservations {
         if ((isSteady || use.measuredCalls == 0) && calls.calls() > 0 && running > 0) {
             double described = isSteady ? running : Math.min(running, calls.calls());
             use.measuredCpu += weight * (use.latestCpu - use.measuredCpu);
-            use.measuredCalls += weight * (unhindered * described - use.measuredCalls);
+            use.measuredCalls += weight * (unhindered * chainOf(config).own(described) - use.measuredCalls);
             use.measuredRate += weight * (latest.rate() - use.measuredRate);
         }
     }
@@ -222,7 +226,9 @@ final class CpuReservations {
     }
 
     /** Calls that wait for the first replica say nothing yet, and stalled ones use no CPU. */
-    private double demand(DeploymentConfig config, Use use, double ongoing, int replicas) {
+    private double demand(DeploymentConfig config, Use use, double measured, int replicas) {
+        double ongoing =
+                chainOf(config).demand(measured) + chainOf(config).held().concurrency();
         if (ongoing == 0 || isStalled(config) || (replicas <= 1 && fleet.running(config.id()) == 0)) {
             return 0;
         }
@@ -234,6 +240,10 @@ final class CpuReservations {
         return use.measuredRate > 0
                 ? Math.min(bySlots, use.latestCpu + ongoing * use.measuredCpu / use.measuredRate)
                 : bySlots;
+    }
+
+    private ChainLoad chainOf(DeploymentConfig config) {
+        return autoscaler.of(config.id()).account().chain();
     }
 
     private boolean isStalled(DeploymentConfig config) {

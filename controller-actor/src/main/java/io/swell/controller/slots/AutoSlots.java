@@ -74,6 +74,11 @@ public final class AutoSlots implements Capacity {
         stuckSeconds = slots.present() > earlier ? 0 : stuckSeconds;
     }
 
+    @Override
+    public void interrupt() {
+        slots.interrupt();
+    }
+
     private void fitHosts(Window window) {
         CallUse use = use();
         heap.observe(use.heap(), window.seconds());

@@ -52,6 +52,9 @@ public sealed interface Capacity permits FixedSlots, AutoSlots, ServerNodes {
      */
     default void watch(Step step, Slowdown cause, boolean mayTry) {}
 
+    /** In place of {@link #watch}, for a second from which nothing can be learned. */
+    default void interrupt() {}
+
     /** The time of a call, by which a stall is recognized; infinite while calls may take any time. */
     double usualSeconds();
 

@@ -36,10 +36,11 @@ public final class MeasuredCalls {
         coldShare = share;
     }
 
-    public void add(Window window) {
+    /** Takes in about a second. Calls that wait for another deployment say as little as cold ones. */
+    public void add(Window window, boolean waitForCallee) {
         answerRate = window.rate();
         stepSeconds = window.seconds();
-        if (coldShare == 0 || !profile.isMeasured()) {
+        if ((coldShare == 0 && !waitForCallee) || !profile.isMeasured()) {
             profile.add(window, use);
         }
     }

@@ -245,6 +245,12 @@ final class MeasuredSlots {
         settle(usual.unhinderedSeconds());
     }
 
+    /** The slots stay as they are, and calls that run now do not count for the next verdict. */
+    void interrupt() {
+        silentSeconds = 0;
+        settle(usual.unhinderedSeconds());
+    }
+
     private void settle(double callSeconds) {
         window = Window.EMPTY;
         settlingSeconds = Double.isFinite(callSeconds) ? Math.max(0.5, callSeconds) : 0.5;

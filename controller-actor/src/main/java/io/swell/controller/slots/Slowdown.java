@@ -9,6 +9,8 @@ public enum Slowdown {
     STALLED,
     CPU,
 
+    /** Their nested calls wait for another deployment. */
+    CALLEE,
     /** More replicas have failed to raise the throughput. */
     FULL_BEHIND,
 
@@ -29,6 +31,6 @@ public enum Slowdown {
 
     /** Whether the time of calls changes for a reason that a trial of other slots would mistake for its own effect. */
     boolean misleadsTrials() {
-        return this == CPU || this == WARMING;
+        return this == CPU || this == CALLEE || this == WARMING;
     }
 }

@@ -34,6 +34,23 @@ public record Step(Totals from, Totals to, Window window) {
                 window.isSaturated());
     }
 
+    /** As if calls had taken only this share of their time at the replicas. */
+    public Step withWork(double share) {
+        return share == 1
+                ? this
+                : new Step(
+                        from,
+                        to,
+                        new Window(
+                                window.seconds(),
+                                window.arrivals(),
+                                window.answers(),
+                                window.failures(),
+                                window.waitedSeconds(),
+                                share * window.workedSeconds(),
+                                window.isSaturated()));
+    }
+
     /** Until the queue is gone at its present pace; infinite if it does not shrink. */
     double drainSeconds() {
         return window.seconds() * to.queued() / Math.max(0, from.queued() - to.queued());

@@ -19,14 +19,23 @@ public final class UsualTime {
 
     private static final double DOUBLING_SECONDS = 4 * 3_600;
 
+    private double ownShare = 1;
     private double worked;
     private double answers;
     private double lowest = Double.POSITIVE_INFINITY;
 
+    /** Sets the share of the calls' time in which they wait for no other deployment. With 0, nothing is learned. */
+    public void setOwnShare(double share) {
+        ownShare = share;
+    }
+
     /** Takes in a time without a stall. */
     public void add(Window window) {
+        if (ownShare == 0) {
+            return;
+        }
         double kept = Math.exp(-Math.min(window.seconds() / RECENT_SECONDS, window.answers() / RECENT_ANSWERS));
-        worked = kept * worked + window.workedSeconds();
+        worked = kept * worked + ownShare * window.workedSeconds();
         answers = kept * answers + (double) window.answers();
         lowest *= Math.pow(2, window.isSaturated() ? 0 : window.seconds() / DOUBLING_SECONDS);
         if (answers >= ENOUGH_ANSWERS) {

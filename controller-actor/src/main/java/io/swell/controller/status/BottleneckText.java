@@ -44,6 +44,7 @@ final class BottleneckText {
         String behind =
                 "the limit is behind the " + (isServer ? "application" : "handler") + ", such as a database or a lock";
         return switch (diagnosis.cause()) {
+            case CALLEE -> "its calls wait for " + ChainText.awaited(diagnosis, diagnosis.part()) + hopeless;
             case CPU -> processors(diagnosis.evidence().hosts(), isServer, unit);
             case STALLED -> "none succeeds" + hopeless;
             case NO_CONNECTIONS, LEAK, DATABASE, BEHIND_HANDLER -> behind + hopeless;

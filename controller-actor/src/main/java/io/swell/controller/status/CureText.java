@@ -182,6 +182,7 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
         Symptoms seen = diagnosis.evidence();
         return switch (diagnosis.cause()) {
             case UNEVEN -> uneven(seen.server().orElseThrow());
+            case CALLEE -> ChainText.advice(diagnosis);
             case NO_CONNECTIONS ->
                 "requests wait because a connection pool cannot open connections, so more nodes do not help: check the database and its limit of connections";
             case BEHIND_HANDLER ->
@@ -215,7 +216,7 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
                 "if it lasts, check in a thread dump what keeps " + part.words() + " busy; if nothing is slow there, "
                         + addNodes();
             case HEAP -> "give its JVMs a larger heap, or take a heap dump to see what fills it";
-            case DATABASE, BALANCER, UNKNOWN ->
+            case DATABASE, BALANCER, CALLEE, UNKNOWN ->
                 "look for a lock, a slow query or a slow partner in a trace or a thread dump";
         };
     }

@@ -102,7 +102,7 @@ public final class DecisionText {
         return switch (decision.reason()) {
             case CUT_BY_BUDGET -> some + "; " + rest;
             case MINIMUMS_BEYOND_BUDGET -> some + ", and not for all minimums; " + rest;
-            case STALLED -> because();
+            case STALLED, WAITS_FOR_CALLEE -> because();
             case TRIES_ONE_MORE, SIZE_UNKNOWN, TRIES_FEWER, AT_BOTTLENECK, TRIES_MORE, AT_MAX_CONNECTIONS ->
                 because() + "; otherwise it would have " + overridden.decision().target()
                         + (isShort ? "" : ": " + rest);
@@ -189,6 +189,8 @@ public final class DecisionText {
                 "too few load reports for " + time(basis.delay().lastedMicros()) + ", so at least " + decision.target()
                         + " (fallback)";
             case STALLED -> "requests piled up while none succeeded, and do not count as load";
+            case WAITS_FOR_CALLEE ->
+                "its jobs mostly wait for a deployment that they call, so further replicas would only wait too";
             case TRIES_ONE_MORE -> "requests got stuck or piled up, so a further " + noun() + " is tried";
             case SIZE_UNKNOWN ->
                 "the size of the nodes is unknown, and fewer would each need more CPU than one has used so far";
@@ -333,7 +335,7 @@ public final class DecisionText {
 
     private String coldStart() {
         double ongoing = Math.max(basis.load().liveOngoing(), basis.load().ongoing());
-        return requests(ongoing) + " and no " + noun() + " runs"
+        return (ongoing > 0 ? requests(ongoing) : "requests wait for its callers") + " and no " + noun() + " runs"
                 + (decision.changesTarget() ? "; started without upscale-delay" : " yet");
     }
 

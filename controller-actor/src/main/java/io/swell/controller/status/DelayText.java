@@ -29,24 +29,25 @@ public final class DelayText {
             return "";
         } else if (seen.waits().silentSeconds() > 0) {
             return "no request has succeeded for " + Math.round(seen.waits().silentSeconds()) + " s"
-                    + awaited(diagnosis.part());
+                    + awaited(diagnosis);
         } else if (stalledNode.isPresent()) {
-            return "no request succeeds at " + stalledNode.get() + awaited(diagnosis.part());
+            return "no request succeeds at " + stalledNode.get() + awaited(diagnosis);
         } else if (seen.pilesUp()) {
             return (diagnosis.cause() == Cause.PILE_UP ? "requests are slow: " + PILE_UP : "requests pile up")
-                    + awaited(diagnosis.part());
+                    + awaited(diagnosis);
         } else if (seen.longWaitSeconds().isPresent()) {
             return "requests wait " + number(seen.longWaitSeconds().getAsDouble()) + " s on average for "
-                    + diagnosis.awaited().awaited() + ", and slo.wait is "
+                    + ChainText.awaited(diagnosis, diagnosis.awaited()) + ", and slo.wait is "
                     + DurationText.of(seen.config().autoscaling().sloWait().orElseThrow());
         }
         return LatenessText.of(diagnosis, unit).map(Lateness::sentence).orElseThrow();
     }
 
-    private static String awaited(Part part) {
+    private static String awaited(Diagnosis diagnosis) {
+        Part part = diagnosis.part();
         return "; they wait for "
                 + (part == Part.UNKNOWN
                         ? "a lock, another service or the like, which a thread dump shows"
-                        : part.awaited());
+                        : ChainText.awaited(diagnosis, part));
     }
 }

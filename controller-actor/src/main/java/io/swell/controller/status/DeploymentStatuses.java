@@ -22,6 +22,7 @@ import io.swell.controller.verdict.VerdictKeeper;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.ChainStatus;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
@@ -129,10 +130,20 @@ final class DeploymentStatuses {
                 fleet.warming(config.id()),
                 ClusterStatus.MoreStatus.NONE
                         .withServer(server)
+                        .withChain(chain(diagnosis, nowMicros))
                         .withFailed(load.counters().failures() + load.counters().rejections())
                         .withLateness(LatenessText.of(diagnosis, unit))
                         .withRemedies(cures(diagnosis).status())
                         .withOldestJobSeconds(scaler.queue().oldestJobSeconds()));
+    }
+
+    private Optional<ChainStatus> chain(Diagnosis diagnosis, long nowMicros) {
+        DeploymentId id = diagnosis.evidence().config().id();
+        return Optional.of(new ChainStatus(
+                        autoscaler.chains().callersOf(id, nowMicros),
+                        autoscaler.chains().calleesOf(id, nowMicros),
+                        diagnosis.link().map(link -> link.deployment().name()).orElse("")))
+                .filter(chain -> !chain.callers().isEmpty() || !chain.callees().isEmpty());
     }
 
     private CureText cures(Diagnosis diagnosis) {
@@ -210,7 +221,7 @@ final class DeploymentStatuses {
                 slots,
                 cpu,
                 text.reason(),
-                isBehindHandler || specific.isPresent()
+                isBehindHandler || specific.isPresent() || diagnosis.link().isPresent()
                         ? ""
                         : text.advice(
                                 recent,

@@ -32,7 +32,7 @@ final class LatenessText {
         String ofLate = late == 0
                 ? "no " + unit + " is late"
                 : percent(late) + " of the " + unit + "s are late: they wait over " + DurationText.of(goal) + " for "
-                        + diagnosis.awaited().awaited();
+                        + ChainText.awaited(diagnosis, diagnosis.awaited());
         return new Lateness(
                 counts.requests(),
                 late,

@@ -122,6 +122,7 @@ final class StatusPager {
                 + utf8(status.policy())
                 + utf8(status.reason())
                 + bytes(status.explanation())
+                + status.more().chain().map(it -> utf8(it.toString())).orElse(0)
                 + status.more().remedies().map(it -> utf8(it.toString())).orElse(0)
                 + status.performance()
                         .map(it -> BYTES_PER_PERFORMANCE + utf8(it.diagnosis()) + utf8(it.cpuAdvice()))

@@ -156,7 +156,8 @@ class ManagementEndpointTest {
                         "lateness",
                         "remedies",
                         "failed",
-                        "unmeasured");
+                        "unmeasured",
+                        "chain");
         JsonNode why = echo.path("explanation");
         assertThat(why.fieldNames()).toIterable().containsExactly("code", "headline", "cause", "summary");
         assertThat(why.path("headline").asText() + ": " + why.path("cause").asText())

@@ -2,6 +2,7 @@
 
 import { ChartStack } from "./charts.js";
 import { fill, h, keyed, say } from "./dom.js";
+import { edges } from "./edges.js";
 import { count, duration, moment, number, plural, unbroken } from "./format.js";
 import { playedAt, targets, thinned, waitsAt, withinSlots, withoutZeros } from "./history.js";
 import { knee } from "./knee.js";
@@ -65,6 +66,8 @@ export function deployment(name) {
   const missed = h("p", { class: "change", hidden: true });
   const sized = h("p", { class: "change", hidden: true });
   const throughput = knee();
+  const callers = edges("Called by");
+  const callees = edges("Calls");
   /** @type {import("./types.js").Played | null} */
   let played = null;
   const experiment = whatIf(name, (latestPlayed) => {
@@ -106,6 +109,8 @@ export function deployment(name) {
     h(
       "aside",
       {},
+      callers.element,
+      callees.element,
       throughput.element,
       h("section", { class: "card" }, h("h2", {}, "Decisions"), decisions, more),
       notable.element,
@@ -316,6 +321,8 @@ export function deployment(name) {
     say(change, status.applied ? applied(status.applied) : "");
     document.title = name + " · Swell";
     actions.show(status);
+    callers.show(status.chain?.callers ?? []);
+    callees.show(status.chain?.callees ?? []);
     experiment.show(status.server?.advises ? null : detail.settings);
     list();
     fill(places, status.hosts.length === 0 && h("li", {}, "No replica runs."), ...status.hosts.map((host) => h("li", {}, host)));

@@ -144,6 +144,7 @@
  * @property {{cause: string, sentence: string} | null} lateness
  * @property {string | null} unmeasured
  * @property {{cures: {sentence: string}[]} | null} remedies
+ * @property {{callers: Edge[], callees: Edge[]} | null} chain
  * @property {{diagnosis: string, cpuAdvice: string, sizing: {slots: number, cpu: number, reason: string, advice: string} | null} | null} performance
  * @property {number} ongoing
  * @property {number} queued
@@ -245,5 +246,7 @@
  */
 
 /** @typedef {{header: Header, status: Status | null, state: Row["state"] | null, settings: Settings | null, history: History}} Detail */
+
+/** @typedef {{deployment: string, callsPerSecond: number}} Edge */
 
 export {};

@@ -22,6 +22,8 @@ public enum Part {
     DATABASE("the database"),
     /** One node has a queue while others are idle. */
     BALANCER("an uneven load balancer"),
+    /** Nested calls wait. The controller concludes this too. */
+    CALLEE("a deployment that it calls"),
     /** A lock, another service, or a part that only a later version knows. */
     UNKNOWN("something that Swell does not measure");
 

@@ -366,7 +366,8 @@ public record ClusterStatus(
                 Optional<Lateness> lateness,
                 Optional<Remedies> remedies,
                 long failed,
-                Optional<String> unmeasured) {}
+                Optional<String> unmeasured,
+                Optional<ChainStatus> chain) {}
 
         @JsonValue
         private final Fields fields;
@@ -374,7 +375,13 @@ public record ClusterStatus(
         /** Jackson calls it if a message has no such fields. */
         private MoreStatus() {
             this(new Fields(
-                    Optional.empty(), OptionalLong.empty(), Optional.empty(), Optional.empty(), 0, Optional.empty()));
+                    Optional.empty(),
+                    OptionalLong.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    0,
+                    Optional.empty(),
+                    Optional.empty()));
         }
 
         @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -390,7 +397,7 @@ public record ClusterStatus(
         /** The same with the nodes of a server. */
         public MoreStatus withServer(Optional<ServerStatus> server) {
             return new MoreStatus(
-                    new Fields(server, oldestJobSeconds(), lateness(), remedies(), failed(), unmeasured()));
+                    new Fields(server, oldestJobSeconds(), lateness(), remedies(), failed(), unmeasured(), chain()));
         }
 
         /** For how long a worker's oldest waiting job has been due; 0 if none waits, and empty if that is not measured. */
@@ -400,7 +407,8 @@ public record ClusterStatus(
 
         /** The same with the age of the oldest job. */
         public MoreStatus withOldestJobSeconds(OptionalLong seconds) {
-            return new MoreStatus(new Fields(server(), seconds, lateness(), remedies(), failed(), unmeasured()));
+            return new MoreStatus(
+                    new Fields(server(), seconds, lateness(), remedies(), failed(), unmeasured(), chain()));
         }
 
         /** Empty without {@code slo.wait}, and without recent requests. */
@@ -411,7 +419,7 @@ public record ClusterStatus(
         /** The same with the requests that miss the goal. */
         public MoreStatus withLateness(Optional<Lateness> lateness) {
             return new MoreStatus(
-                    new Fields(server(), oldestJobSeconds(), lateness, remedies(), failed(), unmeasured()));
+                    new Fields(server(), oldestJobSeconds(), lateness, remedies(), failed(), unmeasured(), chain()));
         }
 
         /** Empty if there is nothing to say. */
@@ -422,7 +430,18 @@ public record ClusterStatus(
         /** The same with advice. */
         public MoreStatus withRemedies(Optional<Remedies> remedies) {
             return new MoreStatus(
-                    new Fields(server(), oldestJobSeconds(), lateness(), remedies, failed(), unmeasured()));
+                    new Fields(server(), oldestJobSeconds(), lateness(), remedies, failed(), unmeasured(), chain()));
+        }
+
+        /** Empty unless it calls other deployments, or they call it. */
+        public Optional<ChainStatus> chain() {
+            return fields.chain();
+        }
+
+        /** The same with its callers and callees. */
+        public MoreStatus withChain(Optional<ChainStatus> chain) {
+            return new MoreStatus(
+                    new Fields(server(), oldestJobSeconds(), lateness(), remedies(), failed(), unmeasured(), chain));
         }
 
         /** The requests that have failed or were refused, as far as this controller has heard. A router's dead letters are among them. */
@@ -433,7 +452,7 @@ public record ClusterStatus(
         /** The same with the count of failed requests. */
         public MoreStatus withFailed(long requests) {
             return new MoreStatus(
-                    new Fields(server(), oldestJobSeconds(), lateness(), remedies(), requests, unmeasured()));
+                    new Fields(server(), oldestJobSeconds(), lateness(), remedies(), requests, unmeasured(), chain()));
         }
 
         /** Why Swell cannot tell how many jobs miss {@code slo.wait}; empty if it can. There is no {@link #lateness} then. */
@@ -443,7 +462,8 @@ public record ClusterStatus(
 
         /** The same with the reason why waits are not measured. */
         public MoreStatus withUnmeasured(Optional<String> why) {
-            return new MoreStatus(new Fields(server(), oldestJobSeconds(), lateness(), remedies(), failed(), why));
+            return new MoreStatus(
+                    new Fields(server(), oldestJobSeconds(), lateness(), remedies(), failed(), why, chain()));
         }
 
         @Override
@@ -469,7 +489,7 @@ public record ClusterStatus(
      * @param late the share whose known waits were longer
      * @param unexplained the further share that would be late if their time beyond the usual one were a wait
      * @param cause of most of them: {@code cpu}, {@code heap}, {@code threads}, {@code connections}, {@code executor}, {@code limit},
-     *     {@code queue}, {@code database}, {@code balancer} or {@code unknown}; empty if there are none. Later versions may have more
+     *     {@code queue}, {@code database}, {@code balancer}, {@code callee} or {@code unknown}; empty if there are none. Later versions may have more
      * @param missesGoal whether they are so many, and for so long, that the deployment is degraded
      * @param sentence all that in words
      */

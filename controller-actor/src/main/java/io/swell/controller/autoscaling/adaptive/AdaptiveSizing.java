@@ -1,5 +1,6 @@
 package io.swell.controller.autoscaling.adaptive;
 
+import io.swell.controller.account.ChainLoad;
 import io.swell.controller.autoscaling.WholeReplicas;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -27,7 +28,8 @@ import java.util.OptionalInt;
  *            a replica that runs counts as needed until the need plus the margin fits into fewer
  * </pre>
  *
- * The load is taken from arrivals, since ongoing requests grow without bound in a queue or a stall. Times are in seconds.
+ * The load is taken from arrivals, since ongoing requests grow without bound in a queue or a stall. Rate and queue include what the
+ * callers hold back ({@link ChainLoad}). Times are in seconds.
  */
 public final class AdaptiveSizing {
 
@@ -70,6 +72,7 @@ public final class AdaptiveSizing {
     private double adoptedUntil;
     private Need need = Need.NONE;
     private int worthKeeping;
+    private boolean isLatenessIncurable;
 
     private double restoredHeadroom = 1;
 
@@ -102,7 +105,8 @@ public final class AdaptiveSizing {
     public int observe(Interval interval, Facts facts) {
         now += interval.seconds();
         start.observe(facts);
-        cost.observe(interval, window(), facts.account().lacksProcess());
+        ChainLoad chain = facts.account().chain();
+        cost.observe(interval, window(), facts.account().lacksProcess() || chain.isHeldUp());
         cost.fitActor(facts.account().calls().actor().seconds(), interval);
         double waiting = interval.isStalled() ? 0 : interval.queued();
         queue.observe(
@@ -110,10 +114,18 @@ public final class AdaptiveSizing {
                 waiting,
                 interval.hidesWaits() ? 0 : rate.mean() * waitSeconds / 2,
                 cost.areOverdue(interval));
-        allowance.observe(interval, queue.isOfStall());
+        isLatenessIncurable = queue.isOfStall() || chain.explainsWaits();
+        allowance.observe(interval, isLatenessIncurable);
         double caution = interval.hidesWaits() ? 1 : allowance.caution(allowedShare, now);
         rate.observe(interval, window(), start.seconds(), caution == 0 || needsEvidence(interval));
-        need = need(interval, waiting, caution, facts.hasCheapReplicas());
+        need = need(
+                interval,
+                waiting
+                        + (interval.isStalled() || chain.isHeldUp()
+                                ? 0
+                                : chain.held().calls()),
+                caution,
+                facts.hasCheapReplicas());
         worthKeeping = WholeReplicas.up(need.sum() + margin(interval.slots()));
         boolean isTrickle = cost.hasFewCalls() && interval.queued() <= interval.slots() * interval.busy();
         int most = !cost.isCold() ? maxReplicas : Math.max(1, isTrickle ? 0 : 2 * interval.replicas());
@@ -125,7 +137,7 @@ public final class AdaptiveSizing {
         heldCalls.add(WholeReplicas.up(calls + Math.sqrt(calls)), now);
         double peak = Math.max(need.load(), rate.present() * cost.replicaSeconds());
         lateByNeed.observe(
-                queue.isOfStall() ? LateByNeed.INCURABLE : WholeReplicas.up(peak + scatter(peak)),
+                isLatenessIncurable ? LateByNeed.INCURABLE : WholeReplicas.up(peak + scatter(peak)),
                 interval.late(),
                 now);
         return target();
@@ -187,9 +199,9 @@ public final class AdaptiveSizing {
                 maxReplicas, Math.max(held.highest(), waves.expected(now).replicas()));
     }
 
-    /** Whether the present late requests are those of a stall. */
-    public boolean isLateByStall() {
-        return queue.isOfStall();
+    /** Whether the present late requests are those of a stall, or have waited for another deployment. */
+    public boolean isLatenessIncurable() {
+        return isLatenessIncurable;
     }
 
     /** Requests per second of the bursts that it expects again, or 0. */

@@ -22,14 +22,14 @@ final class Allowance {
     private double arrivals;
     private double late;
 
-    /** Of the late requests, those of stalls. They are reported, but no reserve would have saved them. */
+    /** Of the late requests, those of stalls and of full callees. They are reported, but no reserve would have saved them. */
     private double incurable;
 
-    void observe(Interval interval, boolean isOfStall) {
+    void observe(Interval interval, boolean isIncurable) {
         double kept = Math.max(0, 1 - interval.seconds() / DAY_SECONDS);
         arrivals = arrivals * kept + interval.arrivals();
         late = late * kept + interval.late();
-        incurable = incurable * kept + (isOfStall ? interval.late() : 0);
+        incurable = incurable * kept + (isIncurable ? interval.late() : 0);
     }
 
     private double curable() {

@@ -50,8 +50,8 @@ final class CallCost {
     private double meanEnded;
     private double lastingBusy;
 
-    /** @param lacksEnds whether some running calls are not seen to end. The time per ended call is then too high, so the known cost is kept */
-    void observe(Interval interval, double window, boolean lacksEnds) {
+    /** @param isTimeTooHigh whether some running calls are not seen to end, or wait for another deployment. The known cost is kept */
+    void observe(Interval interval, double window, boolean isTimeTooHigh) {
         double seconds = interval.seconds();
         double busy = interval.busy();
         if (interval.isStalled()) {
@@ -67,7 +67,7 @@ final class CallCost {
         boolean hasCalls = interval.ended() > 0 || (interval.calls() > 0 && interval.replicas() > 0);
         measuredSeconds += hasCalls || busy > 0.5 ? seconds : 0;
         latest = latest.plus(Sums.NONE, seconds / window);
-        if (hasCalls && !areOverdue(interval) && (!lacksEnds || hasFewCalls())) {
+        if (hasCalls && !areOverdue(interval) && (!isTimeTooHigh || hasFewCalls())) {
             learn(interval, window);
         }
         boolean isContended = interval.pace() == Pace.CONTENDED;

@@ -1,5 +1,6 @@
 package io.swell.node.management.view;
 
+import io.swell.shared.protocol.ChainStatus;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.ClusterStatus.Cure;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param remedies the cures for its waits, and the connections that it may open; null if there is nothing to say
  * @param failed requests that have failed or were refused under this controller, with routers' dead letters; null in answers of versions before 0.9
  * @param unmeasured why Swell cannot tell how many jobs miss {@code slo.wait}; null if it can
+ * @param chain its callers and callees; null without any
  */
 public record DeploymentView(
         String name,
@@ -67,7 +69,8 @@ public record DeploymentView(
         @Nullable Lateness lateness,
         @Nullable Remedies remedies,
         @Nullable Long failed,
-        @Nullable String unmeasured) {
+        @Nullable String unmeasured,
+        @Nullable ChainStatus chain) {
 
     public DeploymentView {
         Objects.requireNonNull(name); // absent if other software answers at that port
@@ -228,7 +231,8 @@ public record DeploymentView(
                 status.more().lateness().orElse(null),
                 status.more().remedies().orElse(null),
                 status.more().failed(),
-                status.more().unmeasured().orElse(null));
+                status.more().unmeasured().orElse(null),
+                status.more().chain().orElse(null));
     }
 
     private static String health(DeploymentStatus status) {

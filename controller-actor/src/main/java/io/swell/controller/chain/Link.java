@@ -1,0 +1,28 @@
+package io.swell.controller.chain;
+
+import io.swell.shared.id.DeploymentId;
+
+/** The deployment at the end of a chain of waits. */
+public record Link(DeploymentId deployment, Limit limit) {
+
+    /** What keeps a deployment from serving more. */
+    public enum Limit {
+        /** It may get further replicas. */
+        NONE,
+        /** Its further replicas do not run yet. */
+        STARTING,
+        MAX_REPLICAS,
+        BUDGET,
+        /** It is paused, scaled by hand, or only recommends. */
+        OPERATOR,
+        /** More replicas have failed to help. */
+        BOTTLENECK,
+        /** It answers nothing. */
+        STALLED;
+
+        /** Whether it holds until someone acts, or the load falls. */
+        public boolean isLasting() {
+            return this != NONE && this != STARTING && this != STALLED;
+        }
+    }
+}
