@@ -249,7 +249,7 @@ class NestedActorsTest {
                                 .isPresent()
                         && it.degraded());
 
-        assertThat(status.detail()).contains("they wait over 100 ms for till, which is at max-replicas");
+        assertThat(status.detail()).contains("they wait over 100ms for till, which is at max-replicas");
         assertThat(status.more().chain().orElseThrow().waitsFor()).isEqualTo("till");
     }
 

@@ -141,7 +141,8 @@ public final class TestDeployment {
                 name -> Optional.ofNullable(recorded.get(name)));
         double aggregated = periods.isEmpty() ? ongoing : overLookBack();
         return new AutoscalingContext(
-                config.autoscaling(), config.maxOngoingRequests(), seen, aggregated, aggregated, target);
+                        config.autoscaling(), config.maxOngoingRequests(), seen, aggregated, aggregated, target)
+                .named(config.id().name());
     }
 
     private double overLookBack() {

@@ -1,5 +1,6 @@
 package io.swell.controller.autoscaling;
 
+import com.typesafe.config.Config;
 import io.swell.controller.autoscaling.adaptive.Facts;
 import io.swell.controller.autoscaling.load.RequestCounts;
 import io.swell.controller.autoscaling.metric.MetricOverReplicas;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** What a policy sees of a deployment. */
 public final class AutoscalingContext {
 
+    private final String deployment;
     private final AutoscalingConfig config;
     private final int slots;
     private final Observation seen;
@@ -29,10 +31,11 @@ public final class AutoscalingContext {
      */
     public AutoscalingContext(
             AutoscalingConfig config, int slots, Observation seen, double measured, double ongoing, int target) {
-        this(config, slots, seen, measured, ongoing, target, null);
+        this("", config, slots, seen, measured, ongoing, target, null);
     }
 
     private AutoscalingContext(
+            String deployment,
             AutoscalingConfig config,
             int slots,
             Observation seen,
@@ -40,6 +43,7 @@ public final class AutoscalingContext {
             double ongoing,
             int target,
             @Nullable Facts facts) {
+        this.deployment = deployment;
         this.config = config;
         this.slots = slots;
         this.seen = seen;
@@ -56,21 +60,37 @@ public final class AutoscalingContext {
      */
     public static AutoscalingContext of(DeploymentConfig deployment, Observation seen, int target) {
         return new AutoscalingContext(
-                deployment.autoscaling(),
-                deployment.maxOngoingRequests(),
-                seen,
-                seen.ongoing(),
-                seen.ongoing(),
-                target);
+                        deployment.autoscaling(),
+                        deployment.maxOngoingRequests(),
+                        seen,
+                        seen.ongoing(),
+                        seen.ongoing(),
+                        target)
+                .named(deployment.id().name());
     }
 
     AutoscalingContext with(Facts known) {
-        return new AutoscalingContext(config, slots, seen, measured, ongoing, target, known);
+        return new AutoscalingContext(deployment, config, slots, seen, measured, ongoing, target, known);
+    }
+
+    /** The same for a deployment of this name. */
+    public AutoscalingContext named(String name) {
+        return new AutoscalingContext(name, config, slots, seen, measured, ongoing, target, facts);
     }
 
     /** They travel with the context, so that {@code adaptive} also gets them inside a custom policy. */
     Facts facts() {
         return facts == null ? Facts.ofSlots(slots) : facts;
+    }
+
+    /** The deployment's name; empty in a context that a test has constructed without one. */
+    public String deployment() {
+        return deployment;
+    }
+
+    /** The deployment's {@code autoscaling.policy-config}; empty if it has none. {@code swell apply} can change it between two decisions. */
+    public Config policyConfig() {
+        return config.more().policyConfig();
     }
 
     public AutoscalingConfig config() {
@@ -110,7 +130,7 @@ public final class AutoscalingContext {
         return seen.ongoing();
     }
 
-    /** Cumulative integral of {@link #liveOngoing} over the cluster, in request-microseconds. */
+    /** Cumulative integral of {@link #liveOngoing} over the cluster, in request-microseconds. It is corrected for stalls, warm-ups and chains of calls. */
     public long integralMicros() {
         return seen.integralMicros();
     }

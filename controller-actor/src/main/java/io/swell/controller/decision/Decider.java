@@ -12,6 +12,7 @@ import io.swell.controller.decision.Decision.Load;
 import io.swell.controller.decision.Decision.Wanted;
 import io.swell.controller.decision.Evaluation.Memory;
 import io.swell.controller.decision.LookBackWindow.Reading;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.ShortText;
 
 /**
@@ -30,6 +31,7 @@ import io.swell.shared.input.ShortText;
  */
 final class Decider {
 
+    private final DeploymentId deployment;
     private final DecisionRules rules;
     private final PolicyInUse policy;
     private final Observation seen;
@@ -50,7 +52,14 @@ final class Decider {
     private String failure = "";
     private Delay delay = Delay.NONE;
 
-    Decider(DecisionRules rules, PolicyInUse policy, Observation seen, Reading load, Memory memory) {
+    Decider(
+            DeploymentId deployment,
+            DecisionRules rules,
+            PolicyInUse policy,
+            Observation seen,
+            Reading load,
+            Memory memory) {
+        this.deployment = deployment;
         this.rules = rules;
         this.policy = policy;
         this.seen = seen;
@@ -77,7 +86,8 @@ final class Decider {
 
     /** What a policy may see, given a load. */
     AutoscalingContext context(double ongoing) {
-        return new AutoscalingContext(rules.config(), rules.slots(), seen, load.ongoing(), ongoing, current);
+        return new AutoscalingContext(rules.config(), rules.slots(), seen, load.ongoing(), ongoing, current)
+                .named(deployment.name());
     }
 
     Evaluation decide() {

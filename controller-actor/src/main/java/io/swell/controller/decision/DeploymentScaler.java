@@ -179,7 +179,7 @@ public final class DeploymentScaler {
 
     private Decider decider(DecisionRules now, Observation seen, Reading load) {
         long sinceChange = changedMicros == Long.MIN_VALUE ? Long.MAX_VALUE : seen.nowMicros() - changedMicros;
-        return new Decider(now.withSlots(slots().proven()), policy, seen, load, memory)
+        return new Decider(id, now.withSlots(slots().proven()), policy, seen, load, memory)
                 .within(queue, sinceChange)
                 .awaited(account.chain().isAwaited());
     }

@@ -1,10 +1,14 @@
 package io.swell.shared.config;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -364,10 +368,10 @@ public record AutoscalingConfig(
     public static final class MoreSettings {
 
         /** The values of {@code reference.conf}. */
-        public static final MoreSettings DEFAULT = new MoreSettings(new Keys(OptionalInt.empty()));
+        public static final MoreSettings DEFAULT = new MoreSettings(new Keys(OptionalInt.empty(), Map.of()));
 
         /** An applied configuration saves each component under its name with hyphens, which must be its key. */
-        private record Keys(OptionalInt maxConnections) {
+        private record Keys(OptionalInt maxConnections, Map<String, Object> policyConfig) {
             Keys {
                 new Require()
                         .atLeast(1, "max-connections", maxConnections.orElse(1))
@@ -378,12 +382,25 @@ public record AutoscalingConfig(
         @JsonUnwrapped
         private final Keys keys;
 
+        private final Config policyConfig;
+
         private MoreSettings(Keys keys) {
             this.keys = keys;
+            this.policyConfig = keys.policyConfig().isEmpty()
+                    ? ConfigFactory.empty()
+                    : ConfigValueFactory.fromMap(keys.policyConfig(), "policy-config")
+                            .toConfig();
         }
 
         static MoreSettings read(ConfigSection autoscaling) {
-            return new MoreSettings(new Keys(autoscaling.optionalWholeNumber("max-connections")));
+            return new MoreSettings(new Keys(
+                    autoscaling.optionalWholeNumber("max-connections"),
+                    autoscaling.section("policy-config").freeForm().unwrapped()));
+        }
+
+        /** The settings of a custom policy. */
+        public Config policyConfig() {
+            return policyConfig;
         }
 
         /** The connections to databases that all nodes of the deployment may open together. */

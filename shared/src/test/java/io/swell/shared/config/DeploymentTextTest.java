@@ -22,27 +22,20 @@ class DeploymentTextTest {
     private static final DeploymentId ECHO = new DeploymentId("echo");
 
     /** Values other than the default, so that the test finds a key that is missing in the text. */
-    private static final Map<String, String> OTHERS = Map.of(
-            "handler",
-            "com.acme.Echo",
-            "handler-config",
-            "{ model { name = \"a.b\", sizes = [1, 2] }, empty = null }",
-            "abandoned-request-timeout",
-            "null",
-            "retries.hedge-after",
-            "p95",
-            "avoid-outliers",
-            "false",
-            "hosted",
-            "false",
-            "autoscaling.initial-replicas",
-            "2",
-            "autoscaling.aggregation-function",
-            "max",
-            "autoscaling.policy",
-            "panic-window",
-            "autoscaling.schedule",
-            "{ day { cron = \"0 8 * * *\", duration = 10h, zone = Asia/Tokyo, min-replicas = 4 } }");
+    private static final Map<String, String> OTHERS = Map.ofEntries(
+            Map.entry("handler", "com.acme.Echo"),
+            Map.entry("autoscaling.policy-config", "{ region = north }"),
+            Map.entry("handler-config", "{ model { name = \"a.b\", sizes = [1, 2] }, empty = null }"),
+            Map.entry("abandoned-request-timeout", "null"),
+            Map.entry("retries.hedge-after", "p95"),
+            Map.entry("avoid-outliers", "false"),
+            Map.entry("hosted", "false"),
+            Map.entry("autoscaling.initial-replicas", "2"),
+            Map.entry("autoscaling.aggregation-function", "max"),
+            Map.entry("autoscaling.policy", "panic-window"),
+            Map.entry(
+                    "autoscaling.schedule",
+                    "{ day { cron = \"0 8 * * *\", duration = 10h, zone = Asia/Tokyo, min-replicas = 4 } }"));
 
     @Test
     void everyKeyOfADeploymentIsPartOfItsText() {

@@ -29,7 +29,7 @@ public record KnownKeys(ConfigObject root, String path, @Nullable ConfigValue va
 
     /** Sections whose keys mean something only to the user's code or machines. */
     private static final Pattern FREE =
-            Pattern.compile("swell\\..*\\.(handler-config|provider-config|resources)(\\..*)?");
+            Pattern.compile("swell\\..*\\.(handler-config|policy-config|provider-config|resources)(\\..*)?");
 
     private static final Pattern HUMP = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|_");
 
@@ -56,7 +56,7 @@ public record KnownKeys(ConfigObject root, String path, @Nullable ConfigValue va
     }
 
     boolean isUsers() {
-        return path.contains(".handler-config") || path.contains(".provider-config");
+        return path.contains(".handler-config") || path.contains(".policy-config") || path.contains(".provider-config");
     }
 
     /** The spelling of a key that has no default here: Swell's have hyphens, and others stay as they are. */
