@@ -35,6 +35,18 @@ public final class CallHistory {
     private List<ReplicaLoad> described = List.of();
     private volatile long reviewedSecond = Long.MIN_VALUE;
     private volatile boolean hasOutliers;
+    private volatile int mostSlots;
+
+    /** For the directory's thread. */
+    void noteSlots(int ofReplica) {
+        int before = mostSlots;
+        mostSlots = Math.max(before, ofReplica);
+    }
+
+    /** That a replica has ever had. So many calls may still run there after its measured slots were cut. */
+    int mostSlots() {
+        return mostSlots;
+    }
 
     FillingBatch batch() {
         return batch;

@@ -61,9 +61,10 @@ final class ReplicaPicker {
         this.nowNanos = nowNanos;
         this.random = random;
         this.hasOutliers = running.history().hasOutliers();
-        this.max = (int) Math.min(
-                Integer.MAX_VALUE,
-                (long) running.limits().maxOngoingRequests() + call.chain().spareSlots());
+        int spare = call.chain().spareSlots();
+        this.max = spare == 0
+                ? running.limits().maxOngoingRequests()
+                : (int) Math.min(Integer.MAX_VALUE, (long) running.history().mostSlots() + spare);
         this.spared = RetryPolicy.isSuspect(call)
                 ? running.workingFor(call, nowNanos)
                         .min(Comparator.comparing(replica -> replica.replica().toString()))

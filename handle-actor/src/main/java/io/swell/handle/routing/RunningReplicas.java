@@ -58,6 +58,7 @@ public record RunningReplicas(
 
     public RunningReplicas {
         replicas = List.copyOf(replicas);
+        history.noteSlots(limits.maxOngoingRequests());
     }
 
     public boolean isEmpty() {

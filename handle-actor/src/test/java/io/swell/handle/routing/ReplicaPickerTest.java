@@ -3,6 +3,8 @@ package io.swell.handle.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.probes.NodeState;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -35,6 +37,27 @@ class ReplicaPickerTest {
         assertThat(Loads.pick(table, NOW, random)).containsSame(free);
         assertThat(free.reserved()).as("the slot is taken").isEqualTo(MAX);
         assertThat(Loads.pick(table, NOW, random)).isEmpty();
+    }
+
+    @Test
+    void aCallInACycleFindsASpareSlotAfterTheSlotsWereCutBelowTheRunningCalls() {
+        List<ReplicaLoad> one = Loads.replicas(1);
+        Loads.fill(one.get(0), 40);
+        RunningReplicas before = Loads.table(40, one);
+        RunningReplicas cut = new RunningReplicas(
+                2,
+                before.availability(),
+                "",
+                Loads.table(MAX, one).limits(),
+                one,
+                before.line(),
+                before.history(),
+                null);
+        CallChain cycle = CallChain.NONE.through("a").withCycle("a → a");
+        Call back = new Call("back", CallContext.NONE, cycle, false, outcome -> {}, NOW, 1_000);
+
+        assertThat(Loads.pick(cut, NOW, random)).isEmpty();
+        assertThat(ReplicaPicker.pick(cut, back, NOW, random)).isEqualTo(new ReplicaPicker.Slot(one.get(0)));
     }
 
     @Test
