@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Records which deployments call which, as far as this process has seen, to detect cycles that could deadlock. A chain alone does not
@@ -28,6 +29,11 @@ final class CallGraph implements Extension {
         }
     };
 
+    /** The result of a search, which holds until an edge is added. Each call of a hub would otherwise visit all its callees. */
+    private record Found(String cycle, long edges) {}
+
+    private final Map<List<String>, Found> found = new ConcurrentHashMap<>();
+    private final AtomicLong edges = new AtomicLong();
     private final Map<String, Set<String>> callees = new ConcurrentHashMap<>();
     private volatile long period;
 
@@ -44,15 +50,29 @@ final class CallGraph implements Extension {
         if (period != nowNanos / MEMORY_NANOS) {
             period = nowNanos / MEMORY_NANOS;
             callees.clear();
+            found.clear();
         }
         for (int i = 0; i < callers.size(); i++) {
-            callees.computeIfAbsent(callers.get(i), first -> ConcurrentHashMap.newKeySet())
-                    .add(i + 1 < callers.size() ? callers.get(i + 1) : called);
+            Set<String> known = callees.computeIfAbsent(callers.get(i), first -> ConcurrentHashMap.newKeySet());
+            if (known.add(i + 1 < callers.size() ? callers.get(i + 1) : called)) {
+                edges.incrementAndGet();
+            }
+        }
+        String cycle = cycleOf(callers.get(callers.size() - 1), called);
+        return cycle.isEmpty() ? chain : chain.withCycle(cycle);
+    }
+
+    private String cycleOf(String caller, String called) {
+        List<String> edge = List.of(caller, called);
+        long present = edges.get();
+        Found earlier = found.get(edge);
+        if (earlier != null && earlier.edges() == present) {
+            return earlier.cycle();
         }
         List<String> path = new ArrayList<>();
-        return leadsTo(called, callers.get(callers.size() - 1), path, new HashSet<>())
-                ? chain.withCycle(String.join(" → ", path) + " → " + called)
-                : chain;
+        String cycle = leadsTo(called, caller, path, new HashSet<>()) ? String.join(" → ", path) + " → " + called : "";
+        found.put(edge, new Found(cycle, present));
+        return cycle;
     }
 
     /** A depth-first search that leaves the way it found in {@code path}. */
