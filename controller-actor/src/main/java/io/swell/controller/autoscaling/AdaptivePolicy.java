@@ -228,6 +228,9 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         if (account().isStalled()) {
             return Pace.STALLED;
         }
+        if (account().chain().isHeldUp()) {
+            return Pace.HELD_UP;
+        }
         if (account().capacity().isContended()
                 || (account().capacity().limit() == SlotLimit.HEAP
                         && account().capacity().reach() <= account().config().first())) {

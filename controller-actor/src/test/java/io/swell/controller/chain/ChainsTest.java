@@ -65,6 +65,16 @@ class ChainsTest {
     }
 
     @Test
+    void theStartsOfItsCalleesAreNoCostOfAFirstCall() {
+        Service orders = chain.add("orders", 0.04, "max-ongoing-requests = 1")
+                .calls(chain.add("prices", 0.04, TO_ZERO).calls(chain.add("stock", 0.04, TO_ZERO)));
+        chain.call(orders);
+        chain.play(orders, 0, 23).play(orders, 2, 3).play(orders, 0, 10);
+
+        assertThat(orders.mostTarget).isEqualTo(1);
+    }
+
+    @Test
     void aCalleeThatFewRequestsNeedStaysAtZero() {
         Service fraud = chain.add("fraud", 0.04, TO_ZERO);
         Service orders = chain.add("orders", 0.04, TO_ZERO).calls(fraud, at -> at < 60 ? 0.1 : 0);

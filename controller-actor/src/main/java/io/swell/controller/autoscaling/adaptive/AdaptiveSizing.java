@@ -106,7 +106,7 @@ public final class AdaptiveSizing {
         now += interval.seconds();
         start.observe(facts);
         ChainLoad chain = facts.account().chain();
-        cost.observe(interval, window(), facts.account().lacksProcess() || chain.isHeldUp());
+        cost.observe(interval, window(), facts.account().lacksProcess());
         cost.fitActor(facts.account().calls().actor().seconds(), interval);
         double waiting = interval.isStalled() ? 0 : interval.queued();
         queue.observe(

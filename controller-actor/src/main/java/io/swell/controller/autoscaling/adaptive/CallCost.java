@@ -50,11 +50,11 @@ final class CallCost {
     private double meanEnded;
     private double lastingBusy;
 
-    /** @param isTimeTooHigh whether some running calls are not seen to end, or wait for another deployment. The known cost is kept */
-    void observe(Interval interval, double window, boolean isTimeTooHigh) {
+    /** @param lacksEnds whether some running calls are not seen to end. The time per ended call is then too high, so the known cost is kept */
+    void observe(Interval interval, double window, boolean lacksEnds) {
         double seconds = interval.seconds();
         double busy = interval.busy();
-        if (interval.isStalled()) {
+        if (interval.isStalled() || interval.pace() == Pace.HELD_UP) {
             return;
         }
         double weight = Math.min(1, seconds / MEMORY_SECONDS);
@@ -67,7 +67,7 @@ final class CallCost {
         boolean hasCalls = interval.ended() > 0 || (interval.calls() > 0 && interval.replicas() > 0);
         measuredSeconds += hasCalls || busy > 0.5 ? seconds : 0;
         latest = latest.plus(Sums.NONE, seconds / window);
-        if (hasCalls && !areOverdue(interval) && (!isTimeTooHigh || hasFewCalls())) {
+        if (hasCalls && !areOverdue(interval) && (!lacksEnds || hasFewCalls())) {
             learn(interval, window);
         }
         boolean isContended = interval.pace() == Pace.CONTENDED;

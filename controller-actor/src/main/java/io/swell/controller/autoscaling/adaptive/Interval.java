@@ -31,6 +31,8 @@ public record Interval(
         USUAL,
         STALLED,
         WARMING,
+        /** They mostly wait for another deployment. */
+        HELD_UP,
         /** They are long polls or the like. */
         ON_PURPOSE,
         CONTENDED
