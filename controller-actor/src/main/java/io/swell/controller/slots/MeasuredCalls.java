@@ -81,7 +81,9 @@ public final class MeasuredCalls {
 
     /** A replica is as full as its slots, its actor or its CPU, whichever is fullest. */
     Fullness fullness(double running, int replicas, int slots, double cpuOfReplica) {
-        double bySlots = running / slots;
+        // Beside a long queue, the running calls are a small difference of two large means, and may come out as none.
+        double least = actor.isKnown() ? busyActors(replicas) / MeasuredSlots.MARGIN : 0;
+        double bySlots = Math.max(least, running / slots);
         double byActor = isActorFullBefore(slots) ? busyActors(replicas) : 0;
         double byCpu = headroom.factor() * busyByCpu(running, cpuOfReplica);
         double busy = Math.max(byCpu, Math.max(bySlots, byActor));

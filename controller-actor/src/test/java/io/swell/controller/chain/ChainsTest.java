@@ -30,7 +30,8 @@ class ChainsTest {
         for (int i = 1; i < actors; i++) {
             first = played.add("actor-" + i, 0.04, "").serial().calls(first);
         }
-        return played.play(first, 10, 30).play(first, 80, 90).lastLateArrival - 30;
+        assertThat(played.play(first, 5, 30).services).as("all begin alike").allMatch(it -> it.mostTarget == 1);
+        return played.play(first, 80, 90).lastLateArrival - 30;
     }
 
     private Optional<Link> linkOf(Service service) {

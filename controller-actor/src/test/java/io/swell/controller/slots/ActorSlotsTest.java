@@ -58,6 +58,13 @@ class ActorSlotsTest {
     }
 
     @Test
+    void anActorThatAnswersIsBusyEvenIfALongQueueHidesItsRunningCalls() {
+        run(BLOCKS, 30);
+
+        assertThat(account.fullness(0).busyReplicas()).isBetween(3.9, 5.0);
+    }
+
+    @Test
     void anActorThatRepliesLaterIsPlannedWithAllSlots() {
         run(REPLIES_LATER, 30);
 
