@@ -99,7 +99,7 @@ class LatenessTextTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, false, false", "3, false, false", "10, true, false", "10, false, true"})
+    @CsvSource({"1, false, true", "3, false, true", "3, true, false", "10, true, false", "10, false, true"})
     void slowRequestsShowButMissTheGoalOnlyIfNoCallerCanHaveCausedThem(
             int slowOfTen, boolean arePacedByCaller, boolean missesGoal) {
         Lateness lateness = afterSlowOnes(slowOfTen, arePacedByCaller);

@@ -29,9 +29,6 @@ final class RouteTime {
     /** Most requests must be overdue for this long to become the usual ones. */
     private static final int CHANGE_SECONDS = 3_600;
 
-    /** Of each request, in the share of the slow ones. */
-    private static final double WEIGHT = 1.0 / 16;
-
     private final long[] means = new long[PERIODS];
     private final long[] longests = new long[PERIODS];
     private final LongAdder recent = new LongAdder();
@@ -43,7 +40,7 @@ final class RouteTime {
     private volatile long longestUsualNanos;
 
     private volatile boolean hasEnough;
-    private volatile double slowShare;
+
     private int samples;
     private int overdue;
     private int seconds;
@@ -57,17 +54,6 @@ final class RouteTime {
 
     static boolean isOverdue(double time, double longestUsual) {
         return longestUsual > 0 && time > OVERDUE * longestUsual;
-    }
-
-    /** Takes in a request, and returns whether most of the latest ones were slow. */
-    boolean areMostSlowWith(boolean isSlow) {
-        if (!isSlow && slowShare < WEIGHT / 10) {
-            return false; // so a sound route takes no lock
-        }
-        synchronized (this) {
-            slowShare += WEIGHT * ((isSlow ? 1 : 0) - slowShare);
-            return slowShare > 0.5;
-        }
     }
 
     /** Counts a request for {@link #take}. */

@@ -64,13 +64,12 @@ public final class RouteTimes {
         boolean isSlow = isLate
                 ? excess > Math.max(route.usualNanos(), lateAfterNanos / 4)
                 : request.waitedNanos() + excess > lateAfterNanos;
-        boolean isOfRoute = !request.isPacedByCaller() && route.areMostSlowWith(isSlow);
         if (isSlow) {
             synchronized (found) {
                 found.computeIfAbsent(request.route(), first -> new LongSummaryStatistics())
                         .accept(own);
                 foundLate += isLate ? 1 : 0;
-                foundOfCallers += isLate || isOfRoute ? 0 : 1;
+                foundOfCallers += !isLate && request.isPacedByCaller() ? 1 : 0;
             }
         }
         return isSlow && !isLate;

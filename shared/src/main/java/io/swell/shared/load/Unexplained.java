@@ -11,7 +11,7 @@ import io.swell.shared.id.DeploymentId;
  * @param route that had most of them
  * @param seconds that those of the route took on average, without their known waits
  * @param usualSeconds of the route
- * @param ofCallers those of {@code requests} whose time their callers may have caused: they moved much data, or most others of their route were as quick as ever
+ * @param ofCallers those of {@code requests} whose time their callers may have caused, since they moved much data
  */
 public record Unexplained(
         DeploymentId deployment,

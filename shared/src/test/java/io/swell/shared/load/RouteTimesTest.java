@@ -62,7 +62,7 @@ class RouteTimesTest {
         assertThat(isUnexplained("pay", 0, 400, true)).isFalse();
         assertThat(isUnexplained("pay", 200, 400, true)).isTrue();
         assertThat(isUnexplained("pay", 600, 400, true)).as("it is late").isFalse();
-        assertThat(times.everySecond(SHOP)).contains(new Unexplained(SHOP, 1, 1, "pay", 0.4, 0.02, 1));
+        assertThat(times.everySecond(SHOP)).contains(new Unexplained(SHOP, 1, 1, "pay", 0.4, 0.02));
         assertThat(times.everySecond(SHOP)).isEmpty();
     }
 

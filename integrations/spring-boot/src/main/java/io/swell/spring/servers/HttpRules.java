@@ -35,10 +35,10 @@ final class HttpRules {
     private static final int LONGEST_METHOD = 10;
 
     /** A smaller body arrives with the first round trips of a connection. */
-    private static final long LARGE_REQUEST_BYTES = 32 * 1_024;
+    static final long LARGE_REQUEST_BYTES = 32 * 1_024;
 
     /** A smaller response fits into the buffers on its way, however slowly its client reads. */
-    private static final long LARGE_RESPONSE_BYTES = 1_024 * 1_024;
+    static final long LARGE_RESPONSE_BYTES = 1_024 * 1_024;
 
     private final List<String> probes = new ArrayList<>();
     private final List<String> longPolls = new ArrayList<>();

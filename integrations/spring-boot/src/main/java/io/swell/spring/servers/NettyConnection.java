@@ -1,6 +1,11 @@
 package io.swell.spring.servers;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufHolder;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
 import java.time.Duration;
@@ -14,7 +19,7 @@ import reactor.netty.Connection;
 import reactor.netty.http.server.HttpServerRequest;
 
 /** The connection of a request to Reactor Netty. */
-record NettyConnection(Channel channel, boolean isHttp1) {
+record NettyConnection(Connection exchange, Channel channel, boolean isHttp1) {
 
     private static final AttributeKey<Long> FIRST_RESPONSE = AttributeKey.valueOf("swell-first-response");
 
@@ -29,7 +34,8 @@ record NettyConnection(Channel channel, boolean isHttp1) {
         boolean isNettys = request.getClass().getName().endsWith(".ReactorServerHttpRequest");
         Object given = isNettys ? ((AbstractServerHttpRequest) request).getNativeRequest() : null;
         return given instanceof HttpServerRequest own && given instanceof Connection connection
-                ? new NettyConnection(connection.channel(), own.version().majorVersion() == 1)
+                ? new NettyConnection(
+                        connection, connection.channel(), own.version().majorVersion() == 1)
                 : null;
     }
 
@@ -62,6 +68,45 @@ record NettyConnection(Channel channel, boolean isHttp1) {
             first.set(System.nanoTime());
         }
         return sinceNanos != null && System.nanoTime() - sinceNanos > age.toNanos();
+    }
+
+    /** Counts the bytes of both bodies from now on. Reactor Netty adds one handler of a name, and removes it after the response. */
+    void whenBodyIsLarge(Runnable action) {
+        exchange.addHandlerFirst("swell-body-sizes", new BodySizes(action));
+    }
+
+    private static final class BodySizes extends ChannelDuplexHandler {
+
+        private final Runnable whenLarge;
+        private long read;
+        private long written;
+
+        BodySizes(Runnable whenLarge) {
+            this.whenLarge = whenLarge;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
+            read += bytesOf(message);
+            if (read >= HttpRules.LARGE_REQUEST_BYTES) {
+                whenLarge.run();
+            }
+            super.channelRead(context, message);
+        }
+
+        @Override
+        public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) throws Exception {
+            written += bytesOf(message);
+            if (written >= HttpRules.LARGE_RESPONSE_BYTES) {
+                whenLarge.run();
+            }
+            super.write(context, message, promise);
+        }
+
+        private static int bytesOf(Object message) {
+            Object content = message instanceof ByteBufHolder holder ? holder.content() : message;
+            return content instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
+        }
     }
 
     void whenClosed(Runnable action) {

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.server.reactive.HttpHandler;
@@ -67,6 +68,16 @@ final class ReactiveRequests implements HttpHandlerDecoratorFactory, Adapter, Or
             if (rules.isLongPoll(request.getPath().value())) {
                 counted.waitsOnPurpose();
             }
+            measureIfChunked(request.getHeaders());
+        }
+
+        private void measureIfChunked(HttpHeaders headers) {
+            if (connection != null
+                    && headers.getFirst("Content-Type") != null
+                    && headers.getFirst("Content-Length") == null
+                    && !upgrades()) {
+                connection.whenBodyIsLarge(counted::pacedByCaller);
+            }
         }
 
         Mono<Void> handle(HttpHandler next) {
@@ -117,6 +128,8 @@ final class ReactiveRequests implements HttpHandlerDecoratorFactory, Adapter, Or
             }
             if (HttpRules.isStream(response.getHeaders().getFirst("Content-Type"))) {
                 counted.streams();
+            } else {
+                measureIfChunked(response.getHeaders());
             }
             if (connection != null
                     && !upgrades()

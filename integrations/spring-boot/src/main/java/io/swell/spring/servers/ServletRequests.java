@@ -209,8 +209,10 @@ final class ServletRequests implements Filter, Adapter {
                 }
                 undecided.remove(this);
             }
+            TomcatConnectors connectors = tomcat;
             if (HttpRules.isUpload(request.getContentLengthLong(), request.getContentType())
-                    || HttpRules.isExport(response::getHeader)) {
+                    || HttpRules.isExport(response::getHeader)
+                    || (connectors != null && connectors.hasMovedMuch(request))) {
                 counted.pacedByCaller();
             }
             counted.ended(failure);

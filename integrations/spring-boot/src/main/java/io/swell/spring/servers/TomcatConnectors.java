@@ -94,6 +94,14 @@ final class TomcatConnectors {
         return load.begin(name, followsOnItsThread(request) ? null : executor);
     }
 
+    /** Whether its request or its response had a large body. The headers of a chunked one do not tell. */
+    boolean hasMovedMuch(ServletRequest request) {
+        Request own = keepAlive == null ? null : keepAlive.unwrap(request);
+        return own != null
+                && (own.getCoyoteRequest().getBytesRead() >= HttpRules.LARGE_REQUEST_BYTES
+                        || own.getResponse().getContentWritten() >= HttpRules.LARGE_RESPONSE_BYTES);
+    }
+
     /** A thread takes its connection's next request directly if that has arrived. AJP may tell no port. */
     private static boolean followsOnItsThread(ServletRequest request) {
         int[] previous = PREVIOUS_PORT.get();

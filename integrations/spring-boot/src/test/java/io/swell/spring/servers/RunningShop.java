@@ -12,6 +12,7 @@ import io.swell.spring.boot.SwellAutoConfiguration;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -62,6 +63,16 @@ final class RunningShop implements AutoCloseable {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create("http://" + address + path)).timeout(PATIENCE);
         return http.sendAsync((headers.length == 0 ? request : request.headers(headers)).build(), body);
+    }
+
+    /** Without a length. */
+    CompletableFuture<HttpResponse<String>> post(String path, int bytes) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + path))
+                .timeout(PATIENCE)
+                .header("Content-Type", "text/plain")
+                .POST(BodyPublishers.fromPublisher(BodyPublishers.ofString("a".repeat(bytes))))
+                .build();
+        return http.sendAsync(request, BodyHandlers.ofString());
     }
 
     WebSocket webSocket(String path, WebSocket.Listener listener) {

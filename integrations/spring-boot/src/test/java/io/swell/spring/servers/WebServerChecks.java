@@ -4,13 +4,20 @@ import static io.swell.spring.servers.RunningShop.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Props;
+import akka.actor.typed.eventstream.EventStream;
+import akka.actor.typed.javadsl.Behaviors;
+import io.swell.shared.load.Unexplained;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -20,6 +27,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -38,6 +48,14 @@ abstract class WebServerChecks {
             CompletableFuture<String> answer = new CompletableFuture<>();
             held.add(answer);
             return answer;
+        }
+
+        @PostMapping(value = "/search", produces = MediaType.APPLICATION_JSON_VALUE)
+        Flux<List<String>> search(
+                @RequestBody String query, @RequestParam("rows") int rows, @RequestParam("millis") int millis) {
+            return Flux.range(0, rows)
+                    .map(row -> List.of("a".repeat(10_000)))
+                    .delaySubscription(Duration.ofMillis(millis));
         }
 
         @GetMapping("/broken")
@@ -130,6 +148,35 @@ abstract class WebServerChecks {
         assertThat(request.join().body()).isEqualTo("tea");
         assertThat(events).contains("data:first", "data:last");
         socket.abort();
+    }
+
+    @Test
+    void aSlowRequestIsLeftToItsCallerOnlyIfAChunkedBodyWasLarge() {
+        try (RunningShop own = start("--spring.profiles.active=shop")) {
+            Queue<Unexplained> found = new ConcurrentLinkedQueue<>();
+            ActorRef<Unexplained> listener = own.swell
+                    .currentSystem()
+                    .systemActorOf(
+                            Behaviors.receiveMessage(slow -> {
+                                found.add(slow);
+                                return Behaviors.same();
+                            }),
+                            "unexplained",
+                            Props.empty());
+            own.swell.currentSystem().eventStream().tell(new EventStream.Subscribe<>(Unexplained.class, listener));
+            for (int quick = 0; quick < 100; quick++) {
+                own.post("/search?millis=50&rows=1", 10).join();
+            }
+
+            assertThat(slow(own, 100_000, 1, found).ofCallers()).as("an upload").isOne();
+            assertThat(slow(own, 10, 200, found).ofCallers()).as("an export").isOne();
+            assertThat(slow(own, 10, 1, found).ofCallers()).as("a slow partner").isZero();
+        }
+    }
+
+    private static Unexplained slow(RunningShop shop, int bytes, int rows, Queue<Unexplained> found) {
+        shop.post("/search?millis=4000&rows=" + rows, bytes).join();
+        return await().atMost(PATIENCE).until(found::poll, slow -> slow != null && slow.seconds() > 2);
     }
 
     @Test
