@@ -25,9 +25,14 @@ final class UsualRoutes {
     /**
      * The components are saved by their names.
      *
-     * @param slowSinceMillis 0 unless the latest reading was slow
+     * @param slowSinceMillis 0 unless the latest reading was slow, or its node takes a far longer time as usual
      */
-    record Usual(double seconds, double longestSeconds, long slowSinceMillis) {}
+    record Usual(double seconds, double longestSeconds, long slowSinceMillis) {
+
+        Usual slowSince(long millis) {
+            return new Usual(seconds, longestSeconds, millis);
+        }
+    }
 
     private final Map<String, Usual> routes = new TreeMap<>();
 
@@ -52,26 +57,31 @@ final class UsualRoutes {
     private Optional<Usual> judge(RouteUse use, double goalSeconds, long nowMillis) {
         Usual usual = routes.get(use.route());
         Usual ofNode = new Usual(use.usualSeconds(), use.longestUsualSeconds(), 0);
-        if (usual != null && use.wereAllSlowerThan(usual.seconds(), usual.longestSeconds(), goalSeconds)) {
-            long since = usual.slowSinceMillis() == 0 ? nowMillis : usual.slowSinceMillis();
-            if (nowMillis - since < CHANGE_MILLIS) {
-                routes.put(use.route(), new Usual(usual.seconds(), usual.longestSeconds(), since));
-                return Optional.of(usual)
-                        .filter(any -> !use.wereAllSlowerThan(ofNode.seconds(), ofNode.longestSeconds(), goalSeconds));
+        if (usual == null) {
+            if (ofNode.seconds() > 0) {
+                routes.put(use.route(), ofNode);
             }
-            routes.remove(use.route());
-        } else if (ofNode.seconds() > 0 && (usual == null || isNews(ofNode, usual, goalSeconds))) {
-            routes.put(use.route(), ofNode);
-        } else if (usual != null) {
-            routes.put(use.route(), new Usual(usual.seconds(), usual.longestSeconds(), 0));
+            return Optional.empty();
         }
-        return Optional.empty();
+        boolean wereAllSlow = use.wereAllSlowerThan(usual.seconds(), usual.longestSeconds(), goalSeconds);
+        // A node keeps a slow time as usual for a while after the partner has recovered.
+        if (!wereAllSlow && ofNode.seconds() - usual.seconds() < goalSeconds / 2) {
+            routes.put(use.route(), isNews(ofNode, usual) ? ofNode : usual.slowSince(0));
+            return Optional.empty();
+        }
+        long since = usual.slowSinceMillis() == 0 ? nowMillis : usual.slowSinceMillis();
+        if (nowMillis - since >= CHANGE_MILLIS) {
+            routes.remove(use.route());
+            return Optional.empty();
+        }
+        routes.put(use.route(), usual.slowSince(since));
+        return Optional.of(usual)
+                .filter(any ->
+                        wereAllSlow && !use.wereAllSlowerThan(ofNode.seconds(), ofNode.longestSeconds(), goalSeconds));
     }
 
-    /** A node keeps a slow time as usual for a while after the partner has recovered. */
-    private static boolean isNews(Usual ofNode, Usual known, double goalSeconds) {
-        return ofNode.seconds() - known.seconds() < goalSeconds / 2
-                && Math.abs(ofNode.longestSeconds() / known.longestSeconds() - 1) > NOTABLE_CHANGE;
+    private static boolean isNews(Usual ofNode, Usual known) {
+        return ofNode.seconds() > 0 && Math.abs(ofNode.longestSeconds() / known.longestSeconds() - 1) > NOTABLE_CHANGE;
     }
 
     Map<String, Usual> saved() {

@@ -71,6 +71,16 @@ class UsualRoutesTest {
     }
 
     @Test
+    void aVersionThatIsSlowerNowAndThenIsUsualAfterAnHourToo() throws IOException {
+        play(60, request -> 20);
+        rollOut();
+        IntUnaryOperator inWaves = request -> millis % 4_000 < 2_000 ? 900 : 300;
+        assertThat(play(3_610, inWaves)).isPositive();
+
+        assertThat(play(60, inWaves)).isZero();
+    }
+
+    @Test
     void someSlowRequestsAtANewNodeSayNothingAboutTheOthers() throws IOException {
         play(60, request -> 20);
         rollOut();
