@@ -9,6 +9,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
 /**
  * Finds what sets the size of a pool, so that advice can name it. A key counts only if it reaches that pool: Spring Boot's keys have no
@@ -41,16 +42,22 @@ record PoolSettings(ConfigurableListableBeanFactory beans) {
                 : "spring.r2dbc.pool.max-size";
     }
 
-    OfExecutor executor(String bean, Object executor, int coreSize) {
+    /** A maximum that code has set must be raised there: Spring binds the core size first, which a started executor would refuse. */
+    OfExecutor executor(String bean, ThreadPoolTaskExecutor executor) {
         boolean isOfBoot = isOfSpringBoot(bean);
+        int coreSize = executor.getCorePoolSize();
         Optional<OfExecutor> keys = isOfBoot
                 ? Optional.of(
                         new OfExecutor("spring.task.execution.pool.core-size", "spring.task.execution.pool.max-size"))
                 : prefixOf(bean, executor)
                         .map(prefix -> new OfExecutor(prefix + "core-pool-size", prefix + "max-pool-size"));
-        return keys.filter(found -> explains(coreSize, !isOfBoot || coreSize == EXECUTOR_DEFAULT)
-                        .test(found.core()))
-                .orElse(new OfExecutor("corePoolSize of the bean " + bean, "maxPoolSize of the bean " + bean));
+        return new OfExecutor(
+                keys.map(OfExecutor::core)
+                        .filter(explains(coreSize, !isOfBoot || coreSize == EXECUTOR_DEFAULT))
+                        .orElse("corePoolSize of the bean " + bean),
+                keys.map(OfExecutor::maximum)
+                        .filter(explains(executor.getMaxPoolSize(), false))
+                        .orElse("maxPoolSize of the bean " + bean));
     }
 
     /** With its dot. Spring binds the object that the bean's method has returned, before any post-processor wraps it. */

@@ -38,8 +38,7 @@ final class TaskExecutors implements Adapter {
                 if ((target == null ? bean : target) instanceof ThreadPoolTaskExecutor executor
                         && watched.add(executor)) {
                     watch(executor, load.get());
-                    PoolSettings.OfExecutor keys =
-                            new PoolSettings(beans).executor(name, executor, executor.getCorePoolSize());
+                    PoolSettings.OfExecutor keys = new PoolSettings(beans).executor(name, executor);
                     NamedPool.ofExecutor(keys.core(), () -> usageOf(executor))
                             .withMaximum(keys.maximum(), executor::getMaxPoolSize)
                             .addTo(load.get());
