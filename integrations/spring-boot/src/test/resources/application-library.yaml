@@ -1,5 +1,5 @@
 spring:
-  autoconfigure.exclude: ""
+  autoconfigure.exclude: org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration
   jpa: { open-in-view: false, hibernate.ddl-auto: create }
   mvc.problemdetails.enabled: true
   web.locale: en

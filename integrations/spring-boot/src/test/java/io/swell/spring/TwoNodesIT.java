@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration;
+import org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -116,7 +117,8 @@ class TwoNodesIT {
         return ForkedJvm.of(
                         Shop.class,
                         "--spring.main.web-application-type=none",
-                        "--spring.autoconfigure.exclude=" + HibernateJpaAutoConfiguration.class.getName(),
+                        "--spring.autoconfigure.exclude=" + HibernateJpaAutoConfiguration.class.getName() + ","
+                                + R2dbcAutoConfiguration.class.getName(),
                         "--spring.data.jpa.repositories.enabled=false",
                         "--spring.datasource.url=" + postgres.url(),
                         "--akka.remote.artery.canonical.port=" + port,
