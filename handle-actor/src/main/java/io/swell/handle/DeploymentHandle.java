@@ -335,16 +335,18 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         CallChain inherited = nested == null ? CallChain.NONE : nested.chain();
         CallChain chain = options.priority == null ? inherited : inherited.withPriority(options.priority.level());
         Tracing.Step step = TRACING.call(deployment, context.withMethod(MethodCall.methodOf(request)));
-        SentCall.Message message = (left, replyTo, ticket) -> new HandleCommand.Call(
-                request,
-                Optional.of(left),
-                replyTo,
-                ticket,
-                step.context(),
-                chain,
-                options.isIdempotent,
-                options.key,
-                nested);
+        SentCall.Message message = (left, replyTo, ticket) -> {
+            HandleCommand.Call call = new HandleCommand.Call(
+                    request,
+                    Optional.of(left),
+                    replyTo,
+                    ticket,
+                    step.context(),
+                    chain,
+                    options.isIdempotent,
+                    options.key);
+            return nested == null ? call : new HandleActor.Nested(call, nested);
+        };
         SentCall sent = new SentCall(deployment, link, message, options.isIdempotent, wait);
         CompletionStage<RequestOutcome> outcome = sent.outcome();
         Runnable cancel = sent::cancel;

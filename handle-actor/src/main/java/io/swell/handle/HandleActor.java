@@ -39,6 +39,7 @@ import io.swell.shared.protocol.RequestOutcome.Completed;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.service.JsonMethodCall;
+import io.swell.shared.trace.NestedCall;
 import io.swell.shared.transport.StreamReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,6 +94,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         /** All calls that were sent before have arrived. */
         CALLS_HAVE_ARRIVED
     }
+
+    /** A call that another deployment makes. */
+    record Nested(HandleCommand.Call call, NestedCall nested) implements HandleCommand.Local {}
 
     /** Names the owner of the handle, and the code to run when that actor has ended. */
     record EndWith(ActorRef<?> owner, Runnable ending) implements HandleCommand.Local {}
@@ -201,7 +205,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         }
         long now = nanoTime.getAsLong();
         if (command instanceof HandleCommand.Call call) {
-            onCall(call, now);
+            onCall(call, null, now);
+        } else if (command instanceof Nested inner) {
+            onCall(inner.call(), inner.nested(), now);
         } else if (command instanceof Cancel cancel) {
             if (cancel.ticket().note() instanceof Call call) {
                 dispatcher.cancel(call, now);
@@ -235,7 +241,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         return next;
     }
 
-    private void onCall(HandleCommand.Call message, long now) {
+    private void onCall(HandleCommand.Call message, @Nullable NestedCall nested, long now) {
         long timeout = Nanos.of(message.timeout().orElse(settings.requestTimeout()));
         Call call = new Call(
                 message.request(),
@@ -246,7 +252,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
                 now,
                 timeout);
         call.keyedBy(message.key());
-        call.countAs(message.nested());
+        call.countAs(nested);
         if (message.request() instanceof JsonCall || message.request() instanceof JsonMethodCall) {
             call.waitedAtPort(PauseWatch.pauses(now).likelyWaitOfArrival(now));
         }

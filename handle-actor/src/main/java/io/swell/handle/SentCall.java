@@ -27,7 +27,7 @@ final class SentCall {
 
     /** Creates the message for one actor. */
     interface Message {
-        HandleCommand.Call create(Duration timeout, ActorRef<RequestOutcome> replyTo, Ticket ticket);
+        HandleCommand create(Duration timeout, ActorRef<RequestOutcome> replyTo, Ticket ticket);
     }
 
     /** Added to a call's timeout, so that the handle's own failure arrives first: its message says more. */

@@ -9,7 +9,6 @@ import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
-import io.swell.shared.trace.NestedCall;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,6 @@ public sealed interface HandleCommand {
      * @param context goes along with the request
      * @param idempotent whether it may run more than once, even if the deployment is not declared so
      * @param key by which it prefers a replica; null for none
-     * @param nested null unless another deployment makes it
      */
     record Call(
             Object request,
@@ -35,22 +33,8 @@ public sealed interface HandleCommand {
             CallContext context,
             CallChain chain,
             boolean idempotent,
-            @Nullable String key,
-            @Nullable NestedCall nested)
+            @Nullable String key)
             implements HandleCommand {
-
-        /** A call from outside of any deployment. */
-        public Call(
-                Object request,
-                Optional<Duration> timeout,
-                ActorRef<RequestOutcome> replyTo,
-                Ticket ticket,
-                CallContext context,
-                CallChain chain,
-                boolean idempotent,
-                @Nullable String key) {
-            this(request, timeout, replyTo, ticket, context, chain, idempotent, key, null);
-        }
 
         /** A call without a key. */
         public Call(
