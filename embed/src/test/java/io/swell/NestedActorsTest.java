@@ -1,5 +1,6 @@
 package io.swell;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
@@ -69,12 +70,13 @@ class NestedActorsTest {
     private final Swell near = node(seed, "controller, replica, handle", "orders", "stock")
             .handler("front-within", replica -> handler(Way.WITHIN, "ledger", entered::add))
             .handler("shop", replica -> handler(Way.TURN, "till", request -> {}))
-            .handler("front-turn", replica -> handler(Way.TURN, "ledger", entered::add))
+            .actor("kiosk", Hop.class, asking("clerk"))
+.handler("front-turn", replica -> handler(Way.TURN, "ledger", entered::add))
             .start();
 
     private final Swell far = node(0, "replica, handle", "stock", "orders")
             .handler("ledger", replica -> ledger())
-            .handler("till", replica -> till())
+            .handler("till", replica -> till()).actor("clerk", Hop.class, clerk())
             .start();
 
     private static RequestHandler<Integer, Integer> till() {
@@ -103,6 +105,8 @@ class NestedActorsTest {
                 swell { cluster.state-folder = null, replica-host.resources.cpu = 100 }
                 swell.deployments { front-within {}, front-turn {}, ledger {}, %s }
                 swell.deployments.shop.autoscaling { max-replicas = 1, slo.wait = 100ms }
+                swell.deployments.kiosk.autoscaling { max-replicas = 1, slo.wait = 100ms }
+                swell.deployments.clerk { max-ongoing-requests = 1, autoscaling.max-replicas = 1 }
                 swell.deployments.till { max-ongoing-requests = 1, autoscaling.max-replicas = 1 }
                 """
                         .formatted(port, seed, roles, cycles)));
@@ -112,8 +116,7 @@ class NestedActorsTest {
         return node.actor(
                 Way.ROUTER.deployment(own),
                 Hop.class,
-                Routee.of(routee(Way.ROUTER.deployment(other)))
-                        .withReplyTo(Hop.class, Hop::replyTo, (hop, to) -> new Hop(hop.left(), to)));
+                asking(Way.ROUTER.deployment(other)));
     }
 
     /** A request is the number of hops that it has yet to make. */
@@ -145,7 +148,19 @@ class NestedActorsTest {
                 }));
     }
 
-    private static Behavior<Hop> routee(String next) {
+    private static Routee<Hop> asking(String next) {
+return Routee.of(routee(next)).withReplyTo(Hop.class, Hop::replyTo, (hop, to) -> new Hop(hop.left(), to));
+}
+
+private static Behavior<Hop> clerk() {
+return Behaviors.receiveMessage(hop -> {
+Thread.sleep(200); // its work
+hop.replyTo().tell(0);
+return Behaviors.same();
+});
+}
+
+private static Behavior<Hop> routee(String next) {
         return Behaviors.setup(context -> {
             ActorRef<Hop> router = context.spawn(Swell.get(context.getSystem()).router(next, Hop.class), "next");
             return Behaviors.receiveMessage(hop -> {
@@ -219,7 +234,7 @@ class NestedActorsTest {
     @ParameterizedTest
     @EnumSource
     void aBurstPassesACycleOfActorsWithOneSlotEachAndTheStatusListsItsEdges(Way way) {
-        Supplier<CompletionStage<Integer>> calls = callsOf(way);
+        Supplier<CompletionStage<Integer>> calls = callsOf(way, way.deployment("orders"), way == Way.CHILD ? 2 : 5);
 
         burst(calls, BURST);
 
@@ -236,21 +251,20 @@ class NestedActorsTest {
                 .containsOnly(way.deployment("stock"));
     }
 
-    @Test
-    void theWaitOfANestedCallMakesItsRequestLateAndTheStatusNamesTheLink() {
-        var shop = near.handle("shop", Integer.class, Integer.class);
-        // Its slots take all five, so that they wait nowhere but at the till.
-        DeploymentStatus status = awaitStatus(
-                "shop",
-                () -> burst(() -> shop.call(1), 5),
+    @ParameterizedTest
+@CsvSource({"TURN, shop, till", "ROUTER, kiosk, clerk"})
+void theWaitOfANestedCallMakesItsRequestLateAndTheStatusNamesTheLink(Way way, String first, String last) {
+Supplier<CompletionStage<Integer>> calls = callsOf(way, first, 1);
+// Its slots take all five, so that they wait nowhere but at its callee.
+        DeploymentStatus status = awaitStatus(first, () -> burst(calls, 5),
                 it -> it.more()
                                 .lateness()
                                 .filter(late -> late.cause().equals("callee"))
                                 .isPresent()
                         && it.degraded());
 
-        assertThat(status.detail()).contains("they wait over 100ms for till, which is at max-replicas");
-        assertThat(status.more().chain().orElseThrow().waitsFor()).isEqualTo("till");
+        assertThat(status.detail()).contains("they wait over 100ms for " + last + ", which is at max-replicas");
+        assertThat(status.more().chain().orElseThrow().waitsFor()).isEqualTo(last);
     }
 
     private static void burst(Supplier<CompletionStage<Integer>> calls, int size) {
@@ -274,14 +288,12 @@ class NestedActorsTest {
         }
     }
 
-    private Supplier<CompletionStage<Integer>> callsOf(Way way) {
-        if (way != Way.ROUTER) {
-            var handle = near.handle(way.deployment("orders"), Integer.class, Integer.class);
-            return () -> handle.call(way == Way.CHILD ? 2 : 5);
-        }
-        ActorRef<Hop> router =
-                near.system().systemActorOf(near.router(way.deployment("orders"), Hop.class), "orders", Props.empty());
-        return () -> AskPattern.ask(
-                router, to -> new Hop(5, to), PATIENCE, near.system().scheduler());
+    private Supplier<CompletionStage<Integer>> callsOf(Way way, String name, int hops) {
+if (way != Way.ROUTER) {
+var handle = near.handle(name, Integer.class, Integer.class);
+return () -> handle.call(hops);
+}
+ActorRef<Hop> router = near.system().systemActorOf(near.router(name, Hop.class), name, Props.empty());
+return () -> AskPattern.ask(router, to -> new Hop(hops, to), PATIENCE, near.system().scheduler());
     }
 }

@@ -1,5 +1,8 @@
 package io.swell.controller.chain;
 
+import io.swell.controller.decision.QueueLimits;
+import io.swell.controller.decision.WorkerTraits;
+import java.util.OptionalLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.chain.PlayedChain.Service;
@@ -111,6 +114,20 @@ class ChainsTest {
     }
 
     @Test
+void aBacklogBuysNoReplicasWhileItsJobsWaitForAFullCallee() {
+List<Integer> replicas = new ArrayList<>();
+for (PlayedChain each : List.of(chain, new PlayedChain(1, false))) {
+Service mails = each.add("mails", 0.1, "max-ongoing-requests = 5, autoscaling { slo.wait = null, backlog.drain-within = 1m }").calls(each.add("ledger", 0.1, FULL));
+each.autoscaler.limit(mails.config.id(), new QueueLimits("", 40, 0, List.of(), "", OptionalLong.of(0), Optional.empty(), WorkerTraits.NONE));
+each.play(mails, 20, 60).play(mails, 70, 400);
+replicas.add(mails.mostTarget);
+}
+
+assertThat(replicas.get(0)).isLessThanOrEqualTo(10);
+assertThat(replicas.get(1)).as("without edges").isGreaterThan(20);
+}
+
+@Test
     void aNewControllerFindsTheFullLinkInTheMiddleOfAnOverload() {
         Service ledger = chain.add("ledger", 0.1, FULL);
         Service orders = chain.add("orders", 0.1, "max-ongoing-requests = 5").calls(ledger);
