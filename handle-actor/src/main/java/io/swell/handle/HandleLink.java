@@ -35,7 +35,7 @@ final class HandleLink {
 
     /** If this actor is part of a replica, calls of an unknown origin are that replica's. */
     void belongTo(ActorRef<?> user) {
-        owner = NestedCalls.of(system).ownerOf(user);
+        owner = NestedCalls.of(system).registerHandle(user);
     }
 
     /** The owner has ended. Others may still use the handle. */

@@ -76,7 +76,7 @@ public final class ActorGauge {
                 progressNanos = hasBegun && !hasHadTurn ? nowNanos : progressNanos;
                 if (afterTurn != null && isReply) {
                     longestReplyNanos = Math.max(longestReplyNanos, nowNanos - begunNanos);
-                    return waitedNanos + pace.replied(afterTurn, nowNanos - (nestedNanos - nestedInTurnNanos));
+                    return waitedNanos + pace.replied(afterTurn, nestedNanos - nestedInTurnNanos, nowNanos);
                 } else if (afterTurn != null) {
                     pace.lost(afterTurn);
                 }

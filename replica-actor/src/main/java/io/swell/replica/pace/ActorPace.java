@@ -70,8 +70,8 @@ public final class ActorPace {
     }
 
     /** Returns how long the request has waited after its turn. */
-    synchronized long replied(InnerQueue.Request request, long nowNanos) {
-        return queue().replied(request, nowNanos);
+    synchronized long replied(InnerQueue.Request request, long nestedNanos, long nowNanos) {
+        return queue().replied(request, nestedNanos, nowNanos);
     }
 
     /** Made at its first use, since many actors never need one. */

@@ -52,6 +52,10 @@ final class InnerQueue {
         private int thirdInLane;
 
         private long repliedNanos;
+
+/** When it would have been answered if no other deployment had let it wait. In a lane, that is still after the reply ahead. */
+private long ownEndNanos;
+
         private boolean isOpen = true;
         private boolean isLost;
 
@@ -106,14 +110,14 @@ final class InnerQueue {
 
         void add(Request request, @Nullable Request ahead) {
             if (ahead == null) {
-                unhindered.add((double) (request.repliedNanos - request.begunNanos));
+                unhindered.add((double) (request.ownEndNanos - request.begunNanos));
                 return;
             }
             double usual = unhindered.value();
             if (usual == 0 || ahead.isLost) {
                 return;
             }
-            long gap = ahead.isOpen ? 0 : request.repliedNanos - ahead.repliedNanos;
+            long gap = ahead.isOpen ? 0 : Math.max(0, request.ownEndNanos - ahead.repliedNanos);
             spacing.add(Math.min(2, gap / usual));
             if (gap < usual / TOGETHER_DIVISOR) {
                 score = Math.max(LOWEST_SCORE, score + NOT_BEHIND);
@@ -159,14 +163,15 @@ final class InnerQueue {
         return index < ahead.length ? ahead[index] : null;
     }
 
-    /** Takes in a reply, and returns how long its request has waited in the queue. */
-    long replied(Request request, long nowNanos) {
+    /** Takes in a reply, and returns how long its request has waited in the queue. Its nested calls have waited for {@code nestedNanos}. */
+long replied(Request request, long nestedNanos, long nowNanos) {
         @Nullable Request[] ahead = request.ahead;
         if (ahead == null) {
             return 0;
         }
         forget(request);
-        request.repliedNanos = request.begunNanos + Math.max(1, nowNanos - request.begunNanos);
+        request.repliedNanos = nowNanos;
+request.ownEndNanos = request.begunNanos + Math.max(1, nowNanos - nestedNanos - request.begunNanos);
         while (candidates.size() <= Math.min(ahead.length, MOST_LANES - 1)) {
             candidates.add(new Lanes(
                     candidates.size() + 1,
@@ -177,9 +182,7 @@ final class InnerQueue {
         }
         judge();
         Request awaited = found == null ? null : at(ahead, found.count - 1);
-        return awaited == null || awaited.isOpen || awaited.isLost
-                ? 0
-                : Math.max(0, awaited.repliedNanos - request.begunNanos);
+        return awaited == null || awaited.isOpen || awaited.isLost ? 0 : awaited.repliedNanos - request.begunNanos;
     }
 
     /** So many children were seen to work while a message waited for one. Replies must still agree: that may be no request's message. */

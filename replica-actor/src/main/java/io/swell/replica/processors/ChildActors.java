@@ -1,5 +1,6 @@
 package io.swell.replica.processors;
 
+import io.swell.shared.trace.NestedCalls;
 import akka.actor.ActorCell;
 import akka.actor.ActorRef;
 import akka.actor.ActorRefWithCell;
@@ -159,7 +160,7 @@ public final class ChildActors {
         if (!(actor instanceof ActorRefWithCell ref && ref.underlying() instanceof ActorCell cell)) {
             return;
         }
-        if (!actor.equals(parent) && cell.currentMessage() != null) {
+        if (!actor.equals(parent) && cell.currentMessage() != null && !NestedCalls.of(Adapter.toTyped(cell.system())).isHandle(actor.path())) {
             busyNow++;
             isQueuedNow |= cell.hasMessages();
             Thread thread = isOnOwnThreads(cell) ? null : threadOf(cell);

@@ -1,5 +1,6 @@
 package io.swell.shared.trace;
 
+import java.util.Set;
 import akka.actor.ActorPath;
 import akka.actor.RootActorPath;
 import akka.actor.typed.ActorRef;
@@ -27,7 +28,9 @@ public final class NestedCalls implements Extension {
     /** An entry lasts as long as its replica's actor is referred to. */
     private final Map<ActorPath, CallOrigin> replicas = Collections.synchronizedMap(new WeakHashMap<>());
 
-    private NestedCalls() {}
+    private final Set<ActorPath> handles = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+private NestedCalls() {}
 
     public static NestedCalls of(ActorSystem<?> system) {
         return system.registerExtension(ID);
@@ -42,12 +45,18 @@ public final class NestedCalls implements Extension {
         replicas.put(replica.path(), origin);
     }
 
-    /** The replica that is this actor or one of its ancestors; null for none. */
-    public @Nullable CallOrigin ownerOf(ActorRef<?> actor) {
+    /** Whether this actor below a replica is a spawned handle or a router, and so does none of the replica's work. */
+public boolean isHandle(ActorPath actor) {
+return handles.contains(actor);
+}
+
+/** Notes an actor that has opened a handle. Returns the replica that is this actor or one of its ancestors; null for none. */
+public @Nullable CallOrigin registerHandle(ActorRef<?> actor) {
         for (ActorPath path = actor.path(); !(path instanceof RootActorPath); path = path.parent()) {
             CallOrigin owner = replicas.get(path);
             if (owner != null) {
-                return owner;
+                handles.add(actor.path());
+return owner;
             }
         }
         return null;
