@@ -1,6 +1,5 @@
 package io.swell;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
@@ -38,6 +37,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Actors that call other deployments. Caller and callee are always on different nodes. */
@@ -71,12 +71,13 @@ class NestedActorsTest {
             .handler("front-within", replica -> handler(Way.WITHIN, "ledger", entered::add))
             .handler("shop", replica -> handler(Way.TURN, "till", request -> {}))
             .actor("kiosk", Hop.class, asking("clerk"))
-.handler("front-turn", replica -> handler(Way.TURN, "ledger", entered::add))
+            .handler("front-turn", replica -> handler(Way.TURN, "ledger", entered::add))
             .start();
 
     private final Swell far = node(0, "replica, handle", "stock", "orders")
             .handler("ledger", replica -> ledger())
-            .handler("till", replica -> till()).actor("clerk", Hop.class, clerk())
+            .handler("till", replica -> till())
+            .actor("clerk", Hop.class, clerk())
             .start();
 
     private static RequestHandler<Integer, Integer> till() {
@@ -113,10 +114,7 @@ class NestedActorsTest {
         for (Way way : List.of(Way.WITHIN, Way.TURN, Way.CHILD)) {
             node.handler(way.deployment(own), replica -> handler(way, way.deployment(other), request -> {}));
         }
-        return node.actor(
-                Way.ROUTER.deployment(own),
-                Hop.class,
-                asking(Way.ROUTER.deployment(other)));
+        return node.actor(Way.ROUTER.deployment(own), Hop.class, asking(Way.ROUTER.deployment(other)));
     }
 
     /** A request is the number of hops that it has yet to make. */
@@ -149,18 +147,18 @@ class NestedActorsTest {
     }
 
     private static Routee<Hop> asking(String next) {
-return Routee.of(routee(next)).withReplyTo(Hop.class, Hop::replyTo, (hop, to) -> new Hop(hop.left(), to));
-}
+        return Routee.of(routee(next)).withReplyTo(Hop.class, Hop::replyTo, (hop, to) -> new Hop(hop.left(), to));
+    }
 
-private static Behavior<Hop> clerk() {
-return Behaviors.receiveMessage(hop -> {
-Thread.sleep(200); // its work
-hop.replyTo().tell(0);
-return Behaviors.same();
-});
-}
+    private static Behavior<Hop> clerk() {
+        return Behaviors.receiveMessage(hop -> {
+            Thread.sleep(200); // its work
+            hop.replyTo().tell(0);
+            return Behaviors.same();
+        });
+    }
 
-private static Behavior<Hop> routee(String next) {
+    private static Behavior<Hop> routee(String next) {
         return Behaviors.setup(context -> {
             ActorRef<Hop> router = context.spawn(Swell.get(context.getSystem()).router(next, Hop.class), "next");
             return Behaviors.receiveMessage(hop -> {
@@ -252,11 +250,13 @@ private static Behavior<Hop> routee(String next) {
     }
 
     @ParameterizedTest
-@CsvSource({"TURN, shop, till", "ROUTER, kiosk, clerk"})
-void theWaitOfANestedCallMakesItsRequestLateAndTheStatusNamesTheLink(Way way, String first, String last) {
-Supplier<CompletionStage<Integer>> calls = callsOf(way, first, 1);
-// Its slots take all five, so that they wait nowhere but at its callee.
-        DeploymentStatus status = awaitStatus(first, () -> burst(calls, 5),
+    @CsvSource({"TURN, shop, till", "ROUTER, kiosk, clerk"})
+    void theWaitOfANestedCallMakesItsRequestLateAndTheStatusNamesTheLink(Way way, String first, String last) {
+        Supplier<CompletionStage<Integer>> calls = callsOf(way, first, 1);
+        // Its slots take all five, so that they wait nowhere but at its callee.
+        DeploymentStatus status = awaitStatus(
+                first,
+                () -> burst(calls, 5),
                 it -> it.more()
                                 .lateness()
                                 .filter(late -> late.cause().equals("callee"))
@@ -289,11 +289,12 @@ Supplier<CompletionStage<Integer>> calls = callsOf(way, first, 1);
     }
 
     private Supplier<CompletionStage<Integer>> callsOf(Way way, String name, int hops) {
-if (way != Way.ROUTER) {
-var handle = near.handle(name, Integer.class, Integer.class);
-return () -> handle.call(hops);
-}
-ActorRef<Hop> router = near.system().systemActorOf(near.router(name, Hop.class), name, Props.empty());
-return () -> AskPattern.ask(router, to -> new Hop(hops, to), PATIENCE, near.system().scheduler());
+        if (way != Way.ROUTER) {
+            var handle = near.handle(name, Integer.class, Integer.class);
+            return () -> handle.call(hops);
+        }
+        ActorRef<Hop> router = near.system().systemActorOf(near.router(name, Hop.class), name, Props.empty());
+        return () -> AskPattern.ask(
+                router, to -> new Hop(hops, to), PATIENCE, near.system().scheduler());
     }
 }

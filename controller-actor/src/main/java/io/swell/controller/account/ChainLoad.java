@@ -13,11 +13,12 @@ public final class ChainLoad {
      * What its callers hold back.
      *
      * @param calls that they could make within seconds, had they all their replicas
+     * @param toDrain the queue that it should get ready for: those calls, and its own requests behind a callee that is catching up
      * @param arrivals a running total, which rises with their queues and falls when those calls are made
      * @param concurrency the further calls that would run here if they held nothing back
      */
-    public record Held(double calls, double arrivals, double concurrency) {
-        public static final Held NONE = new Held(0, 0, 0);
+    public record Held(double calls, double toDrain, double arrivals, double concurrency) {
+        public static final Held NONE = new Held(0, 0, 0, 0);
     }
 
     /**

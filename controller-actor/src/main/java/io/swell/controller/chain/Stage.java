@@ -171,7 +171,7 @@ final class Stage {
         ChainLoad chain = member.account().chain();
         double moreRate = Math.max(0, heldGrowth / seconds + heldCalls / DRAIN_SECONDS);
         double concurrency = member.running() > 0 && heldCalls > 0 ? moreRate * ownSeconds() : 0;
-        Held held = new Held(heldCalls, chain.held().arrivals() + heldGrowth, concurrency);
+        Held held = new Held(heldCalls, toDrain(), chain.held().arrivals() + heldGrowth, concurrency);
         heldCalls = 0;
         heldGrowth = 0;
         return chain.set(held, isExcused() ? blocked : new Blocked(0, 0, blocked.isMainWait()));
@@ -183,6 +183,16 @@ final class Stage {
                 * member.account().capacity().reach();
         return blocked.share() > ORDINARY_SHARE
                 && (affected >= NEARLY_ALL || member.load().ongoing() + atCallers > slots);
+    }
+
+    /** A caller that got no replicas for its queue would be the next link to wait for, once its callee's have started. */
+    private double toDrain() {
+        if (!blocked.holdsUp() || !isExcused()) {
+            return heldCalls;
+        }
+        return link().filter(link -> link.limit().isLasting()).isPresent()
+                ? 0
+                : heldCalls + member.load().queued();
     }
 
     private void announce(double seconds) {

@@ -1,17 +1,17 @@
 package io.swell.controller.chain;
 
-import io.swell.controller.decision.QueueLimits;
-import io.swell.controller.decision.WorkerTraits;
-import java.util.OptionalLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.chain.PlayedChain.Service;
+import io.swell.controller.decision.QueueLimits;
+import io.swell.controller.decision.WorkerTraits;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.EdgeUse;
 import io.swell.shared.protocol.ChainStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,6 +69,20 @@ class ChainsTest {
     }
 
     @Test
+    void aCallerGetsReadyForItsQueueWhileItsCalleeIsStillStarting() {
+        Service stock = chain.add("stock", 0.2, "").serial();
+        Service orders =
+                chain.add("orders", 0.04, "max-ongoing-requests = 40").serial().calls(stock);
+
+        chain.play(orders, 2, 60).play(orders, 80, 10);
+
+        assertThat(orders.scaler().account().chain().isHeldUp()).isTrue();
+        assertThat(orders.scaler().target())
+                .as("3.2 for the load, 1.5 for trend and reserve, and more for the queue")
+                .isGreaterThan(5);
+    }
+
+    @Test
     void theStartsOfItsCalleesAreNoCostOfAFirstCall() {
         Service orders = chain.add("orders", 0.04, "max-ongoing-requests = 1")
                 .calls(chain.add("prices", 0.04, TO_ZERO).calls(chain.add("stock", 0.04, TO_ZERO)));
@@ -114,20 +128,26 @@ class ChainsTest {
     }
 
     @Test
-void aBacklogBuysNoReplicasWhileItsJobsWaitForAFullCallee() {
-List<Integer> replicas = new ArrayList<>();
-for (PlayedChain each : List.of(chain, new PlayedChain(1, false))) {
-Service mails = each.add("mails", 0.1, "max-ongoing-requests = 5, autoscaling { slo.wait = null, backlog.drain-within = 1m }").calls(each.add("ledger", 0.1, FULL));
-each.autoscaler.limit(mails.config.id(), new QueueLimits("", 40, 0, List.of(), "", OptionalLong.of(0), Optional.empty(), WorkerTraits.NONE));
-each.play(mails, 20, 60).play(mails, 70, 400);
-replicas.add(mails.mostTarget);
-}
+    void aBacklogBuysNoReplicasWhileItsJobsWaitForAFullCallee() {
+        List<Integer> replicas = new ArrayList<>();
+        for (PlayedChain each : List.of(chain, new PlayedChain(1, false))) {
+            Service mails = each.add(
+                            "mails",
+                            0.1,
+                            "max-ongoing-requests = 5, autoscaling { slo.wait = null, backlog.drain-within = 1m }")
+                    .calls(each.add("ledger", 0.1, FULL));
+            each.autoscaler.limit(
+                    mails.config.id(),
+                    new QueueLimits("", 40, 0, List.of(), "", OptionalLong.of(0), Optional.empty(), WorkerTraits.NONE));
+            each.play(mails, 20, 60).play(mails, 70, 400);
+            replicas.add(mails.mostTarget);
+        }
 
-assertThat(replicas.get(0)).isLessThanOrEqualTo(10);
-assertThat(replicas.get(1)).as("without edges").isGreaterThan(20);
-}
+        assertThat(replicas.get(0)).isLessThanOrEqualTo(10);
+        assertThat(replicas.get(1)).as("without edges").isGreaterThan(20);
+    }
 
-@Test
+    @Test
     void aNewControllerFindsTheFullLinkInTheMiddleOfAnOverload() {
         Service ledger = chain.add("ledger", 0.1, FULL);
         Service orders = chain.add("orders", 0.1, "max-ongoing-requests = 5").calls(ledger);

@@ -53,8 +53,8 @@ final class InnerQueue {
 
         private long repliedNanos;
 
-/** When it would have been answered if no other deployment had let it wait. In a lane, that is still after the reply ahead. */
-private long ownEndNanos;
+        /** When it would have been answered if no other deployment had let it wait. In a lane, that is still after the reply ahead. */
+        private long ownEndNanos;
 
         private boolean isOpen = true;
         private boolean isLost;
@@ -164,14 +164,14 @@ private long ownEndNanos;
     }
 
     /** Takes in a reply, and returns how long its request has waited in the queue. Its nested calls have waited for {@code nestedNanos}. */
-long replied(Request request, long nestedNanos, long nowNanos) {
+    long replied(Request request, long nestedNanos, long nowNanos) {
         @Nullable Request[] ahead = request.ahead;
         if (ahead == null) {
             return 0;
         }
         forget(request);
         request.repliedNanos = nowNanos;
-request.ownEndNanos = request.begunNanos + Math.max(1, nowNanos - nestedNanos - request.begunNanos);
+        request.ownEndNanos = request.begunNanos + Math.max(1, nowNanos - nestedNanos - request.begunNanos);
         while (candidates.size() <= Math.min(ahead.length, MOST_LANES - 1)) {
             candidates.add(new Lanes(
                     candidates.size() + 1,

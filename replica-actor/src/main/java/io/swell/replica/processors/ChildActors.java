@@ -1,12 +1,12 @@
 package io.swell.replica.processors;
 
-import io.swell.shared.trace.NestedCalls;
 import akka.actor.ActorCell;
 import akka.actor.ActorRef;
 import akka.actor.ActorRefWithCell;
 import akka.actor.typed.internal.adapter.ActorAdapter;
 import akka.actor.typed.internal.adapter.ActorContextAdapter;
 import akka.actor.typed.javadsl.Adapter;
+import io.swell.shared.trace.NestedCalls;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Method;
@@ -160,7 +160,9 @@ public final class ChildActors {
         if (!(actor instanceof ActorRefWithCell ref && ref.underlying() instanceof ActorCell cell)) {
             return;
         }
-        if (!actor.equals(parent) && cell.currentMessage() != null && !NestedCalls.of(Adapter.toTyped(cell.system())).isHandle(actor.path())) {
+        if (!actor.equals(parent)
+                && cell.currentMessage() != null
+                && !NestedCalls.of(Adapter.toTyped(cell.system())).isHandle(actor.path())) {
             busyNow++;
             isQueuedNow |= cell.hasMessages();
             Thread thread = isOnOwnThreads(cell) ? null : threadOf(cell);

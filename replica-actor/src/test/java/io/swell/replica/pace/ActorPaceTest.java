@@ -176,20 +176,20 @@ final class ActorPaceTest {
         });
     }
 
-@Test
-void aQueueAtItsCalleeShowsThatItOverlapsRequestsEvenIfTheyComeACallApart() {
-Story story = new Story(1);
-story.passesOn = true;
-story.withLanes(1, story.work(0));
-for (int i = 0; i < 30; i++) {
-story.after(0.9 * WORK * i, () -> {
-story.queued++;
-story.send();
-});
-}
+    @Test
+    void aQueueAtItsCalleeShowsThatItOverlapsRequestsEvenIfTheyComeACallApart() {
+        Story story = new Story(1);
+        story.passesOn = true;
+        story.withLanes(1, story.work(0));
+        for (int i = 0; i < 30; i++) {
+            story.after(0.9 * WORK * i, () -> {
+                story.queued++;
+                story.send();
+            });
+        }
 
-assertThat(story.play(0, 10).pace.read().kind()).isEqualTo(ActorUse.Kind.MANY);
-}
+        assertThat(story.play(0, 10).pace.read().kind()).isEqualTo(ActorUse.Kind.MANY);
+    }
 
     @Test
     void findsAStashThatIsHalfIdleAndCountsItsWaits() {

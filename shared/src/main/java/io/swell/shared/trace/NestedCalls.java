@@ -1,6 +1,5 @@
 package io.swell.shared.trace;
 
-import java.util.Set;
 import akka.actor.ActorPath;
 import akka.actor.RootActorPath;
 import akka.actor.typed.ActorRef;
@@ -10,6 +9,7 @@ import akka.actor.typed.ExtensionId;
 import io.swell.shared.load.EdgeMeter;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ public final class NestedCalls implements Extension {
 
     private final Set<ActorPath> handles = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-private NestedCalls() {}
+    private NestedCalls() {}
 
     public static NestedCalls of(ActorSystem<?> system) {
         return system.registerExtension(ID);
@@ -46,17 +46,17 @@ private NestedCalls() {}
     }
 
     /** Whether this actor below a replica is a spawned handle or a router, and so does none of the replica's work. */
-public boolean isHandle(ActorPath actor) {
-return handles.contains(actor);
-}
+    public boolean isHandle(ActorPath actor) {
+        return handles.contains(actor);
+    }
 
-/** Notes an actor that has opened a handle. Returns the replica that is this actor or one of its ancestors; null for none. */
-public @Nullable CallOrigin registerHandle(ActorRef<?> actor) {
+    /** Notes an actor that has opened a handle. Returns the replica that is this actor or one of its ancestors; null for none. */
+    public @Nullable CallOrigin registerHandle(ActorRef<?> actor) {
         for (ActorPath path = actor.path(); !(path instanceof RootActorPath); path = path.parent()) {
             CallOrigin owner = replicas.get(path);
             if (owner != null) {
                 handles.add(actor.path());
-return owner;
+                return owner;
             }
         }
         return null;

@@ -120,10 +120,7 @@ public final class AdaptiveSizing {
         rate.observe(interval, window(), start.seconds(), caution == 0 || needsEvidence(interval));
         need = need(
                 interval,
-                waiting
-                        + (interval.isStalled() || chain.isHeldUp()
-                                ? 0
-                                : chain.held().calls()),
+                waiting + (interval.isStalled() ? 0 : chain.held().toDrain()),
                 caution,
                 facts.hasCheapReplicas());
         worthKeeping = WholeReplicas.up(need.sum() + margin(interval.slots()));

@@ -81,7 +81,8 @@ final class CallCost {
      */
     void fitActor(double actorSeconds, Interval interval) {
         double cost = Math.min(actorSeconds, interval.replicas() * interval.seconds() / Math.max(1, interval.ended()));
-        if (!interval.isStalled() && cost > 1.5 * usual.cost() && actorSeconds < 1.25 * callSeconds()) {
+        double margin = interval.pace() == Pace.HELD_UP ? 1 : 1.5; // nothing else is learned then
+        if (!interval.isStalled() && cost > margin * usual.cost() && actorSeconds < 1.25 * callSeconds()) {
             usual = usual.withCost(cost);
             latest = latest.withCost(cost);
         }
