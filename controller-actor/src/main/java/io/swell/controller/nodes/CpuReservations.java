@@ -16,6 +16,7 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Works out which share of their declared CPU the replicas of each deployment reserve.
@@ -40,8 +41,8 @@ final class CpuReservations {
 
     private static final double DAY_SECONDS = 86_400;
 
-    /** Of an idle replica. It bounds how many can wake up on one processor. */
-    private static final double LEAST_SHARE = 1.0 / 256;
+    /** Of an idle replica among few deployments. It bounds how many can wake up on one processor. */
+    private static final double IDLE_SHARE = 1.0 / 256;
 
     /** Shares are powers of two with so many steps between them, so that they change seldom and the planner sees few sizes of replicas. */
     private static final double STEPS = 4;
@@ -88,13 +89,25 @@ final class CpuReservations {
         double demandAtTarget;
 
         /** The share is 2 to the power of {@code step / STEPS}. */
-        double step = stepOf(0);
+        double step = Double.NEGATIVE_INFINITY;
+
+        /** What the latest reservation was made for. */
+        @Nullable
+        DeploymentConfig config;
+
+        boolean shares;
 
         Use(DeploymentLoad load, UsualTime usual, long nowMicros) {
             crowding = new Crowding(usual);
             ongoingMicros = load.integralMicros(nowMicros);
             workedMicros = load.workedMicros();
             ends = load.ends();
+        }
+
+        void rest(double seconds, double weight) {
+            meanCpu -= weight * meanCpu;
+            dailyCpuSeconds *= Math.exp(-seconds / DAY_SECONDS);
+            crowding.observe(seconds, 0, 0, false, false);
         }
     }
 
@@ -107,6 +120,9 @@ final class CpuReservations {
     private long revision = -1;
     private double meanCpuOfAll;
 
+    /** The step of an idle replica. Those of all deployments together reserve at most half a replica, or they would fill nodes that do nothing. */
+    private double idleStep;
+
     CpuReservations(Autoscaler autoscaler, ReplicaFleet fleet, DeployedSpecs specs, long nowMicros) {
         this.autoscaler = autoscaler;
         this.fleet = fleet;
@@ -115,14 +131,20 @@ final class CpuReservations {
         this.observedMicros = nowMicros;
     }
 
-    /** To be called before replicas are placed. It works every few seconds, and after a configuration or an override has changed. */
+    /** To be called before replicas are placed. It works every few seconds, and in between for a new configuration or override. */
     void update(long nowMicros) {
         long passedMicros = nowMicros - observedMicros;
         if (passedMicros < INTERVAL_MICROS && revision == autoscaler.revision()) {
             return;
         }
-        observedMicros = nowMicros;
         revision = autoscaler.revision();
+        idleStep =
+                STEPS * Math.getExponent(Math.min(IDLE_SHARE, 0.5 / specs.ids().size()));
+        if (passedMicros < INTERVAL_MICROS && !uses.isEmpty()) {
+            reserveForChanges(nowMicros);
+            return;
+        }
+        observedMicros = nowMicros;
         double watched = Math.max(SHORTEST_MEAN_SECONDS, (double) (nowMicros - beganMicros) / Times.SECOND);
         double weight = -Math.expm1(-(double) passedMicros / Times.SECOND / Math.min(MEMORY_SECONDS, watched));
         Map<DeploymentId, CallUse> measured = CallUse.of(fleet.uses().values());
@@ -132,9 +154,11 @@ final class CpuReservations {
         for (DeploymentConfig config : specs.all()) {
             DeploymentId id = config.id();
             DeploymentLoad load = autoscaler.load().load(id);
-            Use use = uses.computeIfAbsent(
-                    id,
-                    first -> new Use(load, autoscaler.of(id).account().calls().usual(), nowMicros));
+            Use use = useOf(id, nowMicros);
+            if (!measured.containsKey(id) && staysIdle(config, use, load, nowMicros)) {
+                use.rest((double) passedMicros / Times.SECOND, weight);
+                continue;
+            }
             double ongoing = passedMicros < Times.SECOND
                     ? load.ongoing()
                     : (double) Math.max(0, load.integralMicros(nowMicros) - use.ongoingMicros) / passedMicros;
@@ -160,6 +184,43 @@ final class CpuReservations {
             fleet.reserve(id, reservation(config, use, use.latestDemand, fleet.target(id)));
         }
         markSmallDeployments();
+    }
+
+    private Use useOf(DeploymentId id, long nowMicros) {
+        return uses.computeIfAbsent(
+                id,
+                first -> new Use(
+                        autoscaler.load().load(id),
+                        autoscaler.of(id).account().calls().usual(),
+                        nowMicros));
+    }
+
+    /** The others keep their interval, since the calls of one instant would look like a burst. */
+    private void reserveForChanges(long nowMicros) {
+        for (DeploymentConfig config : specs.all()) {
+            Use use = useOf(config.id(), nowMicros);
+            if (hasChanged(config, use)) {
+                fleet.reserve(config.id(), forTarget(config.id(), fleet.target(config.id())));
+            }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // each change brings another object
+    private boolean hasChanged(DeploymentConfig config, Use use) {
+        return use.config != config || use.shares != shares(config);
+    }
+
+    /** Whether it reserves the least, and nothing has happened that could change that. */
+    private boolean staysIdle(DeploymentConfig config, Use use, DeploymentLoad load, long nowMicros) {
+        return use.step == idleStep
+                && use.latestCpu + use.latestDemand + use.demandAtTarget == 0
+                && load.ongoing() == 0
+                && load.ends() == use.ends
+                && load.integralMicros(nowMicros) == use.ongoingMicros
+                && !use.crowding.harms()
+                && chainOf(config).held().concurrency() == 0
+                && forBursts(config, use) <= 0
+                && !hasChanged(config, use);
     }
 
     long dueMicros() {
@@ -261,7 +322,9 @@ final class CpuReservations {
     }
 
     private Reservation reservation(DeploymentConfig config, Use use, double presentDemand, int replicas) {
-        if (!shares(config) || (replicas > 1 && use.crowding.harms())) {
+        use.config = config;
+        use.shares = shares(config);
+        if (!use.shares || (replicas > 1 && use.crowding.harms())) {
             return Reservation.FULL;
         }
         double headroom = autoscaler.of(config.id()).account().headroom().factor();
@@ -271,8 +334,10 @@ final class CpuReservations {
                 Math.max(presentDemand, forBursts(config, use)) / Math.max(1, replicas),
                 RESERVED_PER_USED * headroom * use.meanCpu / sharing);
         double wanted = stepOf(reserved / Packing.cpu(config.resources()));
-        if (wanted == 0 || wanted == stepOf(0) || Math.abs(wanted - use.step) >= 1) {
-            use.step = Math.rint(wanted);
+        // Tiny shares need no fine steps.
+        double stride = wanted < stepOf(IDLE_SHARE) ? STEPS : 1;
+        if (wanted == 0 || wanted == idleStep || Math.abs(wanted - use.step) >= stride) {
+            use.step = stride * Math.rint(wanted / stride);
         }
         int least = config.autoscaling().minReplicas();
         return new Reservation(true, Math.pow(2, use.step / STEPS), least > 1 ? least : 0);
@@ -285,8 +350,8 @@ final class CpuReservations {
                 - (RESERVED_PER_USED - 1) * Math.max(0, meanCpuOfAll - use.meanCpu);
     }
 
-    private static double stepOf(double share) {
-        return STEPS * Math.log(Math.max(LEAST_SHARE, Math.min(1, share))) / Math.log(2);
+    private double stepOf(double share) {
+        return Math.max(idleStep, STEPS * Math.log(Math.max(0, Math.min(1, share))) / Math.log(2));
     }
 
     /** An override or a schedule provides for load that has not come yet. A server may use its whole node. */

@@ -112,6 +112,31 @@ class CpuReservationsTest {
         assertThat(cluster.platform().orders).isOne();
     }
 
+    @Test
+    void manyIdleDeploymentsLeaveRoomForABusyOne() {
+        start(600, "");
+        cluster.addOutside("only", 1);
+        play(10, deployment -> 0);
+        assertThat(leastFreeCpu()).isGreaterThan(0.5);
+
+        play(20, deployment -> deployment == 0 ? 2 : 0);
+        assertThat(cluster.fleet.unplaced()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.1, 0.9})
+    void singleCallsMoveReplicasOnlyFromAHostThatIsBusy(double cpu) {
+        start(100, "");
+        SimulatedHost host = cluster.addOutside("only", 1);
+        play(12, deployment -> 0);
+        cluster.fleet.hostUsed(host.process, new HostUse(1, cpu, false, 0, 0, List.of()));
+
+        play(1, deployment -> 1);
+        play(6, deployment -> 0);
+
+        assertThat(cluster.fleet.unplaced().isEmpty()).isEqualTo(cpu < 0.5);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"autoscaling.share-when-quiet = false", "resources.gpu = 1", "resources.memory = 1G"})
     void theSwitchAndOtherResourcesKeepReplicasApart(String setting) {

@@ -6,6 +6,7 @@ import io.swell.controller.fleet.hosts.ReplicaLife.Running;
 import io.swell.controller.fleet.hosts.ReplicaLife.Starting;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,9 @@ public final class Replica {
      * it is of the host's processors: callers turn other calls away from a busy host, while a move makes the replica's code cold.
      */
     private static final double TOLERATED_OVERBOOKING = 0.25;
+
+    /** A few calls can reserve so many processors, since hosts do not report such a small use. */
+    private static final double SLIGHT_CPU = 1.0 / 16;
 
     private final ReplicaId id;
     private String version;
@@ -155,8 +159,14 @@ public final class Replica {
         }
     }
 
-    /** Whether its host lacks the processors for it, beside the other replicas that stay there. */
+    /** Whether its host lacks the processors for it, beside the other replicas that stay there. A half idle host has room for a slight use. */
     private boolean overbooksHost(ResourceAmounts declared) {
+        HostUse measured = host.use();
+        if (Packing.cpu(held) < Math.min(SLIGHT_CPU, Packing.cpu(declared))
+                && measured != null
+                && measured.cpu() < measured.processors() / 2) {
+            return false;
+        }
         double reserved = host.stayingCpu() + (mustMove() ? Packing.cpu(held) : 0);
         boolean isQuiet = Packing.cpu(held) < Packing.cpu(declared);
         double offered = Packing.cpu(host.resources());
