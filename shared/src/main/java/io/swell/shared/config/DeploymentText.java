@@ -20,7 +20,6 @@ import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
-import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.ConfigurationLimits;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.DurationText;
@@ -64,6 +63,7 @@ public final class DeploymentText {
             .withOnlyPath(DeploymentsReader.DEFAULTS)
             .resolve(ConfigResolveOptions.noSystem());
 
+    private static final DeploymentConfig PLAIN = read(new DeploymentId("defaults"), "{\"autoscaling\":{}}");
     private static final Map<String, Object> DEFAULTS = defaults();
 
     private DeploymentText() {}
@@ -107,7 +107,7 @@ public final class DeploymentText {
     public static DeploymentConfig read(DeploymentId id, String json) {
         ConfigObject declared = parse(json);
         List<ConfigProblem> problems = new ArrayList<>();
-        DeploymentsReader reader = new DeploymentsReader(ConfigSection.swell(REFERENCE, problems), problems);
+        DeploymentsReader reader = new DeploymentsReader(reference(), problems);
         List<DeploymentConfig> read =
                 reader.readAll(ConfigFactory.empty().root().withValue(id.name(), declared));
         if (read.size() != 1 || !problems.isEmpty()) {
@@ -122,7 +122,7 @@ public final class DeploymentText {
      */
     public static List<DeploymentConfig> readSound(Map<DeploymentId, String> texts) {
         List<ConfigProblem> ignored = new ArrayList<>();
-        DeploymentsReader reader = new DeploymentsReader(ConfigSection.swell(REFERENCE, ignored), ignored);
+        DeploymentsReader reader = new DeploymentsReader(reference(), ignored);
         Map<String, List<DeploymentId>> alike = new HashMap<>(); // most of ten thousand deployments are
         texts.forEach((id, json) ->
                 alike.computeIfAbsent(json, text -> new ArrayList<>()).add(id));
@@ -160,7 +160,7 @@ public final class DeploymentText {
 
     /** How a configuration differs from Swell's defaults, in order of key. */
     public static List<Difference> differencesFromDefaults(DeploymentConfig config) {
-        return differences(read(config.id(), "{\"autoscaling\":{}}"), config);
+        return differences(PLAIN, config);
     }
 
     /**
@@ -208,7 +208,7 @@ public final class DeploymentText {
     }
 
     private static Map<String, Object> defaults() {
-        Map<String, Object> defaults = values(read(new DeploymentId("defaults"), "{\"autoscaling\":{}}"));
+        Map<String, Object> defaults = values(PLAIN);
         section(defaults, AUTOSCALING).remove("policy"); // its default depends on slo.wait
         return defaults;
     }

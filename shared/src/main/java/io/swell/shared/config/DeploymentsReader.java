@@ -51,12 +51,17 @@ final class DeploymentsReader {
      * @param problems receives what is wrong
      */
     DeploymentsReader(ConfigSection swell, List<ConfigProblem> problems) {
-        this.problems = problems;
-        this.defaults = swell.section("deployment-defaults").freeForm();
+        this(swell.section("deployment-defaults").freeForm(), problems);
         if (!defaults.isEmpty()) {
             ConfigSection section = new ConfigSection(DEFAULTS, defaults, defaults, problems);
             DeploymentConfig.read(new DeploymentId("defaults"), section);
         }
+    }
+
+    /** For defaults that are known to be valid. */
+    DeploymentsReader(ConfigObject defaults, List<ConfigProblem> problems) {
+        this.defaults = defaults;
+        this.problems = problems;
     }
 
     /** Reads the valid deployments, in order of name. A null removes a deployment. */
