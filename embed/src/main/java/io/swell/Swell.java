@@ -45,6 +45,7 @@ import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.removal.RemovedDeployments;
 import io.swell.worker.Backlog;
 import io.swell.worker.ScaleTarget;
 import java.net.URI;
@@ -112,6 +113,7 @@ public final class Swell implements Extension, AutoCloseable {
 
     private ProcessParts startParts(ActorSystem<?> system) {
         system.registerExtension(ClusterFormation.getInstance());
+        RemovedDeployments.get(system).onRemoved(withRawTypes::remove);
         return ProcessParts.start(system, settings, Registrations.get(system).handlers());
     }
 
@@ -237,8 +239,8 @@ public final class Swell implements Extension, AutoCloseable {
     public <S> S client(String deployment, Class<S> service) {
         ServiceDescription<S> description = ServiceDescription.of(service);
         ServiceFormat format = new ServiceFormat(description, node.system());
-        services.noteClient(new DeploymentId(deployment), description);
         DeploymentHandle<Object, Object> handle = handle(deployment, Object.class, Object.class);
+        services.noteClient(handle, description);
         return service.cast(new ServiceClient(service, format, handle, CallOptions.defaults()).newProxy());
     }
 

@@ -222,6 +222,7 @@ public final class ProcessParts implements HandleRegistry {
                 new Leaving(system, settings, time, new Leaving.Parts(controller, pusher, host, recorder, this::http));
         RequestBookActor.start(system, requests);
         RemovedDeployments.get(system).onRemoved(requests::forget);
+        RemovedDeployments.get(system).onRemoved(services::forget);
         ServiceTimesActor.start(system, servedForHistory);
         servers.connect(new Servers.Links(system, process, pusher, directory, this));
         QueueWorkers.get(system).connect(pusher, this::slotUsed, (worker, jobs) -> NodeMetrics.get(system)
@@ -323,7 +324,7 @@ public final class ProcessParts implements HandleRegistry {
 
     @Override
     public boolean judge(DeploymentId deployment, RouteTimes.Ended request, long lateAfterNanos) {
-        return requests.timesOf(deployment).judge(request, lateAfterNanos);
+        return requests.judge(deployment, request, lateAfterNanos);
     }
 
     @Override

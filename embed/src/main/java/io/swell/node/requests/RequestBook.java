@@ -9,8 +9,11 @@ import io.swell.shared.protocol.NotableRequests;
 import io.swell.shared.protocol.RequestOutcome;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +24,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestBook {
 
+    private static final class Times {
+        final RouteTimes routes = new RouteTimes();
+        int readInSecond;
+
+        Times(int second) {
+            readInSecond = second;
+        }
+    }
+
     private final InstantSource clock;
     private final Map<DeploymentId, DeploymentRequests> deployments = new ConcurrentHashMap<>();
 
     /** Of deployments with {@code slo.wait}. They are kept for as long as the deployment's other entries. */
-    private final Map<DeploymentId, RouteTimes> times = new ConcurrentHashMap<>();
+    private final Map<DeploymentId, Times> times = new ConcurrentHashMap<>();
+
+    /** Those with a request in this second. Thousands of others may be idle. */
+    private final Set<DeploymentId> judged = ConcurrentHashMap.newKeySet();
+
+    private final AtomicInteger seconds = new AtomicInteger();
 
     public RequestBook(InstantSource clock) {
         this.clock = clock;
@@ -50,13 +67,28 @@ public final class RequestBook {
         }
     }
 
-    public RouteTimes timesOf(DeploymentId deployment) {
-        RouteTimes known = times.get(deployment);
-        return known != null ? known : times.computeIfAbsent(deployment, first -> new RouteTimes());
+    /** As {@link RouteTimes#judge}. */
+    public boolean judge(DeploymentId deployment, RouteTimes.Ended request, long lateAfterNanos) {
+        Times known = times.get(deployment);
+        Times its = known != null ? known : times.computeIfAbsent(deployment, first -> new Times(seconds.get()));
+        boolean isUnexplained = its.routes.judge(request, lateAfterNanos);
+        if (!judged.contains(deployment)) {
+            judged.add(deployment);
+        }
+        return isUnexplained;
     }
 
     void everySecond(Consumer<Unexplained> found) {
-        times.forEach((deployment, routes) -> routes.everySecond(deployment).ifPresent(found));
+        int second = seconds.incrementAndGet();
+        for (DeploymentId deployment : new HashSet<>(judged)) {
+            judged.remove(deployment);
+            Times its = times.get(deployment);
+            if (its != null) {
+                its.routes.skip(second - its.readInSecond - 1);
+                its.readInSecond = second;
+                its.routes.everySecond(deployment).ifPresent(found);
+            }
+        }
     }
 
     /** Counts a retry, a hedge or the like. */

@@ -92,6 +92,10 @@ final class RouteTime {
         }
     }
 
+    synchronized void skip(int idleSeconds) {
+        seconds += idleSeconds;
+    }
+
     synchronized void everySecond() {
         seconds++;
         if (samples < FEWEST_SAMPLES || seconds < Math.min(LONGEST_PERIOD_SECONDS, 2 * periods)) {

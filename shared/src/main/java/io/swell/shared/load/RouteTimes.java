@@ -90,6 +90,11 @@ public final class RouteTimes {
                 .toList();
     }
 
+    /** Stands for so many calls of {@link #everySecond} in a time without requests. */
+    public void skip(int idleSeconds) {
+        routes.values().forEach(route -> route.skip(idleSeconds));
+    }
+
     /** Returns what was found since the previous call. */
     public Optional<Unexplained> everySecond(DeploymentId deployment) {
         routes.values().forEach(RouteTime::everySecond);
