@@ -19,10 +19,9 @@ public final class PauseWatch {
     private static final long IDLE_NANOS = 60 * SECOND_NANOS;
     private static final double SHARE_SECONDS = 10;
 
-    /** ZGC and Shenandoah count their concurrent work as cycles. */
     private static final List<GarbageCollectorMXBean> COLLECTORS =
             ManagementFactory.getGarbageCollectorMXBeans().stream()
-                    .filter(each -> !each.getName().endsWith(" Cycles"))
+                    .filter(each -> countsPauses(each.getName()))
                     .toList();
 
     private static final long[] COUNTS = COLLECTORS.stream()
@@ -41,6 +40,11 @@ public final class PauseWatch {
     private static double share;
 
     private PauseWatch() {}
+
+    /** ZGC and Shenandoah count their concurrent work as cycles. Azul's GPGC counts it in all beans but those of its pauses. */
+    static boolean countsPauses(String collector) {
+        return collector.startsWith("GPGC") ? collector.endsWith(" Pauses") : !collector.endsWith(" Cycles");
+    }
 
     /** The pauses up to now. */
     public static Pauses pauses(long nowNanos) {
