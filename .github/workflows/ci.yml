@@ -21,12 +21,12 @@ jobs:
       image: node:20-bookworm
       options: --init --privileged
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # the upgrade tests build the last release from the history
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
-      - uses: actions/cache@v4
+      - uses: mamba-org/setup-micromamba@v3
+      - uses: actions/cache@v5
         with:
           path: /root/.m2/repository
           key: maven-${{ hashFiles('**/pom.xml') }}
