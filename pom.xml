@@ -55,6 +55,8 @@
     <uplot.version>1.6.30</uplot.version>
     <!-- Of the copies inside swell-shared. They run with the application's Jackson: Spring Boot 3.5.0 has 2.19, which is too old for CBOR 2.21. -->
     <bundled-jackson.version>2.19.4</bundled-jackson.version>
+    <!-- The series 2.18 still gets security fixes, unlike 2.19. -->
+    <bundled-cbor.version>2.18.12</bundled-cbor.version>
     <lz4.version>1.16.0</lz4.version>
     <fastcsv.version>4.3.1</fastcsv.version>
     <cron-utils.version>9.2.1</cron-utils.version>

@@ -115,7 +115,7 @@
               <outputDirectory>${project.build.outputDirectory}/META-INF/swell/lib</outputDirectory>
               <stripVersion>true</stripVersion>
               <artifactItems>
-                <artifactItem><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId><version>${bundled-jackson.version}</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId><version>${bundled-cbor.version}</version></artifactItem>
                 <artifactItem><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId><version>${bundled-jackson.version}</version></artifactItem>
               </artifactItems>
             </configuration>
