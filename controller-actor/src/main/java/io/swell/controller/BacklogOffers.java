@@ -61,7 +61,7 @@ final class BacklogOffers {
         for (BacklogOffer offer : changed) {
             sender.offers.put(offer.deployment(), offer);
             due.add(offer.deployment());
-            state.nodes().offered(offer.deployment(), process.address(), nowMicros);
+            remind(sender, offer.deployment(), nowMicros);
         }
         readers.vacant().stream().filter(sender.offers::containsKey).forEach(due::add);
         sender.isSilent = false;
@@ -76,8 +76,13 @@ final class BacklogOffers {
         }
         if (nowMicros >= sender.reminderMicros) {
             sender.reminderMicros = nowMicros + REMINDER_MICROS;
-            sender.offers.keySet().forEach(id -> state.nodes().offered(id, process.address(), nowMicros));
+            sender.offers.keySet().forEach(id -> remind(sender, id, nowMicros));
         }
+    }
+
+    private void remind(Sender sender, DeploymentId id, long nowMicros) {
+        state.nodes().offered(id, sender.process.address(), nowMicros);
+        sender.commands.setGoal(id, readers.goalMillis(id));
     }
 
     /** What goes with the acknowledgement of this report. */

@@ -13,6 +13,7 @@ import io.swell.shared.protocol.BacklogCommand;
 import io.swell.shared.protocol.BacklogCommand.ReadBacklog;
 import io.swell.shared.protocol.BacklogOffer;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
+import io.swell.shared.protocol.JobAges;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -45,6 +46,7 @@ final class BacklogReaders {
         ProcessId process;
 
         final JobFlow flow = new JobFlow();
+        final JobTallies tallies = new JobTallies();
         boolean takesOver;
         boolean hasRead;
         long offeredMicros;
@@ -106,6 +108,11 @@ final class BacklogReaders {
             return Optional.empty();
         }
         choose(reader, process, offer, nowMicros);
+        if (process.equals(reader.process)) {
+            reader.tallies.forget(process);
+        } else {
+            reader.tallies.heard(process, offer);
+        }
         Optional<ReadBacklog> command = process.equals(reader.process)
                 ? Optional.of(read(reader, config, offer.reading().orElse(BacklogReading.NONE), nowMicros))
                 : Optional.empty();
@@ -160,11 +167,25 @@ final class BacklogReaders {
                             ShortText.of(reading.problem(), PolicyInUse.LONGEST_TEXT),
                             config.hosted() ? reader.flow.traits(needsReplica, 0) : WorkerTraits.NONE));
         }
-        long goalMillis = config.autoscaling().sloWait().map(Duration::toMillis).orElse(0L);
         long slots =
                 (long) state.fleet().running(id) * autoscaler.of(id).slots().present();
         return new ReadBacklog(
-                state.term(), config.handlerConfig(), begun(id), reader.takesOver, size, goalMillis, slots);
+                state.term(),
+                config.handlerConfig(),
+                begun(id),
+                reader.takesOver,
+                size,
+                goalMillis(id),
+                slots,
+                Optional.of(reader.tallies.sum()));
+    }
+
+    /** {@code slo.wait}; 0 for none. */
+    long goalMillis(DeploymentId id) {
+        DeploymentConfig config = state.specs().config(id);
+        return config == null
+                ? 0
+                : config.autoscaling().sloWait().map(Duration::toMillis).orElse(0L);
     }
 
     /** Returns the size to order. As with replicas, a controller begins with the saved target or the present size, whichever is more. */
@@ -219,7 +240,7 @@ final class BacklogReaders {
                 WorkerTraits.NONE);
     }
 
-    /** A worker that is stalled gets no more replicas than it has. */
+    /** A worker that is stalled, or whose jobs are out of reach, gets no more replicas than it has. */
     private QueueLimits workerLimits(DeploymentId id, Reader reader, BacklogReading reading, long nowMicros) {
         DeploymentLoad load = autoscaler.load().load(id);
         JobFlow.Verdict verdict = reader.flow.judge(
@@ -228,7 +249,7 @@ final class BacklogReaders {
                 nowMicros);
         return new QueueLimits(
                 "",
-                verdict.isStalled()
+                verdict.isStalled() || isOutOfReach(id, reading)
                         ? Math.min(reading.usefulReplicas(), autoscaler.target(id))
                         : reading.usefulReplicas(),
                 TimeUnit.MILLISECONDS.toMicros(reading.pauseMillis()),
@@ -237,6 +258,15 @@ final class BacklogReaders {
                 OptionalLong.of(reading.dead()),
                 reading.ages(),
                 reader.flow.traits(reading.needsReplica(), reading.partitions()));
+    }
+
+    /** Whether consumers have fetched all waiting jobs, so that a whole replica has none. */
+    private boolean isOutOfReach(DeploymentId id, BacklogReading reading) {
+        DeploymentLoad load = autoscaler.load().load(id);
+        long held = reading.ages().map(JobAges::held).orElse(0L);
+        long slotsOfOthers =
+                (state.fleet().running(id) - 1L) * autoscaler.of(id).slots().present();
+        return held > 0 && held >= load.queued() && load.ongoing() - load.queued() <= slotsOfOthers;
     }
 
     private long begun(DeploymentId id) {
@@ -252,6 +282,7 @@ final class BacklogReaders {
                 dismiss(id, reader);
             }
             reader.flow.forget(process);
+            reader.tallies.forget(process);
         }
     }
 

@@ -4,6 +4,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.BacklogChanges;
 import io.swell.shared.protocol.BacklogCommand;
 import io.swell.shared.protocol.BacklogCommand.ReadBacklog;
+import io.swell.shared.protocol.JobTally;
 import io.swell.shared.protocol.MetricsReport;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The backlogs that one process must read, and what it does not know of that yet. */
 final class ReaderCommands {
@@ -21,7 +23,7 @@ final class ReaderCommands {
     private static final int MOST_BYTES = 128 * 1_024;
 
     /** Field names and numbers of a command, and of a count. */
-    private static final int COMMAND_BYTES = 135;
+    private static final int COMMAND_BYTES = 220;
 
     private static final int COUNT_BYTES = 12;
 
@@ -33,6 +35,7 @@ final class ReaderCommands {
     private final Map<DeploymentId, ReadBacklog> commands = new LinkedHashMap<>();
     private final Map<DeploymentId, News> untold = new LinkedHashMap<>();
     private final List<DeploymentId> unconfirmed = new ArrayList<>();
+    private final Map<DeploymentId, Long> goals = new HashMap<>();
     private long answeredSequence;
 
     /** A size is repeated until it is reached: a reader that retried by itself would go on while it is cut off. */
@@ -54,6 +57,14 @@ final class ReaderCommands {
         }
     }
 
+    /** Its replicas judge their jobs by this goal, also while another process reads. */
+    void setGoal(DeploymentId id, long millis) {
+        if (goals.getOrDefault(id, 0L) != millis) {
+            goals.put(id, millis);
+            untold.put(id, News.COMMAND);
+        }
+    }
+
     Set<DeploymentId> beingRead() {
         return commands.keySet();
     }
@@ -68,20 +79,20 @@ final class ReaderCommands {
         if (untold.isEmpty()) {
             return Optional.empty();
         }
-        BacklogChanges changes = new BacklogChanges(new HashMap<>(), new HashMap<>(), new ArrayList<>());
+        Map<String, Long> toldGoals = new HashMap<>();
+        BacklogChanges changes =
+                new BacklogChanges(new HashMap<>(), new HashMap<>(), new ArrayList<>(), Optional.of(toldGoals));
         int bytes = 0;
         for (Map.Entry<DeploymentId, News> next : untold.entrySet()) {
             String name = next.getKey().name();
             ReadBacklog command = commands.get(next.getKey());
-            bytes += name.length()
-                    + (command == null || next.getValue() == News.ONLY_BEGUN
-                            ? COUNT_BYTES
-                            : COMMAND_BYTES + command.handlerConfig().getBytes(StandardCharsets.UTF_8).length);
+            bytes += bytes(name, command, next.getValue());
             if (bytes > MOST_BYTES && !unconfirmed.isEmpty()) {
                 break;
             }
             if (command == null) {
                 changes.standBy().add(name);
+                Optional.ofNullable(goals.get(next.getKey())).ifPresent(millis -> toldGoals.put(name, millis));
             } else if (next.getValue() == News.ONLY_BEGUN) {
                 changes.begun().put(name, command.begun());
             } else {
@@ -91,5 +102,18 @@ final class ReaderCommands {
         }
         unconfirmed.forEach(untold::remove);
         return Optional.of(changes);
+    }
+
+    private static int bytes(String name, @Nullable ReadBacklog command, News news) {
+        if (command == null) {
+            return 2 * name.length() + COUNT_BYTES;
+        } else if (news == News.ONLY_BEGUN) {
+            return name.length() + COUNT_BYTES;
+        }
+        JobTally others = command.elsewhere().orElse(JobTally.NONE);
+        return COMMAND_BYTES
+                + (name + command.handlerConfig() + others.disorder() + others.unseen())
+                        .getBytes(StandardCharsets.UTF_8)
+                        .length;
     }
 }

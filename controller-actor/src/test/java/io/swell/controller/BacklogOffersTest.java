@@ -15,6 +15,7 @@ import io.swell.shared.protocol.BacklogOffer;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
+import io.swell.shared.protocol.JobTally;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.Readings;
@@ -57,6 +58,9 @@ class BacklogOffersTest {
         long base;
         long dead;
         boolean hangs;
+        Optional<JobTally> jobs = Optional.of(JobTally.NONE);
+        Optional<JobTally> elsewhere = Optional.empty();
+        long goalMillis;
 
         Node(int number) {
             process = new ProcessId("node:" + number, number);
@@ -90,12 +94,15 @@ class BacklogOffersTest {
                     false,
                     false,
                     Optional.of(reading).filter(any -> reads.contains(id.name())),
-                    WorkerHealth.NONE,
-                    Optional.empty());
+                    new WorkerHealth(1, 0, ""),
+                    Optional.empty(),
+                    jobs);
         }
 
         void obey(BacklogChanges changes) {
             entries++;
+            changes.read().values().forEach(command -> elsewhere = command.elsewhere());
+            changes.standBy().forEach(name -> goalMillis = changes.goalMillisOf(name));
             reads.addAll(changes.read().keySet());
             changes.standBy().forEach(reads::remove);
         }
@@ -127,6 +134,24 @@ class BacklogOffersTest {
         assertThat(second.reads).hasSize(3);
         run(1, first, second);
         assertThat(first.reads).isEmpty();
+    }
+
+    @Test
+    void theReaderGetsTheTallyOfOthersAndTheyGetTheGoal() {
+        deploy(1);
+        run(3, first, second);
+        assertThat(second.goalMillis).isEqualTo(30_000);
+
+        first.jobs = Optional.of(new JobTally(5, JobTally.Timestamps.PRESENT, 1, 31, "", ""));
+        second.jobs = Optional.of(new JobTally(20, JobTally.Timestamps.PRESENT, 7, 40, "", ""));
+        run(2, first, second);
+        assertThat(first.elsewhere).isEqualTo(second.jobs);
+
+        second.jobs = Optional.empty();
+        run(2, first, second);
+        assertThat(first.elsewhere).hasValue(JobTally.UNKNOWN.withLate(7));
+        run(6, first);
+        assertThat(first.elsewhere).hasValue(JobTally.NONE.withLate(7));
     }
 
     @Test
@@ -184,7 +209,8 @@ class BacklogOffersTest {
 
     private void deploy(int count) {
         for (int i = 0; i < count; i++) {
-            DeploymentConfig config = DeploymentText.read(new DeploymentId("w" + i), "{\"autoscaling\":{}}");
+            DeploymentConfig config =
+                    DeploymentText.read(new DeploymentId("w" + i), "{\"autoscaling\":{\"slo\":{\"wait\":\"30s\"}}}");
             state.specs().put(config, new AppliedStatus(1, 0, AppliedStatus.Trial.NONE, ""));
             state.autoscaler().deploy(config, now);
             workers.add(config.id());

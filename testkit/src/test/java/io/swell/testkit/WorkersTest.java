@@ -222,6 +222,7 @@ class WorkersTest {
 
     @Test
     void aWorkerShowsItsOldestJobNamesTheLimitAndCountsLateJobs() {
+        awaitStatus("timed", status -> status.more().oldestJobSeconds().isPresent());
         IntStream.range(0, 20).forEach(TIMED.waiting::add);
         awaitStatus(
                 "timed",

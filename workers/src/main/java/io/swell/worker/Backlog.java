@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The work that waits in a queue.
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param partitions into which the queue is divided, each with one job at a time; 0 if it has none
  * @param oldest for how long the oldest waiting job has been due, if the queue can tell. Otherwise Swell derives that from the counts
  * @param byPartition lets Swell time the jobs of each partition alone, in place of {@code oldest}; may be empty
+ * @param traits what the queue guarantees
  */
 public record Backlog(
         long waiting,
@@ -31,7 +33,16 @@ public record Backlog(
         String needsReplica,
         int partitions,
         Optional<Duration> oldest,
-        List<Partition> byPartition) {
+        List<Partition> byPartition,
+        Set<Trait> traits) {
+
+    /** A guarantee that saves Swell a precaution. */
+    public enum Trait {
+        /** It has no limit at which it drops waiting jobs. Swell then tries no further replicas when its length stays level. */
+        KEEPS_JOBS,
+        /** The jobs' timestamps are right even where the counts disagree, so they are not taken for those of a replay. */
+        TRUE_TIMESTAMPS
+    }
 
     /**
      * A part of a queue whose jobs begin in the order of their arrival.
@@ -62,6 +73,31 @@ public record Backlog(
         requireNonNull(needsReplica, "needsReplica");
         requireAge(oldest);
         byPartition = List.copyOf(byPartition);
+        traits = Set.copyOf(traits);
+    }
+
+    /** A backlog without traits. */
+    public Backlog(
+            long waiting,
+            int usefulReplicas,
+            Duration minTimeBetweenChanges,
+            long dead,
+            String problem,
+            String needsReplica,
+            int partitions,
+            Optional<Duration> oldest,
+            List<Partition> byPartition) {
+        this(
+                waiting,
+                usefulReplicas,
+                minTimeBetweenChanges,
+                dead,
+                problem,
+                needsReplica,
+                partitions,
+                oldest,
+                byPartition,
+                Set.of());
     }
 
     /** A backlog that tells nothing of the age of its jobs. */
@@ -103,13 +139,22 @@ public record Backlog(
     /** The same with a limit on replicas. */
     public Backlog usefulReplicas(int most) {
         return new Backlog(
-                waiting, most, minTimeBetweenChanges, dead, problem, needsReplica, partitions, oldest, byPartition);
+                waiting,
+                most,
+                minTimeBetweenChanges,
+                dead,
+                problem,
+                needsReplica,
+                partitions,
+                oldest,
+                byPartition,
+                traits);
     }
 
     /** The same with a pause after each change. */
     public Backlog minTimeBetweenChanges(Duration pause) {
         return new Backlog(
-                waiting, usefulReplicas, pause, dead, problem, needsReplica, partitions, oldest, byPartition);
+                waiting, usefulReplicas, pause, dead, problem, needsReplica, partitions, oldest, byPartition, traits);
     }
 
     /** The same with a number of dead jobs. */
@@ -123,7 +168,8 @@ public record Backlog(
                 needsReplica,
                 partitions,
                 oldest,
-                byPartition);
+                byPartition,
+                traits);
     }
 
     /** The same with the reason why some jobs do not move. */
@@ -137,13 +183,23 @@ public record Backlog(
                 needsReplica,
                 partitions,
                 oldest,
-                byPartition);
+                byPartition,
+                traits);
     }
 
     /** The same with the reason why one replica must stay. */
     public Backlog needsReplica(String why) {
         return new Backlog(
-                waiting, usefulReplicas, minTimeBetweenChanges, dead, problem, why, partitions, oldest, byPartition);
+                waiting,
+                usefulReplicas,
+                minTimeBetweenChanges,
+                dead,
+                problem,
+                why,
+                partitions,
+                oldest,
+                byPartition,
+                traits);
     }
 
     /** The same with a number of partitions. */
@@ -157,7 +213,8 @@ public record Backlog(
                 needsReplica,
                 count,
                 oldest,
-                byPartition);
+                byPartition,
+                traits);
     }
 
     /** The same with the time for which the oldest waiting job has been due. A planned delay is no part of that time. */
@@ -171,13 +228,38 @@ public record Backlog(
                 needsReplica,
                 partitions,
                 Optional.of(age),
-                byPartition);
+                byPartition,
+                traits);
     }
 
     /** The same with the state of each partition. */
     public Backlog byPartition(List<Partition> each) {
         return new Backlog(
-                waiting, usefulReplicas, minTimeBetweenChanges, dead, problem, needsReplica, partitions, oldest, each);
+                waiting,
+                usefulReplicas,
+                minTimeBetweenChanges,
+                dead,
+                problem,
+                needsReplica,
+                partitions,
+                oldest,
+                each,
+                traits);
+    }
+
+    /** The same with these traits. */
+    public Backlog traits(Set<Trait> all) {
+        return new Backlog(
+                waiting,
+                usefulReplicas,
+                minTimeBetweenChanges,
+                dead,
+                problem,
+                needsReplica,
+                partitions,
+                oldest,
+                byPartition,
+                all);
     }
 
     private static void requireAge(Optional<Duration> oldest) {

@@ -1,5 +1,6 @@
 package io.swell.worker;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,6 +38,11 @@ public interface JobQueue<J> extends AutoCloseable {
     /** Names a job in logs and traces, such as {@code images/17}; empty for no name. Must not block. */
     default String nameOf(J job) {
         return "";
+    }
+
+    /** When this attempt of a job became due, if the queue can tell. Otherwise its wait is derived from the counts. Must not block. */
+    default Optional<Instant> dueSince(J job) {
+        return Optional.empty();
     }
 
     /** No more jobs will be taken; running ones go on. Must not block. */

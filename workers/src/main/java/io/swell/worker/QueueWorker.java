@@ -6,6 +6,7 @@ import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.worker.running.BlockingWorker;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -92,6 +93,11 @@ public interface QueueWorker<J> {
     /** Names a job in logs and traces; empty for no name. May be called from any thread. */
     default String nameOf(J job) {
         return "";
+    }
+
+    /** As {@link JobQueue#dueSince}. May be called from any thread. */
+    default Optional<Instant> dueSince(J job) {
+        return Optional.empty();
     }
 
     /** Called once when the replica drains: no poll follows, and running jobs go on. */

@@ -3,7 +3,7 @@ package io.swell.controller.autoscaling;
 /**
  * Computes the slots that let waiting jobs begin in time. Times are in seconds.
  *
- * @param goal {@code slo.wait}
+ * @param goal {@code slo.wait}, or less if the queue drops jobs sooner
  * @param start from a job's arrival until a slot that is added for it works
  * @param serviceTime of a job
  */
@@ -47,6 +47,12 @@ record JobDeadlines(double goal, double start, double serviceTime) {
         return inTime >= jobs
                 ? slots * jobs / inTime
                 : slots + (jobs - inTime) / jobsPerSlot(Math.max(MARGIN * goal, left - start), isUrgent);
+    }
+
+    /** The slots that empty a queue before a job of this age is late. If it is late already, it is planned like a new job. */
+    double slotsToEmpty(double jobs, double arrivalRate, double age) {
+        double left = age > goal ? horizon() : Math.max(MARGIN * goal / 2, horizon() - age);
+        return serviceTime * (arrivalRate + jobs / left);
     }
 
     /** With the one that it runs now. An urgent job cannot rely on the chance that a long one ends early. */

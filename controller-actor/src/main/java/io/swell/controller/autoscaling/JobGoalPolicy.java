@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * The deadlines alone would let a steady load wait until the last moment. The average alone would never make up for lost time.
  *
- * <p>Jobs that cannot wait for a new replica need a reserve, as requests do. {@link AdaptivePolicy} decides for those.
+ * <p>Jobs that cannot wait for a new replica need a reserve, as requests do. {@link AdaptivePolicy} decides for those. While a queue
+ * may be dropping jobs, its arrivals are not known, and {@link LevelQueue} decides.
  */
 final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
 
@@ -43,6 +44,9 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
     private final AdaptivePolicy reserve;
     private final JobRates rates;
     private final RecentArrivals recent = new RecentArrivals();
+    private final RecentArrivals lately = new RecentArrivals();
+    private final RecentArrivals latest = new RecentArrivals();
+    private final LevelQueue level = new LevelQueue();
     private final Hold hold = new Hold(HOLD_SECONDS);
 
     private QueueFacts queue = QueueFacts.OF_CALLS;
@@ -59,6 +63,7 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
     /** The mean time at which the replicas that do not run yet are expected. */
     private double comingAt;
 
+    private double goal;
     private double waiting;
     private double oldest;
     private double neededSlots;
@@ -83,8 +88,8 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
                 : configured instanceof AdaptivePolicy && queue.kind() == QueueFacts.Kind.WORKER;
     }
 
-    void setQueue(QueueFacts latest) {
-        queue = latest;
+    void setQueue(QueueFacts facts) {
+        queue = facts;
     }
 
     @Override
@@ -100,19 +105,34 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
         double now = context.nowMicros() / 1e6;
         neededSlots = neededSlots(context, now);
         needed = WholeReplicas.up(neededSlots / context.slots());
-        hold.add(needed, now);
+        watchLevel(context, now);
+        hold.add(level.replicas().isPresent() ? 1 : Math.max(needed, level.enough()), now);
         obstacle = obstacle(context);
-        boolean isIdle = context.liveOngoing() == 0 && context.ongoing() == 0 && hold.highest() == 0;
+        boolean isIdle = context.liveOngoing() == 0
+                && context.ongoing() == 0
+                && hold.highest() == 0
+                && level.doubt().isEmpty();
         dueMicros = isIdle ? Long.MAX_VALUE : context.nowMicros() + INTERVAL_MICROS;
     }
 
-    /** The slots whose pauses count as time of their jobs. None just after a change, whose pause would ask for the next change. */
+    /** A reserve lets no queue stand, so it needs no trial. */
+    private void watchLevel(AutoscalingContext context, double now) {
+        double ready =
+                queue.ages().filter(JobAges::mayDrop).isPresent() && !rates.areFailing() ? waiting - queue.held() : 0;
+        level.watch(
+                new LevelQueue.Sample(
+                        now, ready, waiting, context.counts().ends(), context.running(), deadlines.serviceTime()),
+                Math.max(needed, context.target()),
+                deadlines.allowStart() ? context.config().maxReplicas() : 0);
+    }
+
+    /** The slots whose pauses count as time of their jobs. None just after a change, whose pause would ask for the next change, or while none can get a job. */
     private double settledSlots(AutoscalingContext context) {
         if (context.running() != seenRunning) {
             seenRunning = context.running();
             settledMicros = context.nowMicros() + SETTLING_MICROS;
         }
-        return context.nowMicros() < settledMicros
+        return context.nowMicros() < settledMicros || queue.held() >= context.liveQueued()
                 ? 0
                 : Math.min((double) seenRunning * context.slots(), queue.parallelism());
     }
@@ -120,7 +140,7 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
     /** If there is time for a second start, the first replica measures a job before others are added for a guess. */
     private JobDeadlines deadlines(AutoscalingContext context) {
         Facts facts = context.facts();
-        double goal = seconds(context.config().sloWait().orElseThrow());
+        goal = seconds(context.config().sloWait().orElseThrow());
         double start = REACTION_SECONDS
                 + facts.replicaStartSeconds()
                 + facts.nodeStartSeconds()
@@ -128,7 +148,8 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
         Duration written = context.config().backlog().serviceTime();
         double assumed =
                 written.equals(BacklogConfig.DEFAULT.serviceTime()) && goal >= 4 * start ? 0 : seconds(written);
-        return new JobDeadlines(goal, start, Math.max(SHORTEST_JOB_SECONDS, rates.serviceTime(assumed)));
+        double kept = Math.min(goal, Math.max(2 * start, level.longestWait()));
+        return new JobDeadlines(kept, start, Math.max(SHORTEST_JOB_SECONDS, rates.serviceTime(assumed)));
     }
 
     private double neededSlots(AutoscalingContext context, double now) {
@@ -145,16 +166,27 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
                 .orElse(jobs.oldestAge());
 
         double service = deadlines.serviceTime();
-        double average = service * recent.add(arrived, now, deadlines.horizon() + service);
+        long fresh = rates.areFailing() ? 0 : arrived;
+        double average = service * recent.add(fresh, now, deadlines.horizon() + service);
         double slots = Math.max(
                 queue.slotsForEvenLoad(average),
                 queue.slotsForBacklog(forDeadlines(jobs, running, presentSlots(context, now), now)));
+        slots = Math.max(slots, forOvertaken(fresh, now));
         if (waiting == 0) {
             slots = Math.max(slots, Math.min(running, rates.busySlots()));
         } else if (oldest >= deadlines.horizon()) {
             slots = Math.max(slots, Math.min(targetSlots, neededSlots)); // or the last jobs would get ever fewer
         }
         return Math.min(Math.max(1, slots), waiting + running);
+    }
+
+    /** A job that others overtake may begin only when the queue is empty. One burst is in only one of two periods, and so is no rate. */
+    private double forOvertaken(long arrived, double now) {
+        double period = deadlines.horizon() / 6;
+        double second = latest.add(arrived, now, period);
+        double first = 2 * lately.add(arrived, now, 2 * period) - second;
+        long age = queue.ages().map(JobAges::overtakenSeconds).orElse(0L);
+        return age == 0 ? 0 : deadlines.slotsToEmpty(waiting, Math.min(first, second), (double) age);
     }
 
     private WaitingJobs follow(long arrived, double now) {
@@ -196,13 +228,14 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
 
     /** Why jobs are late, or will be with the most replicas; empty if neither is so, or if more replicas will cure it. */
     private String obstacle(AutoscalingContext context) {
-        boolean isLate = oldest > deadlines.goal();
+        boolean isLate = oldest > goal;
         int most = context.config().maxReplicas();
         double mostSlots = Math.min((double) most * context.slots(), queue.parallelism());
-        boolean isTooMuch =
-                rates.hasMeasured() && (waiting - mostSlots) * deadlines.serviceTime() / mostSlots > deadlines.goal();
+        boolean isTooMuch = rates.hasMeasured() && (waiting - mostSlots) * deadlines.serviceTime() / mostSlots > goal;
         if (!isLate && !isTooMuch) {
             return "";
+        } else if (queue.held() > waiting / 2) {
+            return "consumers have prefetched " + queue.held() + " jobs, which new replicas cannot get";
         } else if (context.facts().account().bottleneck().isTested()) {
             return "more replicas have not raised the throughput";
         } else if (!isTooMuch && deadlines.allowStart() && context.running() < context.target()) {
@@ -222,6 +255,9 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
     public double desiredReplicas(AutoscalingContext context) {
         if (!deadlines.allowStart()) {
             return reserve.desiredReplicas(context);
+        }
+        if (level.replicas().isPresent()) {
+            return level.replicas().getAsInt();
         }
         boolean toZero = hold.highest() <= 1 && context.liveOngoing() == 0 && context.ongoing() == 0;
         return toZero ? 0 : Math.max(1, hold.highest() + context.assumedChange() / context.slots());
@@ -255,16 +291,24 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
         return deadlines.allowStart() ? "" : reserve.breach();
     }
 
+    /** Jobs that are known to be late say more than a doubt. */
+    @Override
+    public String unmeasured() {
+        return oldest > goal ? "" : level.doubt();
+    }
+
     @Override
     public String followed() {
         String sum = deadlines.allowStart() ? sum() : reserve.sum();
-        boolean countsLate =
-                queue.kind() == QueueFacts.Kind.CALLS || queue.ages().isPresent();
+        boolean countsLate = queue.unmeasured().isEmpty() && unmeasured().isEmpty();
         return sum + "; a new replica begins a job after " + time(deadlines.start()) + "; "
                 + (countsLate ? reserve.lateShare() : "waits are not measured");
     }
 
     private String sum() {
+        if (level.replicas().isPresent()) {
+            return level.doubt();
+        }
         long slots = (long) Math.ceil(neededSlots);
         return Math.round(waiting) + " waiting"
                 + (waiting > 0 && oldest >= 1 ? " for up to " + time(oldest) : "")

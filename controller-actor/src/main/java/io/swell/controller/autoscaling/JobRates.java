@@ -15,6 +15,9 @@ final class JobRates {
     private static final double ENOUGH_SECONDS = 60;
     private static final int ENOUGH_SERVICE_TIMES = 10;
 
+    /** Arrivals are derived from the ends, which are reported twice on that way. */
+    private static final long ARRIVALS_LAG_MICROS = 4_000_000;
+
     private record Part(double arrivalRate, double busySlots) {}
 
     private final ArrayDeque<Part> parts = new ArrayDeque<>();
@@ -24,6 +27,8 @@ final class JobRates {
 
     private long lastMicros;
     private long lastEnds;
+    private long lastAnswers;
+    private long failingUntilMicros = Long.MIN_VALUE;
     private double busySlots;
 
     private double ends;
@@ -32,12 +37,14 @@ final class JobRates {
     private double workingSeconds;
 
     private boolean hasEnoughEnds;
+    private boolean wereWaiting;
     private double enoughSeconds = ENOUGH_SECONDS;
 
     JobRates(AutoscalingContext first) {
         this.lastMicros = first.nowMicros();
         this.partBegunMicros = first.nowMicros();
         this.lastEnds = first.counts().ends();
+        this.lastAnswers = first.counts().answers();
         this.arrivalsBeforePart = first.counts().arrivals();
     }
 
@@ -52,7 +59,14 @@ final class JobRates {
         long ended = context.counts().ends() - lastEnds;
         lastMicros = context.nowMicros();
         lastEnds += ended;
-        measureService(seconds, ended);
+        long answered = context.counts().answers() - lastAnswers;
+        lastAnswers += answered;
+        if (ended - answered > 2 * Math.max(1, busySlots) + answered && (answered == 0 || !wereWaiting)) {
+            failingUntilMicros = lastMicros + ARRIVALS_LAG_MICROS;
+        } else if (answered > 0 || wereWaiting || !areFailing()) {
+            measureService(seconds, ended);
+        }
+        wereWaiting = context.liveQueued() > 1;
         slotSecondsInPart += busySlots * seconds;
         closeParts(context);
 
@@ -94,6 +108,14 @@ final class JobRates {
         partBegunMicros = lastMicros;
         arrivalsBeforePart = context.counts().arrivals();
         slotSecondsInPart = 0;
+    }
+
+    /**
+     * Whether jobs have just failed in quick succession: in an outage, or because one message returns to an idle consumer again and
+     * again. Such attempts say nothing about the time of a job, and their returns are no new work.
+     */
+    boolean areFailing() {
+        return lastMicros < failingUntilMicros;
     }
 
     boolean hasMeasured() {

@@ -20,4 +20,9 @@ public interface PolicyOutlook {
     default String breach() {
         return "";
     }
+
+    /** Why it doubts the count of late requests; empty if it does not. */
+    default String unmeasured() {
+        return "";
+    }
 }

@@ -21,6 +21,22 @@ public record QueueFacts(Kind kind, boolean isRead, int partitions, Optional<Job
 
     static final QueueFacts OF_CALLS = new QueueFacts(Kind.CALLS, true, 0, Optional.empty());
 
+    /** The waiting jobs that consumers have fetched. */
+    long held() {
+        return ages.map(JobAges::held).orElse(0L);
+    }
+
+    /** Why late jobs may go uncounted; empty if none does. */
+    public String unmeasured() {
+        if (kind != Kind.WORKER) {
+            return kind == Kind.CALLS ? "" : "Swell does not see when a scale target begins a job";
+        } else if (!isRead) {
+            return "the backlog is not known";
+        }
+        return ages.map(known -> known.unmeasured().orElse(""))
+                .orElse("the node that reads the backlog has an older version");
+    }
+
     /** The most slots that can shorten the backlog, since a partition runs one job at a time. */
     double parallelism() {
         return partitions == 0

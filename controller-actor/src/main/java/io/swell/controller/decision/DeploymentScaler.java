@@ -24,6 +24,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -385,6 +386,13 @@ public final class DeploymentScaler {
     /** See {@link PolicyOutlook#breach}. */
     public String breach() {
         return policy.outlook().breach();
+    }
+
+    /** Why late jobs may go uncounted; empty if none does. */
+    public Optional<String> unmeasured() {
+        return Stream.of(policy.outlook().unmeasured(), queue().facts().unmeasured())
+                .filter(why -> !why.isEmpty())
+                .findFirst();
     }
 
     /** Why its policy cannot be used; empty if it can. */

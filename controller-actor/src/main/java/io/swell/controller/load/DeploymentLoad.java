@@ -67,6 +67,7 @@ public final class DeploymentLoad implements RequestCounts {
     }
 
     /** Requests that user code answered. */
+    @Override
     public long answers() {
         return loads.counted(ordinal, COMPLETIONS);
     }

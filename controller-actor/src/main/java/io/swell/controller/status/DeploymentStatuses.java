@@ -92,6 +92,10 @@ final class DeploymentStatuses {
                 : "";
         Explanation why = withAdvisedNumber(
                 DecisionText.present(latest, subject(config), FleetView.joined(doubt, view.limit())), config, server);
+        Optional<String> unmeasured = config.autoscaling().sloWait().flatMap(goal -> scaler.unmeasured());
+        String delay = unmeasured.isPresent() && diagnosis.evidence().missesGoal()
+                ? "jobs are late"
+                : DelayText.of(diagnosis, unit);
         Availability health = trouble.isEmpty() ? availability(view) : Availability.UNHEALTHY;
         return new DeploymentStatus(
                 config.id(),
@@ -108,12 +112,7 @@ final class DeploymentStatuses {
                 isTakingOver()
                         ? TAKING_OVER
                         : FleetView.joined(
-                                trouble,
-                                scaler.queue().trouble(),
-                                nothingWorks,
-                                DelayText.of(diagnosis, unit),
-                                view.detail(),
-                                scaler.breach()),
+                                trouble, scaler.queue().trouble(), nothingWorks, delay, view.detail(), scaler.breach()),
                 config.autoscaling().policy(),
                 order(scaler.order(nowMicros)),
                 why.sentence(),
@@ -132,7 +131,8 @@ final class DeploymentStatuses {
                         .withServer(server)
                         .withChain(chain(diagnosis, nowMicros))
                         .withFailed(load.counters().failures() + load.counters().rejections())
-                        .withLateness(LatenessText.of(diagnosis, unit))
+                        .withUnmeasured(unmeasured)
+                        .withLateness(LatenessText.of(diagnosis, unit).filter(any -> unmeasured.isEmpty()))
                         .withRemedies(cures(diagnosis).status())
                         .withOldestJobSeconds(scaler.queue().oldestJobSeconds()));
     }

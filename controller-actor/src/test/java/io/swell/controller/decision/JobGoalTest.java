@@ -41,6 +41,14 @@ class JobGoalTest {
         double parallelism;
         int mostRunning = Integer.MAX_VALUE;
         boolean measuresAges = true;
+        boolean mayDrop;
+        int maxLength = Integer.MAX_VALUE;
+        double timeToLive = Double.POSITIVE_INFINITY;
+        int database = Integer.MAX_VALUE;
+        boolean newestFirst;
+        int emptyAt;
+        long dropped;
+        long failures;
         WorkerTraits.Kind kind = WorkerTraits.Kind.WORKER;
         int now;
         int peak;
@@ -104,12 +112,18 @@ class JobGoalTest {
         }
 
         private void work(double time, double slots) {
+            long arrived = mayDrop ? waiting.stream().filter(at -> at <= time).count() : 0;
+            for (; arrived > maxLength || (arrived > 0 && time - waiting.element() > timeToLive); arrived--) {
+                waiting.remove();
+                dropped++;
+                arrivals--; // no count shows it
+            }
             for (; !endTimes.isEmpty() && endTimes.element() <= time; ends++) {
                 endTimes.remove();
             }
             while (!waiting.isEmpty() && waiting.element() <= time && endTimes.size() < slots) {
-                late += time - waiting.remove() > goal ? 1 : 0;
-                endTimes.add(time + service * (0.5 + random.nextDouble()));
+                late += time - (newestFirst ? waiting.removeLast() : waiting.remove()) > goal ? 1 : 0;
+                endTimes.add(time + service * (0.5 + random.nextDouble()) * Math.max(1, slots / database));
             }
         }
 
@@ -117,7 +131,15 @@ class JobGoalTest {
             int queued = waiting.size() + (partitions > 0 ? endTimes.size() : 0);
             int ongoing = queued + endTimes.size();
             integralMicros += ongoing * 1_000_000L;
-            JobAges ages = new JobAges(waiting.isEmpty() ? 0 : (long) (now - waiting.element()), false, parallelism);
+            emptyAt = waiting.isEmpty() ? now : emptyAt;
+            JobAges ages = new JobAges(
+                    waiting.isEmpty() ? 0 : (long) (now - waiting.element()),
+                    false,
+                    parallelism,
+                    0,
+                    newestFirst ? now - emptyAt : 0,
+                    mayDrop,
+                    Optional.empty());
             scaler.limit(new QueueLimits(
                     "",
                     Integer.MAX_VALUE,
@@ -155,6 +177,11 @@ class JobGoalTest {
 
         @Override
         public long ends() {
+            return ends + failures;
+        }
+
+        @Override
+        public long answers() {
             return ends;
         }
 
@@ -323,6 +350,86 @@ class JobGoalTest {
 
         worker.meetsItsGoal();
         assertThat(worker.peak).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"150, 1000, 0.4, 40", "100000, 10, 0.4, 40", "50, 1000, 4, 8", "300, 1000, 0.2, 300"})
+    void triesMoreReplicasForAQueueThatDropsJobs(int maxLength, int timeToLive, double service, int rate) {
+        Worker worker = new Worker(120, service, 1);
+        worker.mayDrop = true;
+        worker.maxLength = maxLength;
+        worker.timeToLive = timeToLive;
+
+        long atFirst = worker.run(70, rate).dropped;
+        assertThat(worker.scaler.unmeasured().orElseThrow()).contains("drop");
+        assertThat(worker.reason()).doesNotContain("%");
+
+        assertThat(worker.run(600, rate).dropped - atFirst).isLessThan(600L * rate / 100);
+        assertThat((double) worker.peak).isLessThanOrEqualTo(2.5 * rate * service / SLOTS);
+        assertThat(worker.run(800, 0).scaler.unmeasured()).isEmpty();
+        assertThat(worker.scaler.target()).isZero();
+    }
+
+    @Test
+    void aLevelQueueBehindAFullDatabaseGetsFewReplicas() {
+        Worker worker = new Worker(40, 0.4, 1, "\"max-replicas\": 20");
+        worker.mayDrop = true;
+        worker.maxLength = 150;
+        worker.database = 2 * SLOTS;
+
+        assertThat(worker.run(3_600, 40).peak).isLessThanOrEqualTo(8);
+        assertThat(worker.scaler.unmeasured().orElseThrow()).contains("may drop jobs");
+
+        worker.database = Integer.MAX_VALUE;
+        long before = worker.run(120, 40).dropped;
+        assertThat(worker.run(100, 40).dropped - before).isLessThan(40);
+    }
+
+    @Test
+    void aFullQueueAtMaxReplicasIsNotCalledPunctual() {
+        Worker worker = new Worker(40, 0.4, 1, "\"max-replicas\": 1");
+        worker.mayDrop = true;
+        worker.maxLength = 150;
+
+        assertThat(worker.run(60, 40).scaler.unmeasured().orElseThrow()).contains("may drop jobs");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, 0.4, 1, 40", "30, 1, 1, 7.5", "600, 2, 60, 10", "120, 10, 10, 2"})
+    void trialsCostASteadyLoadLittle(int goal, double service, int start, double rate) {
+        Worker control = new Worker(goal, service, start).run(7_200, rate);
+        Worker worker = new Worker(goal, service, start);
+        worker.mayDrop = true;
+        int doubted = 0;
+        while (worker.now < control.now) {
+            doubted += worker.run(1, rate).scaler.unmeasured().isPresent() ? 1 : 0;
+        }
+
+        assertThat((double) worker.replicaSeconds).isLessThan(1.05 * control.replicaSeconds);
+        assertThat(doubted).isLessThan(worker.now / 10);
+        worker.meetsItsGoal();
+    }
+
+    @Test
+    void emptiesAQueueWhoseJobsOvertakeEachOther() {
+        Worker worker = new Worker(30, 1, 1);
+        worker.newestFirst = true;
+
+        worker.run(100, 30).burst(300).run(200, 30).meetsItsGoal();
+    }
+
+    @Test
+    void aMessageThatKeepsFailingDoesNotChangeThePlanForABurst() {
+        Worker control = new Worker(30, 1, 1).burst(400).run(30, 0);
+        Worker worker = new Worker(30, 1, 1);
+        while (worker.now < 20) {
+            worker.failures += 500;
+            worker.arrivals += 500;
+            worker.run(1, 0);
+        }
+
+        assertThat(worker.burst(400).run(30, 0).waiting).isEmpty();
+        assertThat(worker.peak).isLessThanOrEqualTo(control.peak + 1);
     }
 
     @Test

@@ -120,7 +120,8 @@ public final class ReadingsRelay {
     private void tellReaders(BacklogChanges changes, Term term) {
         changes.read().forEach((name, command) -> reader(name).tell(command));
         changes.begun().forEach((name, jobs) -> reader(name).tell(new BacklogCommand.JobsBegun(term, jobs)));
-        changes.standBy().forEach(name -> reader(name).tell(new BacklogCommand.StandBy(term)));
+        changes.standBy()
+                .forEach(name -> reader(name).tell(new BacklogCommand.StandBy(term, changes.goalMillisOf(name))));
     }
 
     private ActorRef<BacklogCommand> reader(String deployment) {

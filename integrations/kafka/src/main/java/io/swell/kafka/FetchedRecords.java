@@ -214,6 +214,11 @@ final class FetchedRecords<K, V> {
         return running(record) != null;
     }
 
+    synchronized boolean hasFailed(ConsumerRecord<K, V> record) {
+        Partition partition = running(record);
+        return partition != null && partition.attempts > 0 && partition.failedOffset == record.offset();
+    }
+
     /** Null if the partition was lost while the job ran, even if it has come back since. */
     @SuppressWarnings("ReferenceEquality")
     private @Nullable Partition running(ConsumerRecord<K, V> record) {

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.ObjLongConsumer;
@@ -107,7 +108,7 @@ final class GroupLag {
             return firstRecord() < firstEnd;
         }
 
-        /** Producers may set any timestamp, so it counts only where nothing better is known. */
+        /** The broker's timestamp counts only where the offsets tell nothing. */
         Backlog.Partition state() {
             long ageMillis = System.currentTimeMillis() - first.timestamp();
             boolean hasAge = needsTimestamp() && first.timestamp() > 0 && ageMillis >= 0;
@@ -175,6 +176,7 @@ final class GroupLag {
                 .usefulReplicas(settings.assignor().usefulMembers(lagging))
                 .minTimeBetweenChanges(BETWEEN_CHANGES)
                 .needsReplica(needsReplica)
+                .traits(Set.of(Backlog.Trait.KEEPS_JOBS))
                 .partitions(partitions.size())
                 .byPartition(partitions.stream()
                         .filter(each -> each.hasLeader)

@@ -5,6 +5,7 @@ import io.swell.worker.Backoff;
 import io.swell.worker.JobQueue;
 import io.swell.worker.QueueListener;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -157,6 +158,13 @@ public final class KafkaQueue<K, V> implements JobQueue<ConsumerRecord<K, V>> {
     @Override
     public String nameOf(ConsumerRecord<K, V> job) {
         return job.topic() + "-" + job.partition() + "@" + job.offset();
+    }
+
+    @Override
+    public Optional<Instant> dueSince(ConsumerRecord<K, V> job) {
+        return job.timestamp() <= 0 || records.hasFailed(job)
+                ? Optional.empty()
+                : Optional.of(Instant.ofEpochMilli(job.timestamp()));
     }
 
     /** Leaves the group as soon as the running records are done. */

@@ -11,6 +11,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,7 +33,7 @@ final class RecordProbe implements AutoCloseable {
      * Where a search has got to.
      *
      * @param offset before which there is no record for the group
-     * @param timestamp of the record there, in milliseconds since 1970; negative if it is not known
+     * @param timestamp at which the record there arrived, in milliseconds since 1970; negative if it is not known
      */
     record Position(long offset, boolean isRecord, long timestamp) {
 
@@ -80,10 +81,7 @@ final class RecordProbe implements AutoCloseable {
                     var ofPartition = records.records(partition);
                     Position position = ofPartition.isEmpty()
                             ? new Position(reader.position(partition, LONGEST_SEARCH), false)
-                            : new Position(
-                                    ofPartition.get(0).offset(),
-                                    true,
-                                    ofPartition.get(0).timestamp());
+                            : new Position(ofPartition.get(0).offset(), true, arrival(ofPartition.get(0)));
                     found.put(partition, position);
                     if (position.isRecord()
                             || position.offset()
@@ -96,6 +94,13 @@ final class RecordProbe implements AutoCloseable {
         } finally {
             reader.unsubscribe();
         }
+    }
+
+    /** A producer's timestamp may be far older: MirrorMaker and Kafka Streams keep that of the original. */
+    private static long arrival(ConsumerRecord<?, ?> record) {
+        return record.timestampType() == TimestampType.LOG_APPEND_TIME
+                ? record.timestamp()
+                : ConsumerRecord.NO_TIMESTAMP;
     }
 
     @Override

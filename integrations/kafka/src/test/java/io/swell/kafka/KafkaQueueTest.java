@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -111,8 +112,21 @@ public class KafkaQueueTest {
     }
 
     @Test
+    void aReplayDoesNotMakeTheBacklogOld() throws Exception {
+        Topic topic = cluster.topic(1);
+        cluster.producer()
+                .send(new ProducerRecord<>(topic.name(), 0, System.currentTimeMillis() - 3_600_000, "key", "a1"))
+                .get();
+        KafkaQueue<String, String> reader = opened(topic.queue(""));
+
+        for (int reading = 0; reading < 6; reading++) {
+            assertThat(reader.backlog().byPartition().get(0).oldest()).isEmpty();
+        }
+    }
+
+    @Test
     void datesOnlyRecordsThatItDidNotSeeArrive() throws Exception {
-        Topic topic = cluster.topic(2);
+        Topic topic = new Topic(cluster, "dated").create(2, Map.of("message.timestamp.type", "LogAppendTime"));
         topic.add(0, "a1", "a2", "a3");
         KafkaQueue<String, String> reader = opened(topic.queue(""));
         eventually().until(() -> reader.backlog().byPartition().get(0).oldest().isPresent());
@@ -492,7 +506,7 @@ public class KafkaQueueTest {
     }
 
     private static Backlog backlog(long waiting, int usefulReplicas) {
-        return new Backlog(waiting, usefulReplicas, Duration.ofSeconds(90));
+        return new Backlog(waiting, usefulReplicas, Duration.ofSeconds(90)).traits(Set.of(Backlog.Trait.KEEPS_JOBS));
     }
 
     private KafkaQueue<String, String> opened(KafkaQueue<String, String> queue) {

@@ -73,8 +73,12 @@ record Topic(Cluster cluster, String name) {
     }
 
     Topic create(int partitions) throws Exception {
+        return create(partitions, Map.of());
+    }
+
+    Topic create(int partitions, Map<String, String> configs) throws Exception {
         cluster.admin()
-                .createTopics(List.of(new NewTopic(name, partitions, (short) 1)))
+                .createTopics(List.of(new NewTopic(name, partitions, (short) 1).configs(configs)))
                 .all()
                 .get();
         var ends = IntStream.range(0, partitions)

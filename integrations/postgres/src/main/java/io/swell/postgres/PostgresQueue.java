@@ -15,6 +15,7 @@ import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
@@ -22,6 +23,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -197,6 +199,11 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
     }
 
     @Override
+    public Optional<Instant> dueSince(Job job) {
+        return consumer().leases().dueSince(job);
+    }
+
+    @Override
     public Backlog backlog() throws SQLException {
         try (Borrowed connection = Borrowed.from(database)) {
             return backlog.read(connection, checked(connection).table());
@@ -234,20 +241,25 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
         Consumer self = consumer();
         self.reserved().reserve();
         try (Borrowed connection = Borrowed.from(database)) {
-            return connection.query(checked(connection).take(), row -> leased(row, self.leases()), most);
+            Transaction take = checked(connection).take();
+            Instant asked = Instant.now();
+            return connection.query(take, row -> leased(row, self.leases(), asked), most);
         } catch (SQLException e) {
             checkSoon();
             throw e;
         }
     }
 
-    private Job leased(ResultSet row, RowLeases leases) throws SQLException {
+    private Job leased(ResultSet row, RowLeases leases, Instant asked) throws SQLException {
         Map<String, @Nullable Object> columns = new LinkedHashMap<>();
         for (int i = 0; i < config.columns().size(); i++) {
             columns.put(config.columns().get(i), value(row, Statements.FIRST_OWN_COLUMN + i));
         }
         Job job = new Job(row.getString(1), row.getInt(2), Collections.unmodifiableMap(columns));
-        leases.begin(job, row.getString(3));
+        leases.begin(
+                job,
+                row.getString(3),
+                Optional.ofNullable(row.getObject(4, Long.class)).map(asked::minusMillis));
         return job;
     }
 

@@ -3,9 +3,11 @@ package io.swell.postgres;
 import io.swell.postgres.PostgresQueue.Job;
 import io.swell.postgres.ReservedConnection.RowLock;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +25,10 @@ final class RowLeases {
     /**
      * @param until the {@code run_at} that this consumer last wrote; any other was set by the job
      * @param wanted a {@code run_at} that the job has set, and that a renewal had to replace
+     * @param dueSince the {@code run_at} before the take, by this JVM's clock
      */
-    record Lease(String until, @Nullable String wanted, long takenNanos, long confirmedNanos) {}
+    record Lease(
+            String until, @Nullable String wanted, long takenNanos, long confirmedNanos, Optional<Instant> dueSince) {}
 
     private record Renewal(Job job, boolean exists, boolean isOwn, boolean isRenewed, String before, String until) {}
 
@@ -49,9 +53,13 @@ final class RowLeases {
         this.millis = millis;
     }
 
-    void begin(Job job, String until) {
+    void begin(Job job, String until, Optional<Instant> dueSince) {
         long now = System.nanoTime();
-        leases.put(job, new Lease(until, null, now, now));
+        leases.put(job, new Lease(until, null, now, now, dueSince));
+    }
+
+    Optional<Instant> dueSince(Job job) {
+        return Optional.ofNullable(leases.get(job)).flatMap(Lease::dueSince);
     }
 
     /** Returns the jobs whose leases are lost. */
@@ -95,9 +103,9 @@ final class RowLeases {
         }
         if (renewal.isRenewed()) {
             String wanted = renewal.before().equals(lease.until()) ? lease.wanted() : renewal.before();
-            leases.replace(job, new Lease(renewal.until(), wanted, lease.takenNanos(), now));
+            leases.replace(job, new Lease(renewal.until(), wanted, lease.takenNanos(), now, lease.dueSince()));
         } else {
-            leases.replace(job, new Lease(lease.until(), lease.wanted(), lease.takenNanos(), now));
+            leases.replace(job, new Lease(lease.until(), lease.wanted(), lease.takenNanos(), now, lease.dueSince()));
         }
         if (renewal.exists() && !renewal.isRenewed()) {
             reserved.setLocked(locks.computeIfAbsent(job, locked -> new RowLock(table.oid(), job)), true);

@@ -12,15 +12,19 @@ import java.sql.SQLException;
 record Statements(JobTable table, Transaction take, Transaction done, String fail, String release) {
 
     /** The position in the result of a take. */
-    static final int FIRST_OWN_COLUMN = 4;
+    static final int FIRST_OWN_COLUMN = 5;
 
-    /** Parameter: most rows. The error is cleared for the last attempt, so that it is not mistaken for the reason of a crash. */
+    /**
+     * Parameter: most rows. The error is cleared for the last attempt, so that it is not mistaken for the reason of a crash. The last
+     * subquery sees the row before the update, and returns for how many milliseconds it was due.
+     */
     private static final String TAKE =
             """
-            UPDATE %1$s SET run_at = %2$s, attempts = attempts + 1, error = CASE WHEN attempts + 1 < %3$s THEN error END
+            UPDATE %1$s swell_taken SET run_at = %2$s, attempts = attempts + 1, error = CASE WHEN attempts + 1 < %3$s THEN error END
             WHERE id = ANY (ARRAY(
               SELECT id FROM %1$s WHERE %4$s AND attempts < %3$s ORDER BY %5$s LIMIT ? FOR UPDATE SKIP LOCKED))
-            RETURNING id::text, attempts, run_at::text%6$s""";
+            RETURNING id::text, attempts, run_at::text,
+              (SELECT (1000 * extract(epoch FROM now() - run_at))::bigint FROM %1$s WHERE id = swell_taken.id AND isfinite(run_at))%6$s""";
 
     /** Parameters: keys, attempts, and the keys again, so that a plan that was made for an empty table reads only these rows. */
     private static final String OWN_ROWS =

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,7 +65,8 @@ final class TableBacklog {
             countDead(connection, table);
         }
         Backlog backlog = Backlog.of(waiting.count((after, upTo) -> count(connection, table, after, upTo)))
-                .dead(dead);
+                .dead(dead)
+                .traits(Set.of(Backlog.Trait.KEEPS_JOBS));
         return backlog.waiting() > 0 && table.hasDueIndex()
                 ? oldest(connection, table).map(backlog::oldest).orElse(backlog)
                 : backlog;

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -49,7 +50,11 @@ class PostgresQueueTest extends WithPostgres {
         sql("UPDATE jobs SET run_at = '-infinity' WHERE id = 3");
         assertThat(queue.backlog().oldest().map(Duration::toHours)).hasValue(2L);
 
-        queue.take(2);
+        assertThat(queue.take(2).stream().flatMap(job -> queue.dueSince(job).stream()))
+                .singleElement()
+                .satisfies(
+                        due -> assertThat(Duration.between(due, Instant.now()).toMinutes())
+                                .isBetween(119L, 125L));
         assertThat(queue.backlog().oldest()).isEmpty();
     }
 

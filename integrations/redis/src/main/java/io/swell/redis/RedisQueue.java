@@ -9,10 +9,12 @@ import io.swell.worker.Backoff;
 import io.swell.worker.JobQueue;
 import io.swell.worker.QueueListener;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -61,6 +63,9 @@ public final class RedisQueue implements JobQueue<StreamEntry> {
     /** A search for retries and expired leases that finds few is followed by a pause so many times as long, of at most a second. */
     private static final int SEARCH_PAUSE = 20;
 
+    /** September 2001, in milliseconds. */
+    private static final long EARLIEST_TIME = 1_000_000_000_000L;
+
     private final UnifiedJedis redis;
     private final Duration lease;
     private final int maxAttempts;
@@ -86,7 +91,7 @@ public final class RedisQueue implements JobQueue<StreamEntry> {
     /**
      * Opens no connection yet.
      *
-     * @param redis a thread-safe client; it is not closed. With a {@code JedisPooled}, a replica opens two connections beside the
+     * @param redis a thread-safe client; it is not closed. With a {@code RedisClient} or {@code JedisPooled}, a replica opens two connections beside the
      *     pool, for leases and for blocking reads. Other clients are shared with the jobs, and polled
      * @param lease after which an entry whose node died is offered again; at least 5 s
      * @param maxAttempts after which an entry is copied to the stream {@code STREAM:GROUP:dead} and acknowledged
@@ -144,6 +149,15 @@ public final class RedisQueue implements JobQueue<StreamEntry> {
     @Override
     public String nameOf(StreamEntry job) {
         return group.stream() + "/" + job.getID();
+    }
+
+    /** An id says nothing about a retry, and one that the producer has chosen need not be a time. */
+    @Override
+    public Optional<Instant> dueSince(StreamEntry job) {
+        long millis = job.getID().getTime();
+        return attempt(job) == 1 && millis > EARLIEST_TIME
+                ? Optional.of(Instant.ofEpochMilli(millis))
+                : Optional.empty();
     }
 
     @Override

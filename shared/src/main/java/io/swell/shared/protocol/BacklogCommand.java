@@ -1,5 +1,7 @@
 package io.swell.shared.protocol;
 
+import java.util.Optional;
+
 /** Everything a {@code BacklogActor} accepts. The controller's commands reach its JVM as {@link BacklogChanges}. */
 public sealed interface BacklogCommand {
 
@@ -14,18 +16,26 @@ public sealed interface BacklogCommand {
      * @param size that the scale target must get, or {@link #NO_SIZE}
      * @param goalMillis {@code slo.wait}; 0 for none
      * @param slots of all running replicas
+     * @param elsewhere the sum of the other processes; empty from version 0.8
      */
     record ReadBacklog(
-            Term term, String handlerConfig, long begun, boolean takesOver, int size, long goalMillis, long slots)
+            Term term,
+            String handlerConfig,
+            long begun,
+            boolean takesOver,
+            int size,
+            long goalMillis,
+            long slots,
+            Optional<JobTally> elsewhere)
             implements BacklogCommand {
 
         public ReadBacklog withBegun(long jobs) {
-            return new ReadBacklog(term, handlerConfig, jobs, takesOver, size, goalMillis, slots);
+            return new ReadBacklog(term, handlerConfig, jobs, takesOver, size, goalMillis, slots, elsewhere);
         }
     }
 
-    /** This process does not read the backlog. */
-    record StandBy(Term term) implements BacklogCommand {}
+    /** This process does not read the backlog. Its replicas judge their jobs by {@code goalMillis}, unless that is 0. */
+    record StandBy(Term term, long goalMillis) implements BacklogCommand {}
 
     /** A newer value for {@link ReadBacklog#begun}. */
     record JobsBegun(Term term, long begun) implements BacklogCommand {}

@@ -1,5 +1,6 @@
 package io.swell.shared.protocol;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
 import io.swell.shared.protocol.ControllerCommand.ListenerState;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param reading the latest one, if it is the reader
  * @param replicas of the worker in this process
  * @param listener empty for other workers
+ * @param jobs empty from version 0.8
  */
 public record BacklogOffer(
         DeploymentId deployment,
@@ -21,7 +23,22 @@ public record BacklogOffer(
         boolean leaving,
         Optional<BacklogReading> reading,
         WorkerHealth replicas,
-        Optional<ListenerState> listener) {
+        Optional<ListenerState> listener,
+        Optional<JobTally> jobs) {
+
+    @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+    public BacklogOffer {}
+
+    /** Without a tally. */
+    public BacklogOffer(
+            DeploymentId deployment,
+            boolean scaleTarget,
+            boolean leaving,
+            Optional<BacklogReading> reading,
+            WorkerHealth replicas,
+            Optional<ListenerState> listener) {
+        this(deployment, scaleTarget, leaving, reading, replicas, listener, Optional.empty());
+    }
 
     /** The process no longer knows anything of this deployment. */
     public BacklogOffer withdrawn() {

@@ -256,10 +256,10 @@ class WireRoundTripTest {
                                 BacklogCommand.ReadBacklog.class)
                         .map(type -> String.join(", ", names(type))))
                 .containsExactly(
-                        "deployment, scaleTarget, leaving, reading, replicas, listener",
+                        "deployment, scaleTarget, leaving, reading, replicas, listener, jobs",
                         "deployment, process, hasReplica, utilization, fullest, running, queued, cpu, progress, startSeconds, sizeUnknown, early",
                         "directory, deployment, version, tried, others",
-                        "term, handlerConfig, begun, takesOver, size, goalMillis, slots");
+                        "term, handlerConfig, begun, takesOver, size, goalMillis, slots, elsewhere");
     }
 
     @Test
@@ -328,7 +328,16 @@ class WireRoundTripTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ages, Optional.empty", "goalMillis, 0", "sizeUnknown, false", "oldestJobSeconds, OptionalLong.empty"})
+    @CsvSource({
+        "ages, Optional.empty",
+        "jobs, Optional.empty",
+        "elsewhere, Optional.empty",
+        "goals, Optional.empty",
+        "unmeasured, Optional.empty",
+        "goalMillis, 0",
+        "sizeUnknown, false",
+        "oldestJobSeconds, OptionalLong.empty"
+    })
     void nestedPartsThatOlderVersionsLackAreReadAsEmpty(String part, String empty) throws Exception {
         ObjectMapper cbor = new CBORMapper();
         List<Object> arrived = new ArrayList<>();

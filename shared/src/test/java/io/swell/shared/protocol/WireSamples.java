@@ -129,9 +129,12 @@ final class WireSamples {
                                                 "stuck",
                                                 "it seeks",
                                                 6,
-                                                Optional.of(new JobAges(90, true, 2.5)))),
+                                                Optional.of(new JobAges(
+                                                        90, true, 2.5, 7, 30, true, Optional.of("priorities"))))),
                                         new ControllerCommand.WorkerHealth(2, 1, "read-only"),
-                                        Optional.of(new ControllerCommand.ListenerState(true, "it holds jobs")))),
+                                        Optional.of(new ControllerCommand.ListenerState(true, "it holds jobs")),
+                                        Optional.of(new JobTally(
+                                                7, JobTally.Timestamps.PRESENT, 3, 40, "priorities", "direct")))),
                                 List.of(new ControllerCommand.ServerUse(
                                                 ECHO,
                                                 PROCESS,
@@ -282,9 +285,13 @@ final class WireSamples {
                         true,
                         true,
                         Optional.of(new BacklogChanges(
-                                Map.of("mails", new BacklogCommand.ReadBacklog(TERM, "{}", 12, true, 16, 600_000, 8)),
+                                Map.of(
+                                        "mails",
+                                        new BacklogCommand.ReadBacklog(
+                                                TERM, "{}", 12, true, 16, 600_000, 8, Optional.of(JobTally.UNKNOWN))),
                                 Map.of("carts", 7L),
-                                List.of("echo")))),
+                                List.of("echo"),
+                                Optional.of(Map.of("echo", 500L))))),
                 new PusherCommand.SnapshotNeeded(Term.NONE, 5, Duration.ofDays(100)),
                 new ReplicaCommand.Execute(
                         6,

@@ -21,9 +21,11 @@ import io.swell.shared.protocol.BacklogCommand.StandBy;
 import io.swell.shared.protocol.BacklogOffer;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
+import io.swell.shared.protocol.JobTally;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.Term;
 import io.swell.worker.Backlog;
+import io.swell.worker.QueueConsumer.Fetched;
 import io.swell.worker.running.JobMeter;
 import io.swell.worker.running.UserCalls;
 import java.time.Duration;
@@ -79,6 +81,7 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
     private Optional<BacklogReading> reading = Optional.empty();
     private JobArrivals arrivals = new JobArrivals(false);
     private JobWaits waits = new JobWaits();
+    private WaitEvidence evidence = new WaitEvidence();
     private boolean isReading;
     private boolean isLeaving;
 
@@ -132,9 +135,22 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
                 isLeaving,
                 reading,
                 setup.replicas().get(),
-                setup.source().listener());
+                setup.source().listener(),
+                Optional.of(tally()));
         setup.pusher().tell(new ReadingsRelay.NoteOffer(offer, getContext().getSelf()));
         return this;
+    }
+
+    private JobTally tally() {
+        Fetched fetched = setup.source().fetched();
+        JobTally timed = setup.meter().tally();
+        return new JobTally(
+                fetched.held(),
+                timed.timestamps(),
+                timed.late(),
+                timed.longestSeconds(),
+                shortened(fetched.disorder()),
+                shortened(fetched.unseen()));
     }
 
     private Behavior<BacklogCommand> onReadBacklog(ReadBacklog next) {
@@ -143,7 +159,7 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
         }
         order = next;
         term = next.term();
-        setup.meter().lateAfter(next.goalMillis());
+        setup.meter().lateAfter(next.goalMillis(), true);
         if (next.size() != BacklogCommand.NO_SIZE) {
             setup.target().ifPresent(target -> target.resize(next.size()));
         }
@@ -161,6 +177,7 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
     private Behavior<BacklogCommand> onStandBy(StandBy command) {
         boolean wasReader = order != null;
         standBy(command.term());
+        setup.meter().lateAfter(command.goalMillis(), false);
         return wasReader ? offer() : this;
     }
 
@@ -170,7 +187,7 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
             order = null;
             reading = Optional.empty();
             waits = new JobWaits();
-            setup.meter().lateAfter(0);
+            evidence = new WaitEvidence();
             setup.meter().backlog(0, 0, Begun.NONE);
             lastCall = lastCall.thenRunAsync(setup.source()::close, blocking);
         }
@@ -210,10 +227,13 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
     }
 
     private BacklogReading count(Backlog backlog, ReadBacklog command) {
-        long arrived = arrivals.next(backlog.waiting(), command.begun());
         double goal = command.goalMillis() == 0 ? Double.POSITIVE_INFINITY : command.goalMillis() / 1e3;
-        Begun begun = waits.read(backlog, arrived, command.slots(), System.nanoTime() / 1e9, goal);
-        setup.meter().backlog(backlog.waiting(), arrived, begun);
+        JobTally jobs = tally().plus(command.elsewhere().orElse(JobTally.UNKNOWN));
+        QueueReading read = new QueueReading(backlog, jobs, command.slots(), System.nanoTime() / 1e9, goal);
+        long arrived = arrivals.next(read.waiting(), command.begun());
+        Begun counted = waits.read(read, arrived);
+        WaitEvidence.Verdict verdict = evidence.judge(read, setup.meter().withPaused(counted.late()), waits.ages());
+        setup.meter().backlog(read.waiting(), arrived, new Begun(counted.jobs(), verdict.late()));
         return new BacklogReading(
                 "",
                 backlog.usefulReplicas(),
@@ -225,7 +245,7 @@ final class BacklogActor extends AbstractBehavior<BacklogCommand> {
                 shortened(backlog.problem()),
                 shortened(backlog.needsReplica()),
                 backlog.partitions(),
-                Optional.of(waits.ages()));
+                Optional.of(verdict.ages()));
     }
 
     /** Swell does not see a scale target begin its work, so its arrivals and waits are not known. */

@@ -2,6 +2,7 @@ package io.swell.node.workers;
 
 import io.swell.shared.protocol.ControllerCommand.ListenerState;
 import io.swell.worker.Backlog;
+import io.swell.worker.QueueConsumer.Fetched;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -18,5 +19,10 @@ interface BacklogSource {
     /** Empty unless a library takes the jobs. Unlike the other methods, it is called at any time and does not block. */
     default Optional<ListenerState> listener() {
         return Optional.empty();
+    }
+
+    /** Is called at any time too. */
+    default Fetched fetched() {
+        return Fetched.NONE;
     }
 }

@@ -27,18 +27,20 @@ final class JobWaits {
     private long arrivals;
     private boolean hasPartitions;
 
-    /**
-     * Takes in a backlog, with the arrivals since the last one. Times are in seconds.
-     *
-     * @param slots of all running replicas
-     */
-    Begun read(Backlog backlog, long arrived, long slots, double now, double goal) {
+    /** Takes in a reading, with the arrivals since the last one. */
+    Begun read(QueueReading reading, long arrived) {
+        Backlog backlog = reading.backlog();
+        double now = reading.now();
         arrivals += arrived;
         hasPartitions = !backlog.byPartition().isEmpty();
         List<Partition> partitions = hasPartitions
                 ? backlog.byPartition()
-                : List.of(new Partition("", arrivals, backlog.waiting(), backlog.oldest()));
-        Set<Partition> running = running(backlog.byPartition(), slots);
+                : List.of(new Partition(
+                        "",
+                        arrivals,
+                        reading.waiting(),
+                        backlog.oldest().filter(any -> reading.jobs().held() == 0)));
+        Set<Partition> running = running(backlog.byPartition(), reading.slots());
         Map<String, Line> before = lines;
         lines = new HashMap<>();
         Begun begun = Begun.NONE;
@@ -54,7 +56,7 @@ final class JobWaits {
             } else {
                 jobs = line.jobs();
                 begun = begun.plus(
-                        jobs.read(now, waiting, partition.end() - line.seen().end(), goal));
+                        jobs.read(now, waiting, partition.end() - line.seen().end(), reading.goal()));
                 age.ifPresent(jobs::setOldestAge);
             }
             lines.put(partition.name(), new Line(jobs, partition, running.contains(partition)));

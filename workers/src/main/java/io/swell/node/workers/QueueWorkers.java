@@ -22,6 +22,7 @@ import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.worker.Backlog;
 import io.swell.worker.QueueConsumer;
+import io.swell.worker.QueueConsumer.Fetched;
 import io.swell.worker.QueueWorker;
 import io.swell.worker.ScaleTarget;
 import io.swell.worker.running.DeliveredJobs;
@@ -121,6 +122,11 @@ public final class QueueWorkers implements Extension {
             @Override
             public void close() {
                 consumer.closeBacklog();
+            }
+
+            @Override
+            public Fetched fetched() {
+                return consumer.fetched();
             }
 
             @Override

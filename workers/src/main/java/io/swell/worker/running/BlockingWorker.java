@@ -12,6 +12,7 @@ import io.swell.worker.JobQueue;
 import io.swell.worker.QueueListener;
 import io.swell.worker.QueueWorker;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -118,6 +119,11 @@ public final class BlockingWorker<J> implements QueueWorker<J> {
     @Override
     public String nameOf(J job) {
         return queue.nameOf(job);
+    }
+
+    @Override
+    public Optional<Instant> dueSince(J job) {
+        return queue.dueSince(job);
     }
 
     @Override

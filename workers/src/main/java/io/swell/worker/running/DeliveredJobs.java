@@ -9,11 +9,16 @@ import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.worker.QueueConsumer;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,6 +97,14 @@ public final class DeliveredJobs implements WorkerReplica, QueueConsumer.Deliver
 
     @Override
     public <T extends @Nullable Object> T run(int messages, Callable<T> job) throws Exception {
+        return run(Collections.nCopies(messages, Optional.<Instant>empty()), none -> none, job);
+    }
+
+    @Override
+    public <M, T extends @Nullable Object> T run(
+            List<M> messages, Function<M, Optional<Instant>> dueSince, Callable<T> job) throws Exception {
+        int count = messages.size(); // the job may change the list
+        messages.forEach(message -> meter.time(message, dueSince));
         recovered();
         RunningJob<Thread> running = slots.begin(Thread.currentThread());
         running.measureThisThread();
@@ -104,7 +117,7 @@ public final class DeliveredJobs implements WorkerReplica, QueueConsumer.Deliver
         } finally {
             slots.end(running, failure);
             // A batch uses one slot. Its further messages count without time, which gives the right time per message.
-            for (int further = 1; further < messages; further++) {
+            for (int further = 1; further < count; further++) {
                 meter.begun();
                 meter.ended(System.nanoTime(), failure == null);
             }

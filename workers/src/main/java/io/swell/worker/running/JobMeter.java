@@ -3,7 +3,12 @@ package io.swell.worker.running;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.WaitingJobs.Begun;
 import io.swell.shared.pauses.PauseWatch;
+import io.swell.shared.protocol.JobTally;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /** Counts the jobs of one deployment in this process. Its replicas and the backlog's reader take turns as the meter's one writer. */
@@ -16,6 +21,8 @@ public final class JobMeter {
     private final Runnable reportSoon;
     private final LongConsumer served;
     private final PausedJobs paused = new PausedJobs(PauseWatch::pauses);
+    private final TimedJobs timed = new TimedJobs();
+    private volatile long goalMillis;
     private Begun seenToBegin = Begun.NONE;
 
     /** @param served receives the nanoseconds that each job took, for replays */
@@ -41,13 +48,43 @@ public final class JobMeter {
         }
     }
 
-    /** The goal while this process reads the backlog; otherwise 0. */
-    public synchronized void lateAfter(long millis) {
-        paused.lateAfter(TimeUnit.MILLISECONDS.toNanos(millis));
+    /** Judges a job that begins now. Code that fails to tell its time must not cost the job. */
+    <J> void time(J job, Function<J, Optional<Instant>> dueSince) {
+        long goal = goalMillis;
+        if (goal == 0) {
+            return;
+        }
+        OptionalLong waited;
+        try {
+            Optional<Instant> due = dueSince.apply(job);
+            waited = due.isPresent()
+                    ? OptionalLong.of(System.currentTimeMillis() - due.get().toEpochMilli())
+                    : OptionalLong.empty();
+        } catch (Throwable e) {
+            waited = OptionalLong.empty();
+        }
+        synchronized (this) {
+            timed.begun(waited, goal, System.nanoTime() / 1_000_000);
+        }
     }
 
-    public synchronized void backlog(long waiting, long arrived, Begun shown) {
-        Begun begun = new Begun(shown.jobs(), paused.lateAtReading(shown.late()));
+    /** What the timestamps of this process's jobs show. */
+    public synchronized JobTally tally() {
+        return timed.tally(System.nanoTime() / 1_000_000);
+    }
+
+    /** Sets the goal; 0 for none. */
+    public synchronized void lateAfter(long millis, boolean readsBacklog) {
+        goalMillis = millis;
+        paused.lateAfter(readsBacklog ? TimeUnit.MILLISECONDS.toNanos(millis) : 0);
+    }
+
+    /** The late jobs that a reading's counts show, with those that a pause of this JVM has hidden from it. */
+    public synchronized long withPaused(long late) {
+        return paused.lateAtReading(late);
+    }
+
+    public synchronized void backlog(long waiting, long arrived, Begun begun) {
         seenToBegin = seenToBegin.plus(begun);
         meter.backlog(System.nanoTime(), (int) Math.min(waiting, MOST_WAITING), arrived, begun.late());
         if (waiting > 0) {

@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ final class JobSlots<J> {
 
     private final Function<J, Optional<Duration>> timeouts;
     private final Function<J, String> names;
+    private final Consumer<J> timesWait;
     private final Tracing tracing;
     private final Work.Site site;
     private final JobMeter meter;
@@ -43,22 +45,30 @@ final class JobSlots<J> {
     private long timerNanos;
 
     JobSlots(QueueWorker<J> worker, Work.Site site, JobMeter meter) {
-        this(worker::timeout, worker::nameOf, Tracing.ofProcess(), site, meter);
+        this(
+                worker::timeout,
+                worker::nameOf,
+                job -> meter.time(job, worker::dueSince),
+                Tracing.ofProcess(),
+                site,
+                meter);
     }
 
     /** For jobs on a library's threads. They get no span, which would cut the trace that the library continues from the message. */
     static JobSlots<Thread> ofLibrary(Work.Site site, JobMeter meter) {
-        return new JobSlots<>(thread -> Optional.empty(), Thread::getName, Tracing.none(), site, meter);
+        return new JobSlots<>(thread -> Optional.empty(), Thread::getName, thread -> {}, Tracing.none(), site, meter);
     }
 
     private JobSlots(
             Function<J, Optional<Duration>> timeouts,
             Function<J, String> names,
+            Consumer<J> timesWait,
             Tracing tracing,
             Work.Site site,
             JobMeter meter) {
         this.timeouts = timeouts;
         this.names = names;
+        this.timesWait = timesWait;
         this.tracing = tracing;
         this.site = site;
         this.meter = meter;
@@ -92,6 +102,7 @@ final class JobSlots<J> {
         RunningJob<J> begun = new RunningJob<>(job, site.replica(), step, timeout.orElse(UNLIMITED), site.gauge());
         running.add(begun);
         meter.begun();
+        timesWait.accept(job);
         measure();
         if (timeout.isPresent()) {
             checkBy(begun.deadlineNanos());

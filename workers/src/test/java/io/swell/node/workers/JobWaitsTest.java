@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.swell.shared.load.WaitingJobs.Begun;
 import io.swell.shared.protocol.JobAges;
+import io.swell.shared.protocol.JobTally;
 import io.swell.worker.Backlog;
 import io.swell.worker.Backlog.Partition;
 import java.time.Duration;
@@ -27,7 +28,7 @@ class JobWaitsTest {
     private int now;
 
     private void read(Backlog backlog, long arrived) {
-        begun = begun.plus(waits.read(backlog, arrived, slots, now++, goal));
+        begun = begun.plus(read(waits, backlog, arrived, slots, now++, goal));
     }
 
     @ParameterizedTest(name = "goal {0} s, seed {1}")
@@ -132,5 +133,9 @@ class JobWaitsTest {
 
         assertThat(waits.ages().oldestSeconds()).isEqualTo(60);
         assertThat(begun.late()).isZero();
+    }
+
+    private static Begun read(JobWaits waits, Backlog backlog, long arrived, long slots, double now, double goal) {
+        return waits.read(new QueueReading(backlog, JobTally.NONE, slots, now, goal), arrived);
     }
 }

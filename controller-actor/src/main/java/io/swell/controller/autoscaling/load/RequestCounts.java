@@ -28,4 +28,9 @@ public interface RequestCounts {
 
     /** Requests that waited longer than {@code slo.wait}. */
     long lateWaits();
+
+    /** Requests that succeeded. */
+    default long answers() {
+        return ends();
+    }
 }

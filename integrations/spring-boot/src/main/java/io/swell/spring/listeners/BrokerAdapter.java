@@ -1,6 +1,8 @@
 package io.swell.spring.listeners;
 
+import io.swell.spring.listeners.ScaledListener.Started;
 import io.swell.worker.Backlog;
+import io.swell.worker.QueueConsumer.Fetched;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,8 +50,8 @@ interface BrokerAdapter {
         return false;
     }
 
-    /** Whether the broker counts a returned message as a delivery, of which it may allow only a few. */
-    default boolean countsReturns() {
+    /** Whether a returned message may be dropped: by a limit on deliveries, on its age or on the queue's length. */
+    default boolean mayLoseReturns() {
         return false;
     }
 
@@ -74,11 +76,21 @@ interface BrokerAdapter {
 
     record BrokerTimeout(String name, Duration value) {}
 
-    /** The number of messages in a message or a batch. */
-    static int count(Object delivered) {
+    /** The messages in a message or a batch. */
+    static <M> List<M> messages(Object delivered, Class<M> type) {
         return delivered instanceof Iterable<?> batch
-                ? (int) StreamSupport.stream(batch.spliterator(), false).count()
-                : 1;
+                ? StreamSupport.stream(batch.spliterator(), false)
+                        .map(type::cast)
+                        .toList()
+                : List.of(type.cast(delivered));
+    }
+
+    /** Raises the prefetch while a low one would do harm. Each replica calls it several times a second. */
+    default void checkPrefetch(Started listener) {}
+
+    /** Does not block. */
+    default Fetched fetched(Started listener) {
+        return Fetched.NONE;
     }
 
     /** Whether prefetched messages are missing from the backlog. */

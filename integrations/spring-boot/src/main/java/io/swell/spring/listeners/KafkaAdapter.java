@@ -9,16 +9,20 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.RangeAssignor;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
@@ -265,15 +269,28 @@ final class KafkaAdapter implements BrokerAdapter {
     private static Object counting(Object listener, ReplicaContainer replica) {
         Set<Class<?>> interfaces = new LinkedHashSet<>(ClassUtils.getAllInterfacesAsSet(listener));
         interfaces.add(DelegatingMessageListener.class);
+        Map<TopicPartition, Long> begun = new ConcurrentHashMap<>();
         InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
             case "getDelegate" -> listener;
             case "onMessage" ->
-                replica.<@Nullable Object>run(
-                        BrokerAdapter.count(arguments[0]), () -> invoke(listener, method, arguments));
+                replica.<Object, @Nullable Object>run(
+                        BrokerAdapter.messages(arguments[0], Object.class),
+                        record -> dueSince((ConsumerRecord<?, ?>) record, begun),
+                        () -> invoke(listener, method, arguments));
             default -> invoke(listener, method, arguments);
         };
         return Proxy.newProxyInstance(
                 listener.getClass().getClassLoader(), ClassUtils.toClassArray(interfaces), handler);
+    }
+
+    /** Empty for a record that runs again. {@code begun} has the highest offset of each partition. */
+    private static Optional<Instant> dueSince(ConsumerRecord<?, ?> record, Map<TopicPartition, Long> begun) {
+        TopicPartition partition = new TopicPartition(record.topic(), record.partition());
+        if (record.timestamp() <= 0 || record.offset() <= begun.getOrDefault(partition, -1L)) {
+            return Optional.empty();
+        }
+        begun.put(partition, record.offset());
+        return Optional.of(Instant.ofEpochMilli(record.timestamp()));
     }
 
     private static @Nullable Object invoke(Object listener, Method method, Object[] arguments) throws Exception {

@@ -3,11 +3,14 @@ package io.swell.spring.listeners;
 import io.swell.spring.listeners.ScaledListener.Started;
 import io.swell.worker.QueueConsumer.Deliveries;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +65,7 @@ final class ListenerReplica {
 
     /** Returns whether another container is to replace it. */
     private boolean runContainer(Runnable check) throws Exception {
+        broker.checkPrefetch(listener);
         ReplicaContainer container;
         synchronized (broker) {
             container = new ReplicaContainer(
@@ -81,6 +85,7 @@ final class ListenerReplica {
                 }
                 broker.applyPauses(container.springs());
                 check.run();
+                broker.checkPrefetch(listener);
                 isOutdated = container.prefetch() != listener.prefetch().choose()
                         || !container.queues().equals(broker.queues());
             }
@@ -90,10 +95,15 @@ final class ListenerReplica {
         return isOutdated;
     }
 
-    /** A returned message may lose one of its attempts, so a container returns only much work, and only if it is not replaced. */
+    /**
+     * A returned message may lose one of its attempts, so a container returns only much work, which other replicas can then share. If it
+     * is replaced, it does so only for a lower prefetch.
+     */
     private void retire(ReplicaContainer container, boolean isReplaced) {
         boolean runsHeld = !containers.isClosing()
-                && (isReplaced || broker.countsReturns() || listener.prefetch().isLittle(container.prefetch()));
+                && ((isReplaced && listener.prefetch().choose() >= container.prefetch())
+                        || broker.mayLoseReturns()
+                        || listener.prefetch().isLittle(container.prefetch()));
         int replaced = isReplaced ? 1 : 0;
         countReplaced(replaced);
         retired.removeIf(CompletableFuture::isDone);
@@ -129,13 +139,14 @@ final class ListenerReplica {
     }
 
     /** Runs a job of any of its containers, on that container's thread. */
-    <T extends @Nullable Object> T run(int messages, Callable<T> job) throws Exception {
+    <M, T extends @Nullable Object> T run(List<M> messages, Function<M, Optional<Instant>> dueSince, Callable<T> job)
+            throws Exception {
         takeSlot();
         try {
+            int count = messages.size();
             long beganNanos = System.nanoTime();
-            T result = deliveries.run(messages, job);
-            listener.prefetch()
-                    .ended(messages, System.nanoTime() - beganNanos); // a quick failure says nothing about jobs
+            T result = deliveries.run(messages, dueSince, job);
+            listener.prefetch().ended(count, System.nanoTime() - beganNanos); // a quick failure says nothing about jobs
             return result;
         } finally {
             freeSlot();

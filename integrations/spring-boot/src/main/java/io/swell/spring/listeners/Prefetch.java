@@ -36,10 +36,9 @@ final class Prefetch {
     private long messages;
     private double meanSeconds;
 
-    /** For how many more messages the application's value stays. */
-    private int restoredFor;
+    private int least = 1;
 
-    /** @param longestHold the goal for waits, if those of held messages go unseen */
+    /** @param longestHold the goal for waits, if held messages may be overtaken */
     Prefetch(PrefetchSetting setting, Optional<Duration> longestHold) {
         this.share = longestHold
                 .map(goal -> Math.min(1, goal.toMillis() / 1e3 / TOO_MUCH))
@@ -56,29 +55,34 @@ final class Prefetch {
         if (count > 0) {
             messages = Math.min(MEMORY, messages) + count;
             meanSeconds += (nanos / 1e9 - count * meanSeconds) / messages;
-            restoredFor = Math.max(0, restoredFor - count);
         }
     }
 
-    /** Returns to the application's value, until {@link #MEMORY} messages have succeeded without another call. */
-    synchronized void restore() {
-        current = setting.value();
-        restoredFor = MEMORY;
+    /** Keeps it at this value or above, up to the application's, until the next call. */
+    synchronized void atLeast(int value) {
+        least = Math.min(setting.value(), value);
     }
 
     synchronized int choose() {
-        if (!setting.isFixed() && restoredFor == 0 && isMeasured()) {
+        if (!setting.isFixed() && isMeasured()) {
             double wanted = share * AIM / meanSeconds;
             if (wanted >= (double) SMALLEST_RISE * current || current * meanSeconds > share * TOO_MUCH) {
                 current = (int) Math.max(1, Math.min(setting.value(), wanted));
             }
         }
-        return current;
+        return Math.max(current, least);
     }
 
     /** How long a consumer needs for the messages that it may hold; zero while that is not known. */
     synchronized Duration held() {
-        return isMeasured() ? Duration.ofMillis(Math.round(current * meanSeconds * 1_000)) : Duration.ZERO;
+        return timeFor(Math.max(current, least)).orElse(Duration.ZERO);
+    }
+
+    /** How long a consumer needs for so many messages, if that is known. */
+    synchronized Optional<Duration> timeFor(long count) {
+        return isMeasured()
+                ? Optional.of(Duration.ofMillis(Math.round(count * meanSeconds * 1_000)))
+                : Optional.empty();
     }
 
     /** Whether so many messages are known to take only seconds, or are just the one that runs. */

@@ -12,15 +12,19 @@ import static io.swell.spring.listeners.SpringField.SIMPLE_FACTORY_CONSUMERS;
 import static io.swell.spring.listeners.SpringField.SIMPLE_FACTORY_MAX_CONSUMERS;
 import static io.swell.spring.listeners.SpringField.SIMPLE_MAX_CONSUMERS;
 
+import io.swell.spring.listeners.ScaledListener.Started;
 import io.swell.worker.Backlog;
+import io.swell.worker.QueueConsumer.Fetched;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.aopalliance.aop.Advice;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
+import org.springframework.amqp.core.Message;
 import org.springframework.amqp.rabbit.annotation.RabbitListenerConfigurer;
 import org.springframework.amqp.rabbit.config.AbstractRabbitListenerContainerFactory;
 import org.springframework.amqp.rabbit.config.RabbitListenerConfigUtils;
@@ -39,7 +43,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ReflectionUtils;
 
-/** A {@code @RabbitListener}. Its backlog is the ready messages of its queues, which leave out the prefetched ones. */
+/** A {@code @RabbitListener}. Its backlog is the ready messages of its queues, and each process adds those that it has prefetched. */
 final class RabbitAdapter implements BrokerAdapter {
 
     /** A client cannot read the broker's actual value. */
@@ -96,6 +100,10 @@ final class RabbitAdapter implements BrokerAdapter {
     private final RabbitDeliveries deliveries = new RabbitDeliveries();
     private final LateAcknowledgements acknowledgements = new LateAcknowledgements();
 
+    private final RabbitPrefetch floor;
+
+    private final HeldMessages held = new HeldMessages();
+
     private RabbitAdapter(
             MethodRabbitListenerEndpoint endpoint,
             RabbitListenerContainerFactory<?> factory,
@@ -113,6 +121,7 @@ final class RabbitAdapter implements BrokerAdapter {
                 !registered.getAcknowledgeMode().isAutoAck(),
                 "with the acknowledge mode NONE, the first replica takes the whole backlog");
         this.queues = new RabbitQueues(registered, endpoint, context);
+        this.floor = new RabbitPrefetch(queues, deliveries);
     }
 
     static int concurrencyOf(AnnotatedListener.Attributes listener) {
@@ -147,8 +156,7 @@ final class RabbitAdapter implements BrokerAdapter {
         int value = RABBIT_PREFETCH.get(registered, Integer.class);
         boolean isSet = value != AbstractMessageListenerContainer.DEFAULT_PREFETCH_COUNT
                 || RABBIT_FACTORY_PREFETCH.find(factory, Integer.class).isPresent();
-        return new PrefetchSetting(
-                "prefetch", value, isSet || isManual() || !queues.whyLossy().isEmpty(), Optional.of(CONSUMER_TIMEOUT));
+        return new PrefetchSetting("prefetch", value, isSet || isManual(), Optional.of(CONSUMER_TIMEOUT));
     }
 
     private boolean isManual() {
@@ -161,8 +169,47 @@ final class RabbitAdapter implements BrokerAdapter {
     }
 
     @Override
-    public boolean countsReturns() {
-        return queues.includeQuorum() || deliveries.areCounted();
+    public boolean mayLoseReturns() {
+        return queues.includeQuorum() || deliveries.areCounted() || floor.mayDropReturns();
+    }
+
+    @Override
+    public void checkPrefetch(Started listener) {
+        floor.check(listener);
+    }
+
+    @Override
+    public Fetched fetched(Started listener) {
+        IntSummaryStatistics each = held.byConsumer();
+        int prefetch = listener.prefetch().choose();
+        boolean hidesMuch =
+                registered instanceof DirectMessageListenerContainer && prefetch > 1 && isMuch(prefetch - 1, listener);
+        return new Fetched(
+                each.getSum(),
+                disorder(each.getMax() > 0 && isMuch(each.getMax(), listener)),
+                hidesMuch
+                        ? "a direct container hides the " + prefetch
+                                + " messages that it may prefetch; use a simple one"
+                        : "");
+    }
+
+    private static boolean isMuch(int messages, Started listener) {
+        return listener.prefetch()
+                        .timeFor(messages)
+                        .orElse(Duration.ZERO)
+                        .compareTo(listener.goal().dividedBy(2))
+                > 0;
+    }
+
+    private String disorder(boolean oneHoldsMuch) {
+        if (deliveries.havePriorities()) {
+            return "messages have priorities";
+        } else if (deliveries.failing().areFailing()) {
+            return "failing messages return to its head";
+        } else if (queues.names().size() > 1) {
+            return "the listener has several queues";
+        }
+        return oneHoldsMuch ? "new messages pass those that a consumer has prefetched" : "";
     }
 
     @Override
@@ -170,7 +217,9 @@ final class RabbitAdapter implements BrokerAdapter {
         if (acknowledgements.areDue()) {
             return "the listener holds messages that it has not acknowledged";
         }
-        return deliveries.doExpire() ? "its messages have an expiration" : queues.whyLossy();
+        return RabbitQueues.isShort(deliveries.shortestTtlMillis())
+                ? "its messages have an expiration"
+                : queues.whyLossy();
     }
 
     @Override
@@ -183,7 +232,7 @@ final class RabbitAdapter implements BrokerAdapter {
         }
         container.setQueueNames(replica.queues().toArray(String[]::new));
         container.setPrefetchCount(replica.prefetch());
-        container.addAfterReceivePostProcessors(deliveries.watcher(replica::restorePrefetch));
+        container.addAfterReceivePostProcessors(deliveries.watcher(replica.prefetch()));
         List<Advice> advice = new ArrayList<>();
         advice.add(counting(replica)); // comes first, so that a job includes its retries
         if (isManual()) {
@@ -200,21 +249,29 @@ final class RabbitAdapter implements BrokerAdapter {
             } else if (event instanceof ConsumeOkEvent) {
                 replica.recovered();
             }
+            held.note(event);
             context.publishEvent(event);
         });
         return container;
     }
 
     /** An advice for {@code invokeListener(channel, messageOrBatch)}. */
-    private static MethodInterceptor counting(ReplicaContainer replica) {
-        return call -> replica.<@Nullable Object>run(BrokerAdapter.count(call.getArguments()[1]), () -> {
-            try {
-                return call.proceed();
-            } catch (Throwable e) {
-                ReflectionUtils.rethrowException(e);
-                throw new AssertionError(e);
-            }
-        });
+    private MethodInterceptor counting(ReplicaContainer replica) {
+        Duration goal = replica.listener().goal();
+        return call -> {
+            List<Message> messages = BrokerAdapter.messages(call.getArguments()[1], Message.class);
+            Object result = replica.<Message, @Nullable Object>run(
+                    messages, message -> RabbitDeliveries.dueSince(message, goal), () -> {
+                        try {
+                            return call.proceed();
+                        } catch (Throwable e) {
+                            ReflectionUtils.rethrowException(e);
+                            throw new AssertionError(e);
+                        }
+                    });
+            messages.forEach(deliveries::succeeded);
+            return result;
+        };
     }
 
     @Override

@@ -1,9 +1,10 @@
 package io.swell.spring.listeners;
 
-import java.util.Arrays;
-import java.util.LinkedHashSet;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAccumulator;
 import org.springframework.amqp.core.Message;
 import org.springframework.amqp.core.MessagePostProcessor;
 import org.springframework.amqp.core.MessageProperties;
@@ -13,33 +14,67 @@ import org.springframework.core.PriorityOrdered;
 /** Learns from the delivered messages of one listener what RabbitMQ does not tell a client otherwise. Thread-safe. */
 final class RabbitDeliveries {
 
-    /** A loop with more messages than this needs as many consumers at a prefetch of 1. */
-    private static final int REMEMBERED = 1_000;
+    /** Assumed until a larger message is seen. */
+    private static final int USUAL_BYTES = 1_024;
 
-    /** Hashes of the latest messages that were delivered again, oldest first. */
-    private final Set<Integer> redelivered = new LinkedHashSet<>();
+    /** The property {@code timestamp} has whole seconds, which is too coarse for a shorter goal. */
+    private static final Duration LONG_GOAL = Duration.ofSeconds(10);
+
+    private final FailingMessages failing = new FailingMessages();
+    private final LongAccumulator largestBytes = new LongAccumulator(Math::max, USUAL_BYTES);
+    private final LongAccumulator shortestTtlMillis = new LongAccumulator(Math::min, Long.MAX_VALUE);
 
     private volatile boolean areCounted;
-    private volatile boolean doExpire;
+    private volatile boolean havePriorities;
 
     /** Whether a message has had the delivery count of a quorum queue. */
     boolean areCounted() {
         return areCounted;
     }
 
-    /** Whether a message has had a short expiration of its own. */
-    boolean doExpire() {
-        return doExpire;
+    /** Of the messages' own expirations; {@link Long#MAX_VALUE} for none. */
+    long shortestTtlMillis() {
+        return shortestTtlMillis.get();
+    }
+
+    long largestBytes() {
+        return largestBytes.get();
+    }
+
+    /** Whether a message has had a priority above the lowest. Those with a lower one may never be seen. */
+    boolean havePriorities() {
+        return havePriorities;
+    }
+
+    FailingMessages failing() {
+        return failing;
+    }
+
+    /** The broker's timestamp, or else the producer's. A message keeps both through a failure, and through a queue that delays it. */
+    static Optional<Instant> dueSince(Message message, Duration goal) {
+        MessageProperties properties = message.getMessageProperties();
+        if (Boolean.TRUE.equals(properties.getRedelivered())
+                || properties.getHeaders().containsKey("x-death")) {
+            return Optional.empty();
+        }
+        if (properties.getHeaders().get("timestamp_in_ms") instanceof Long millis) {
+            return Optional.of(Instant.ofEpochMilli(millis));
+        }
+        return Optional.ofNullable(properties.getTimestamp())
+                .filter(any -> goal.compareTo(LONG_GOAL) >= 0)
+                .map(second -> second.toInstant().plusMillis(500));
+    }
+
+    void succeeded(Message message) {
+        failing.succeeded(String.valueOf(message.getMessageProperties().getConsumerTag()));
     }
 
     /** Precedes the application's processors, which may throw. */
-    MessagePostProcessor watcher(Runnable restorePrefetch) {
+    MessagePostProcessor watcher(int prefetch) {
         class Watcher implements MessagePostProcessor, PriorityOrdered {
             @Override
             public Message postProcessMessage(Message message) {
-                if (needsPrefetch(message)) {
-                    restorePrefetch.run();
-                }
+                note(message, prefetch);
                 return message;
             }
 
@@ -51,28 +86,22 @@ final class RabbitDeliveries {
         return new Watcher();
     }
 
-    /**
-     * A rejected message returns to the head of its queue, so a consumer with a prefetch of 1 gets no other. And a message expires only
-     * while it is in the queue.
-     */
-    private boolean needsPrefetch(Message message) {
+    private void note(Message message, int prefetch) {
         MessageProperties properties = message.getMessageProperties();
         if (!areCounted && properties.getHeaders().containsKey("x-delivery-count")) {
             areCounted = true;
         }
-        if (properties.getExpiration() != null && RabbitQueues.isShort(properties.getExpiration())) {
-            doExpire = true;
-            return true;
+        if (!havePriorities && Objects.requireNonNullElse(properties.getPriority(), 0) > 0) {
+            havePriorities = true;
         }
-        return Boolean.TRUE.equals(properties.getRedelivered())
-                && isRepeated(Objects.hash(properties.getMessageId(), Arrays.hashCode(message.getBody())));
-    }
-
-    /** One redelivery is usual after a crash. */
-    private synchronized boolean isRepeated(int hash) {
-        if (redelivered.size() > REMEMBERED) {
-            redelivered.remove(redelivered.iterator().next());
+        if (properties.getExpiration() != null) {
+            shortestTtlMillis.accumulate(RabbitQueues.number(properties.getExpiration()));
         }
-        return !redelivered.add(hash);
+        largestBytes.accumulate(message.getBody().length);
+        failing.delivered(
+                String.valueOf(properties.getConsumerTag()),
+                Boolean.TRUE.equals(properties.getRedelivered()),
+                prefetch,
+                System.nanoTime());
     }
 }

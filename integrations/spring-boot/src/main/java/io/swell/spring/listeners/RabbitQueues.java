@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.amqp.AmqpException;
@@ -79,13 +80,23 @@ final class RabbitQueues {
                 .anyMatch(queue -> "quorum".equals(queue.getArguments().get("x-queue-type")));
     }
 
+    /** The lowest value that the application declares for this argument; {@link Long#MAX_VALUE} for none. */
+    long lowest(String argument) {
+        return declared.stream()
+                .map(queue -> queue.getArguments().get(argument))
+                .filter(Objects::nonNull)
+                .mapToLong(value -> number(value.toString()))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
     /** Why the broker may drop messages that no consumer holds; empty if it keeps them. */
     String whyLossy() {
         for (Queue queue : declared) {
             Map<String, Object> arguments = queue.getArguments();
             for (String key : List.of("x-expires", "x-max-length", "x-max-length-bytes", "x-message-ttl")) {
                 Object value = arguments.get(key);
-                if (value != null && (!key.equals("x-message-ttl") || isShort(value.toString()))) {
+                if (value != null && (!key.equals("x-message-ttl") || isShort(number(value.toString())))) {
                     return "the queue " + queue.getName() + " has " + key
                             + ", and may drop messages without a consumer";
                 }
@@ -95,12 +106,37 @@ final class RabbitQueues {
     }
 
     /** Whether a message with this time to live could expire before a replica has started. */
-    static boolean isShort(String millis) {
+    static boolean isShort(long millis) {
+        return millis < SAFE_TO_WAIT.toMillis();
+    }
+
+    /** A limit that is no number counts as the tightest. */
+    static long number(String limit) {
         try {
-            return Long.parseLong(millis) < SAFE_TO_WAIT.toMillis();
+            return Long.parseLong(limit);
         } catch (NumberFormatException e) {
-            return true;
+            return 0;
         }
+    }
+
+    /** The ready messages of all queues, and the consumers that share them. */
+    record Depth(long ready, int consumers) {
+        static final Depth NONE = new Depth(0, 0);
+    }
+
+    /** Leaves out the queues that cannot be read, which {@link #backlog} reports. */
+    Depth depth() {
+        Depth all = Depth.NONE;
+        for (String name : names()) {
+            try {
+                var queue = Objects.requireNonNull(broker.execute(channel -> channel.queueDeclarePassive(name)));
+                all = new Depth(
+                        all.ready() + queue.getMessageCount(), Math.max(all.consumers(), queue.getConsumerCount()));
+            } catch (AmqpException e) {
+                // the other queues still count
+            }
+        }
+        return all;
     }
 
     /** The ready messages. Throws if the broker cannot be reached, or no queue can be read. One call at a time. */

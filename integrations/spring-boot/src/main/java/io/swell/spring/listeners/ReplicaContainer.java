@@ -3,12 +3,15 @@ package io.swell.spring.listeners;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.spring.listeners.ScaledListener.Started;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 
@@ -106,13 +109,13 @@ final class ReplicaContainer {
         return config.drainAwaitsCalls() ? Optional.empty() : Optional.of(config.gracefulShutdownTimeout());
     }
 
-    <T extends @Nullable Object> T run(int messages, Callable<T> job) throws Exception {
-        return replica.run(messages, job);
+    <M, T extends @Nullable Object> T run(List<M> messages, Function<M, Optional<Instant>> dueSince, Callable<T> job)
+            throws Exception {
+        return replica.run(messages, dueSince, job);
     }
 
-    /** A lower prefetch than the application's would do harm now. */
-    void restorePrefetch() {
-        replica.listener().prefetch().restore();
+    Started listener() {
+        return replica.listener();
     }
 
     void failed(Throwable cause) {

@@ -20,7 +20,14 @@ final class ScaledListener implements QueueConsumer {
     private static final Duration DEFAULT_DRAIN_WITHIN = Duration.ofMinutes(1);
 
     /** @param hasPools whether nodes may be launched for replicas */
-    record Started(BrokerAdapter broker, Prefetch prefetch, DeploymentConfig config, boolean hasPools) {}
+    record Started(BrokerAdapter broker, Prefetch prefetch, DeploymentConfig config, boolean hasPools) {
+
+        /** For how long jobs are meant to wait at most. */
+        Duration goal() {
+            AutoscalingConfig scaling = config.autoscaling();
+            return scaling.sloWait().or(scaling.backlog()::drainWithin).orElse(DEFAULT_DRAIN_WITHIN);
+        }
+    }
 
     private final AnnotatedListener annotated;
     private final ReplicaContainers containers = new ReplicaContainers();
@@ -67,7 +74,7 @@ final class ScaledListener implements QueueConsumer {
         started.complete(listener);
     }
 
-    /** Messages that a consumer holds reach no other replica, and Swell cannot time their wait. */
+    /** Messages that a consumer holds reach no other replica, and may be overtaken. */
     private static boolean needsMessagesInQueue(AutoscalingConfig scaling) {
         return scaling.maxReplicas() > 1 || scaling.sloWait().isPresent();
     }
@@ -128,6 +135,11 @@ final class ScaledListener implements QueueConsumer {
         return ifStarted().map(listener -> listener.broker().needsReplica()).orElse("");
     }
 
+    @Override
+    public Fetched fetched() {
+        return ifStarted().map(listener -> listener.broker().fetched(listener)).orElse(Fetched.NONE);
+    }
+
     /** The application may also change it at run time. */
     private void noteConcurrency(Started listener) {
         int concurrency = listener.broker().concurrency();
@@ -142,7 +154,7 @@ final class ScaledListener implements QueueConsumer {
 
     private void warnOfHiding(Started listener) {
         AutoscalingConfig scaling = listener.config().autoscaling();
-        Duration goal = scaling.sloWait().or(scaling.backlog()::drainWithin).orElse(DEFAULT_DRAIN_WITHIN);
+        Duration goal = listener.goal();
         Duration held = listener.prefetch().held();
         PrefetchSetting setting = listener.prefetch().setting();
         if (needsMessagesInQueue(scaling)

@@ -16,6 +16,7 @@ enum SpringField {
     RABBIT_EXCLUSIVE(Library.RABBIT, "listener.AbstractMessageListenerContainer", "exclusive"),
     RABBIT_PREFETCH(Library.RABBIT, "listener.AbstractMessageListenerContainer", "prefetchCount"),
     RABBIT_RUNNING(Library.RABBIT, "listener.AbstractMessageListenerContainer", "running"),
+    RABBIT_HELD(Library.RABBIT, "listener.BlockingQueueConsumer", "queue"),
     RABBIT_FACTORY_PREFETCH(Library.RABBIT, "config.AbstractRabbitListenerContainerFactory", "prefetchCount"),
     SIMPLE_CONSUMERS(Library.RABBIT, "listener.SimpleMessageListenerContainer", "concurrentConsumers"),
     SIMPLE_MAX_CONSUMERS(Library.RABBIT, "listener.SimpleMessageListenerContainer", "maxConcurrentConsumers"),

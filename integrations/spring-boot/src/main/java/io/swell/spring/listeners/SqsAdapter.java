@@ -22,16 +22,20 @@ import io.awspring.cloud.sqs.listener.MessageListenerContainer;
 import io.awspring.cloud.sqs.listener.MessageListenerContainerRegistry;
 import io.awspring.cloud.sqs.listener.QueueAttributes;
 import io.awspring.cloud.sqs.listener.SqsContainerOptions;
+import io.awspring.cloud.sqs.listener.SqsHeaders.MessageSystemAttributes;
 import io.awspring.cloud.sqs.listener.SqsMessageListenerContainer;
 import io.swell.worker.Backlog;
+import io.swell.worker.Backlog.Trait;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -50,6 +54,8 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 final class SqsAdapter implements BrokerAdapter {
 
     private static final long ANSWER_SECONDS = 8;
+    private static final QueueAttributeName VISIBLE = QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES;
+    private static final QueueAttributeName DELAYED = QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED;
 
     record Configurer(ScaledListeners listeners, ApplicationContext context) implements SqsListenerConfigurer {
 
@@ -135,6 +141,9 @@ final class SqsAdapter implements BrokerAdapter {
 
     /** Saves a request at each reading. */
     private final Map<String, String> urls = new ConcurrentHashMap<>();
+
+    /** A message does not tell its planned delay, so its {@code SentTimestamp} may then be too early. */
+    private volatile boolean hasDelays;
 
     private SqsAdapter(
             AbstractEndpoint endpoint,
@@ -232,7 +241,8 @@ final class SqsAdapter implements BrokerAdapter {
                         .map(message -> visibility.keepHidden((Message<?>) message))
                         .toList();
                 try {
-                    return replica.<@Nullable Object>run(messages.size(), () -> method.invoke(delivered, given));
+                    return replica.<Object, @Nullable Object>run(
+                            List.copyOf(messages), SqsAdapter::dueSince, () -> method.invoke(delivered, given));
                 } finally {
                     ends.forEach(Runnable::run);
                 }
@@ -240,25 +250,37 @@ final class SqsAdapter implements BrokerAdapter {
         };
     }
 
+    /** A message that was received before became due at an unknown time. */
+    private static Optional<Instant> dueSince(Object message) {
+        Map<String, Object> headers = ((Message<?>) message).getHeaders();
+        return Optional.ofNullable(headers.get(MessageSystemAttributes.SQS_SENT_TIMESTAMP))
+                .filter(any -> "1".equals(headers.get(MessageSystemAttributes.SQS_APPROXIMATE_RECEIVE_COUNT)))
+                .map(millis -> Instant.ofEpochMilli(Long.parseLong(millis.toString())));
+    }
+
     /** A container does not start while one of its queues is missing, so a part of the backlog would be of no use. */
     @Override
     public Backlog backlog(int slots) throws Exception {
         long waiting = 0;
-        QueueAttributeName length = QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES;
         for (String queue : endpoint.getLogicalNames()) {
-            waiting += Long.parseLong(read(queue, length).getQueueAttribute(length));
+            QueueAttributes found = read(queue, VISIBLE, DELAYED);
+            waiting += Long.parseLong(found.getQueueAttribute(VISIBLE));
+            if (!"0".equals(found.getQueueAttribute(DELAYED))) {
+                hasDelays = true;
+            }
         }
-        return Backlog.of(waiting);
+        return Backlog.of(waiting)
+                .traits(hasDelays ? Set.of(Trait.KEEPS_JOBS) : Set.of(Trait.KEEPS_JOBS, Trait.TRUE_TIMESTAMPS));
     }
 
     /** Finds the queue as a container does: by name, URL or ARN, and creates it if the application's settings say so. */
-    private QueueAttributes read(String queue, QueueAttributeName attribute) throws Exception {
+    private QueueAttributes read(String queue, QueueAttributeName... attributes) throws Exception {
         String url = urls.remove(queue); // after a failure, the queue is looked up by its name again
         QueueAttributes found = QueueAttributesResolver.builder()
                 .sqsAsyncClient(client)
                 .queueName(Objects.requireNonNullElse(url, queue))
                 .queueNotFoundStrategy(options.getQueueNotFoundStrategy())
-                .queueAttributeNames(List.of(attribute))
+                .queueAttributeNames(List.of(attributes))
                 .build()
                 .resolveQueueAttributes()
                 .get(ANSWER_SECONDS, TimeUnit.SECONDS);

@@ -53,12 +53,14 @@ final class PrefetchTest {
     }
 
     @Test
-    void failingMessagesRestoreTheApplicationsValueForAWhile() {
+    void aFloorHoldsUpToTheApplicationsValueAndUntilItIsLifted() {
+        prefetch.atLeast(4);
         assertThat(changes(10, job -> 1)).isEmpty();
-        prefetch.restore();
+        assertThat(prefetch.choose()).isEqualTo(4);
+        prefetch.atLeast(Integer.MAX_VALUE);
         assertThat(prefetch.choose()).isEqualTo(250);
-        assertThat(changes(999, job -> 1)).isEmpty();
-        assertThat(changes(1, job -> 1)).containsExactly(1);
+        prefetch.atLeast(1);
+        assertThat(prefetch.choose()).isOne();
     }
 
     @Test

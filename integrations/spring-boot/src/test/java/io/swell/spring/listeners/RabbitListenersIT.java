@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.acme.invoices.Invoices;
 import com.rabbitmq.client.Channel;
+import io.swell.Swell;
 import io.swell.spring.SwellDeployment;
 import io.swell.spring.listeners.ListenerStory.Journal;
 import java.io.IOException;
@@ -127,6 +128,55 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
         }
     }
 
+    @Test
+    void countsWhatAnotherProcessHoldsAndTimes() throws Exception {
+
+        String goal = SCALING + "slo.wait=2s";
+        try (ListenerNode reader = node(goal, "akka.cluster.roles=controller,handle")) {
+            reader.awaitStatus(status -> status.more().oldestJobSeconds().isPresent());
+            String seed = "akka.cluster.seed-nodes="
+                    + reader.context.getBean(Swell.class).system().address();
+            try (ListenerNode other = node(
+                    seed, goal, "akka.cluster.roles=replica,handle", "spring.rabbitmq.listener.simple.prefetch=50")) {
+                reader.scale(1);
+                reader.awaitReplicas(1);
+                for (int i = 0; i < 20; i++) {
+                    broker().admin().getRabbitTemplate().convertAndSend("", queue, "invoice " + i, message -> {
+                        message.getMessageProperties().setHeader("timestamp_in_ms", System.currentTimeMillis());
+                        return message;
+                    });
+                }
+                reader.awaitStatus(status -> other.running() == 2
+                        && status.queued() == 18
+                        && status.more().oldestJobSeconds().orElse(0) > 3);
+
+                other.letAllRun();
+                reader.awaitStatus(status -> status.more()
+                        .lateness()
+                        .filter(it -> it.requests() == 20 && it.late() >= 0.9)
+                        .isPresent());
+            }
+        }
+    }
+
+    @Test
+    void givesNoShareWhileAJobMayBeOvertaken() {
+        try (ListenerNode node = node(SCALING + "slo.wait=1s", SCALING + "max-replicas=1")) {
+            for (int i = 0; i < 10; i++) {
+                broker().admin().getRabbitTemplate().convertAndSend("", queue, "urgent", message -> {
+                    message.getMessageProperties().setPriority(5);
+                    return message;
+                });
+            }
+            node.awaitStatus(status -> status.more().unmeasured().orElse("").endsWith("messages have priorities"));
+            node.letAllRun();
+            node.awaitStatus(status -> status.ongoing() == 0);
+
+            assertThat(node.status().more().lateness()).isEmpty();
+            assertThat(node.status().detail()).doesNotContain("%");
+        }
+    }
+
     @Import(RabbitServer.Setup.class)
     record TwoQueues(Work work) {
 
@@ -217,7 +267,7 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
             node.scale(1);
             await().until(() -> broker().admin().getQueueInfo(queue) != null);
             List<String> sent = send(20);
-            await().until(() -> node.running() > 0 && node.status().queued() == 0);
+            await().until(() -> node.running() > 0 && node.status().ongoing() == 20);
             node.scale(0);
             await().during(A_WHILE).until(() -> node.status().draining() == 1);
             node.letAllRun();
@@ -269,7 +319,7 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
             node.scale(1);
             send(150);
             await().during(A_WHILE)
-                    .until(() -> node.running() > 0 && node.status().queued() == 0);
+                    .until(() -> node.running() > 0 && node.status().queued() == 150 - node.running());
             node.letAllRun();
             await().untilAsserted(() -> assertThat(log)
                     .containsOnlyOnce("with prefetch = 250, a consumer hides")

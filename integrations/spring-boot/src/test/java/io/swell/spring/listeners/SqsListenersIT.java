@@ -119,4 +119,15 @@ final class SqsListenersIT extends ListenerChecks<SqsServer> {
             assertThat(node.begun).containsExactlyElementsOf(sent);
         }
     }
+
+    @Test
+    void aMessageThatWaitedBeforeSwellStartedIsLate() throws Exception {
+        send(4);
+        await().pollDelay(Duration.ofSeconds(11)).until(() -> true);
+        try (ListenerNode node = node(ListenerNode.SCALING + "slo.wait=10s")) {
+            node.letAllRun();
+            node.awaitStatus(status ->
+                    status.more().lateness().filter(it -> it.late() == 1).isPresent());
+        }
+    }
 }
