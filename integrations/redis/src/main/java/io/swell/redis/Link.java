@@ -9,14 +9,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.JedisPooled;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.util.Pool;
 
 /**
- * The connection through which a queue talks to Redis. For a {@link JedisPooled} it is a connection with the pool's settings but
+ * The connection through which a queue talks to Redis. For a client with one pool it is a connection with the pool's settings but
  * outside the pool, so that jobs cannot take it and a blocking read takes none from them. Other clients do not offer that, and are
  * used as they are.
  */
@@ -26,20 +26,29 @@ final class Link implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 8_000;
 
     private final UnifiedJedis client;
-    private final @Nullable JedisPooled pooled;
+    private final @Nullable Pool<?> pooled;
     private final Map<String, String> keys = new ConcurrentHashMap<>();
 
     private @Nullable UnifiedJedis own;
     private boolean isClosed;
 
-    private Link(UnifiedJedis client, @Nullable JedisPooled pooled) {
+    private Link(UnifiedJedis client, @Nullable Pool<?> pooled) {
         this.client = client;
         this.pooled = pooled;
     }
 
     /** Opens no connection yet. */
     static Link beside(UnifiedJedis client) {
-        return new Link(client, client instanceof JedisPooled pooled ? pooled : null);
+        return new Link(client, poolOf(client));
+    }
+
+    /** By name, since Jedis 6 has no {@code RedisClient} and Jedis 8 no {@code JedisPooled}. */
+    static @Nullable Pool<?> poolOf(UnifiedJedis client) {
+        try {
+            return client.getClass().getMethod("getPool").invoke(client) instanceof Pool<?> pool ? pool : null;
+        } catch (ReflectiveOperationException e) {
+            return null; // also for a client whose provider has no pool
+        }
     }
 
     static Link through(UnifiedJedis client) {
@@ -69,7 +78,7 @@ final class Link implements AutoCloseable {
         return pooled == null ? command.apply(client) : callOwn(pooled, command);
     }
 
-    private synchronized <T> T callOwn(JedisPooled pool, Function<UnifiedJedis, T> command) {
+    private synchronized <T> T callOwn(Pool<?> pool, Function<UnifiedJedis, T> command) {
         if (own == null) {
             own = connect(pool);
         }
@@ -90,11 +99,11 @@ final class Link implements AutoCloseable {
         }
     }
 
-    private static UnifiedJedis connect(JedisPooled pool) {
+    private static UnifiedJedis connect(Pool<?> pool) {
         try {
-            Connection connection = pool.getPool().getFactory().makeObject().getObject();
+            Connection connection = (Connection) pool.getFactory().makeObject().getObject();
             connection.setSoTimeout(TIMEOUT_MILLIS);
-            return new UnifiedJedis(connection);
+            return new UnifiedJedis(connection) {}; // the constructor is protected in Jedis 8
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {

@@ -11,9 +11,11 @@ import io.swell.worker.Backoff;
 import io.swell.worker.QueueListener;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -24,9 +26,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.JedisPooled;
+import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.RedisProtocol;
@@ -36,7 +39,9 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.XAddParams;
 import redis.clients.jedis.params.XClaimParams;
 import redis.clients.jedis.params.XPendingParams;
+import redis.clients.jedis.providers.PooledConnectionProvider;
 import redis.clients.jedis.resps.StreamEntry;
+import redis.clients.jedis.util.Pool;
 import redis.clients.jedis.util.PrefixedKeyArgumentPreProcessor;
 
 @Timeout(120)
@@ -52,8 +57,7 @@ class RedisQueueTest {
     private final List<AutoCloseable> open = new ArrayList<>();
     private final IOException failure = new IOException("no image");
     private final HostAndPort address = new HostAndPort("127.0.0.1", server.port());
-    private final JedisPooled redis =
-            closing(new JedisPooled(address, settings().build()));
+    private final UnifiedJedis redis = closing(pooled(address, settings().build()));
     private final RedisQueue queue = queue(redis);
     private final RedisQueue other = queue(redis);
 
@@ -86,8 +90,9 @@ class RedisQueueTest {
         redis.xadd("jobs", new StreamEntryID(added), Map.of("job", "old"));
         assertThat(queue.backlog().oldest()).isEmpty();
 
-        queue.take(3);
+        assertThat(queue.dueSince(queue.take(3).get(0))).isEmpty();
         assertThat(queue.backlog().oldest().map(Duration::toHours)).hasValue(2L);
+        assertThat(queue.dueSince(queue.take(1).get(0))).hasValue(Instant.ofEpochMilli(added));
     }
 
     @Test
@@ -141,8 +146,8 @@ class RedisQueueTest {
         List<StreamEntry> jobs = queue.take(3);
         endLeases();
         List<Pipeline> held = new ArrayList<>();
-        while (held.size() < redis.getPool().getMaxTotal()) {
-            held.add(redis.pipelined());
+        while (held.size() < pool().getMaxTotal()) {
+            held.add(new Pipeline((Connection) pool().getResource(), true));
         }
 
         queue.renewLeases(jobs.subList(0, 2));
@@ -286,7 +291,7 @@ class RedisQueueTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anIdleReplicaWaitsAtTheServer(boolean usesResp3) throws Exception {
-        RedisQueue idle = queue(closing(new JedisPooled(
+        RedisQueue idle = queue(closing(pooled(
                 address,
                 settings().protocol(usesResp3 ? RedisProtocol.RESP3 : null).build())));
         idle.start(QueueListener.none());
@@ -303,7 +308,10 @@ class RedisQueueTest {
     @ValueSource(booleans = {false, true})
     void usesTheDatabaseAndPrefixOfTheClient(boolean isPooled) {
         DefaultJedisClientConfig second = settings().database(2).build();
-        UnifiedJedis client = closing(isPooled ? new JedisPooled(address, second) : new UnifiedJedis(address, second));
+        UnifiedJedis client = closing(
+                isPooled
+                        ? pooled(address, second)
+                        : new UnifiedJedis(new PooledConnectionProvider(address, second), 1, LEASE));
         client.setKeyArgumentPreProcessor(new PrefixedKeyArgumentPreProcessor("app:"));
         client.xadd("jobs", id(7), Map.of("job", "7"));
         RedisQueue once = closing(new RedisQueue(client, "jobs", "workers", LEASE, 1));
@@ -329,7 +337,7 @@ class RedisQueueTest {
         server.kill();
         assertThatThrownBy(queue::backlog).isInstanceOf(JedisException.class);
         server.startAgain();
-        redis.getPool().clear();
+        pool().clear();
         queue.done(old);
         add(1, 3, "");
 
@@ -356,7 +364,7 @@ class RedisQueueTest {
     }
 
     private void add(int first, int last, String padding) {
-        try (Pipeline all = redis.pipelined()) {
+        try (Pipeline all = new Pipeline((Connection) pool().getResource(), true)) {
             for (int job = first; job <= last; job++) {
                 all.xadd("jobs", id(job), Map.of("job", job + padding));
             }
@@ -383,5 +391,31 @@ class RedisQueueTest {
 
     private static StreamEntryID id(int job) {
         return new StreamEntryID(job, 0);
+    }
+
+    /** The usual client of the Jedis on the class path. */
+    private static UnifiedJedis pooled(HostAndPort address, JedisClientConfig config) {
+        try {
+            if (UnifiedJedis.class.getResource("RedisClient.class") == null) {
+                return Class.forName("redis.clients.jedis.JedisPooled")
+                        .asSubclass(UnifiedJedis.class)
+                        .getConstructor(HostAndPort.class, JedisClientConfig.class)
+                        .newInstance(address, config);
+            }
+            Object builder = Class.forName("redis.clients.jedis.RedisClient")
+                    .getMethod("builder")
+                    .invoke(null);
+            builder.getClass().getMethod("hostAndPort", HostAndPort.class).invoke(builder, address);
+            builder.getClass()
+                    .getMethod("clientConfig", JedisClientConfig.class)
+                    .invoke(builder, config);
+            return (UnifiedJedis) builder.getClass().getMethod("build").invoke(builder);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("cannot create a client", e);
+        }
+    }
+
+    private Pool<?> pool() {
+        return Objects.requireNonNull(Link.poolOf(redis));
     }
 }
