@@ -22,7 +22,7 @@ public final class ListenerBench {
         TestBroker broker =
                 switch (args[1]) {
                     case "rabbit" -> new RabbitServer(folder);
-                    case "kafka" -> args[0].equals("goal") ? new KafkaServer(folder, 24) : new KafkaServer(folder);
+                    case "kafka" -> args[0].matches("goal|incidents") ? new KafkaServer(folder, 24) : new KafkaServer(folder);
                     case "postgres" -> new PostgresTables();
                     default -> new SqsServer();
                 };
@@ -31,6 +31,7 @@ public final class ListenerBench {
             isMet = switch (args[0]) {
                 case "rate" -> new EmptyJobs(broker).run();
                 case "goal" -> new GoalTrial(broker).run();
+                case "incidents" -> new IncidentTrial(broker, args[1]).run(List.of(args).subList(2, args.length));
                 default -> new PoolTrial(broker, folder).run(args[0]);
             };
         } finally {

@@ -37,6 +37,10 @@ final class PostgresTables implements TestBroker {
         server.start();
     }
 
+    String url() {
+        return server.url();
+    }
+
     @Override
     public Class<?> application() {
         return Application.class;

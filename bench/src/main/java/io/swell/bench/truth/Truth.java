@@ -97,9 +97,10 @@ public final class Truth implements Bench {
                 .toList();
         List<Trial> trials = trials(call);
         List<RouteeLoad> loads = routeeLoads(call);
+        List<String> brokers = ListenerIncidents.brokers(call);
         boolean needsShop = !ways.isEmpty() || !trials.isEmpty();
         BenchFailure.unless(
-                needsShop || !loads.isEmpty(),
+                needsShop || !loads.isEmpty() || !brokers.isEmpty(),
                 "--only must name ways, troubles, actors or rows, as in webflux,heap,mvc/lock,stashes");
         Results results;
         List<RouteeRow> routees;
@@ -149,7 +150,7 @@ public final class Truth implements Bench {
         }
         return report.must(Must.never(
                 "rows in which Swell is wrong",
-                mistakes.filter(each -> !each.isEmpty()).count()));
+                mistakes.filter(each -> !each.isEmpty()).count() + ListenerIncidents.run(brokers, report)));
     }
 
     private static Results runWays(List<WayIn> ways, List<Trial> trials, BenchMain.Call call) throws Exception {
