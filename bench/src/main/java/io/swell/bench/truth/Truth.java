@@ -65,7 +65,8 @@ public final class Truth implements Bench {
                 return hasAlarm ? "false alarm" : "";
             }
             if (!hasAlarm) {
-                return "no alarm";
+                // So few late requests call for no alarm, but then the row has shown nothing.
+                return byClock > MOST_POINTS ? "no alarm" : "load too light";
             }
             return cause().equals(trouble.cause(way)) ? "" : "cause";
         }
