@@ -71,6 +71,9 @@ public final class ControlLoop {
     Receipt take(PushMetrics message, long nowMicros) {
         MetricsReport report = message.report();
         Receipt.Filed filed = autoscaler.load().record(report, nowMicros);
+        if (report.isSnapshot() && autoscaler.load().isTakingOver(nowMicros)) {
+            fleet.hostsAsked(nowMicros); // their inventories may wait behind the snapshots
+        }
         state.status().count(report, filed);
         logRefused(report.process(), filed.refused());
         if (!(filed.receipt() instanceof Receipt.Stranger)) {

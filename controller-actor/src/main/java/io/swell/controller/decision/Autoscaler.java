@@ -44,7 +44,7 @@ public final class Autoscaler {
     /** More processes report in more than two rounds. A decision in each round would cost deployments times processes. */
     private static final int MANY_PROCESSES = 32;
 
-    private static final long PAUSE_MICROS = 500_000;
+    private static final long PAUSE_MICROS = 1_000_000;
 
     private final ClusterLoad load = new ClusterLoad(this::sample);
     private final CustomMetrics metrics = new CustomMetrics(this::touchIfCustom);
@@ -335,7 +335,9 @@ public final class Autoscaler {
         List<Change> changes = new ArrayList<>();
         for (Scaled next = deployments.next(); next != null; next = deployments.next()) {
             next.state.account().setReportedUntil(oldestReportMicros);
-            next.state.account().setCatchingUp(isCatchingUp);
+            next.state
+                    .account()
+                    .setCatchingUp(isCatchingUp || (load.isTakingOver(nowMicros) && next.load.queued() == 0));
             next.state.watchCalls(next.load, next.running, nowMicros);
             noteSlots(next);
             Decision decision = next.state.decide(observe(next, nowMicros, oldestReportMicros));

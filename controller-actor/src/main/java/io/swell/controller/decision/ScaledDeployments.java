@@ -164,14 +164,14 @@ final class ScaledDeployments {
     /**
      * A report has changed the load. Handles may report load for a deployment that does not exist.
      *
-     * @param pauseMicros least time between two decisions, unless the load or the queue has more than doubled
+     * @param pauseMicros least time between two decisions, unless the load or the queue has more than doubled; halved while calls wait
      */
     void loadChanged(int ordinal, long pauseMicros, long nowMicros) {
         Scaled scaled = at(ordinal);
         if (scaled == null) {
             return;
         }
-        long earliest = scaled.decidedMicros + pauseMicros;
+        long earliest = scaled.decidedMicros + (scaled.load.queued() > 0 ? pauseMicros / 2 : pauseMicros);
         if (nowMicros >= earliest
                 || scaled.load.ongoing() > 2L * scaled.decidedOngoing
                 || scaled.load.queued() > 2L * scaled.decidedQueued) {

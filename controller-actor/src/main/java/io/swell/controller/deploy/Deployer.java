@@ -105,9 +105,9 @@ public final class Deployer {
     }
 
     /**
-     * Once every host has reported: a new controller lowers no target, but adopts the saved one or the observed replicas,
-     * whichever is more. A deployment with neither is new in the nodes' files and begins like any other. One that only
-     * recommends continues with its saved target: it would keep the surplus replicas of an unfinished update for ever.
+     * Once every host has reported: a new controller adopts the saved target. That may be stale, so it is raised to what the running
+     * replicas prove, except for a deployment that only recommends: it would keep a surplus for ever. A deployment with neither target nor replicas is
+     * new in the nodes' files and begins like any other.
      */
     public void adoptOnce(long nowMicros) {
         if (adopted) {
@@ -117,7 +117,9 @@ public final class Deployer {
         for (DeploymentConfig config : specs.all()) {
             Optional<GrantedTarget> saved = memory.target(config.id());
             boolean recommendsOnly = config.autoscaling().overlays().recommendOnly();
-            int observed = saved.isPresent() && recommendsOnly ? 0 : fleet.observedTarget(config.id());
+            int observed = saved.isEmpty()
+                    ? fleet.observedTarget(config.id())
+                    : recommendsOnly ? 0 : fleet.provenTarget(config.id());
             if (term.number() > 1 && (saved.isPresent() || observed > 0)) {
                 autoscaler.adopt(
                         config.id(), Math.max(saved.map(GrantedTarget::target).orElse(0), observed));

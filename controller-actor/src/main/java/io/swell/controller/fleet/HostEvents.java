@@ -82,7 +82,7 @@ final class HostEvents {
         }
         if (hasJoined) {
             hosts.keepWaiting(now);
-            host.setJoined(now);
+            host.setJoined(now, !hosts.wasComplete());
             absences.observe(host, now);
             quarantine.joined(host, hosts.members() == 1, now);
             retryOn(host, now);

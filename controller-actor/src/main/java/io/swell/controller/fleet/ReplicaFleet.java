@@ -582,7 +582,18 @@ public final class ReplicaFleet {
         return state == null ? 0 : FleetView.serving(state, hosts).size();
     }
 
-    /** Replicas that run or start, which a new controller adopts as target. */
+    /** The least target that explains the running replicas. Those that must go and their replacements do not add up. */
+    public int provenTarget(DeploymentId deployment) {
+        DeploymentState state = deployments.get(deployment);
+        if (state == null) {
+            return 0;
+        }
+        int running = state.count(replica -> replica.isRunning() && !state.isTried(replica));
+        int staying = state.count(replica -> replica.isRunning() && state.isCurrent(replica) && !replica.mustMove());
+        return Math.max(staying, running - staying);
+    }
+
+    /** Replicas that run or start, which a new controller adopts if no target was saved. */
     public int observedTarget(DeploymentId deployment) {
         DeploymentState state = deployments.get(deployment);
         return state == null ? 0 : state.count(replica -> replica.isServing() && !state.isTried(replica));

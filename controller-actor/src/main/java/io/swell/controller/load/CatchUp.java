@@ -14,6 +14,17 @@ final class CatchUp {
 
     private long untilMicros = Long.MIN_VALUE;
 
+    private long tookOverMicros = Long.MIN_VALUE;
+
+    /** A process of an earlier controller was first asked for a snapshot, or has sent it. Its requests count from its next report on. */
+    void tookOver(long nowMicros) {
+        tookOverMicros = nowMicros;
+    }
+
+    boolean isTakingOver(long nowMicros) {
+        return tookOverMicros >= nowMicros - expiryMicros;
+    }
+
     void setExpiry(long micros) {
         expiryMicros = micros;
     }

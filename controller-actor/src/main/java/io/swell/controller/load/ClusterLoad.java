@@ -95,13 +95,22 @@ public final class ClusterLoad {
             reporters = null;
         }
         catchUp.reported(process.lastReportMicros(), nowMicros);
+        boolean owedSnapshot = process.owesSnapshot();
         Receipt receipt = process.receive(report, nowMicros, ledger);
+        if (process.owesSnapshot() != owedSnapshot) {
+            catchUp.tookOver(nowMicros);
+        }
         return new Receipt.Filed(receipt, ledger.takeRefused());
     }
 
     /** Whether the counters lack the requests of a long gap in the reports, or are just receiving them. */
     public boolean isCatchingUp(long nowMicros) {
         return catchUp.isUnderWay(oldestReportMicros(nowMicros), nowMicros);
+    }
+
+    /** Whether the processes of an earlier controller are still coming over. The counted requests then rise though the load does not. */
+    public boolean isTakingOver(long nowMicros) {
+        return catchUp.isTakingOver(nowMicros);
     }
 
     /** The deployment's load; zero if no process ever reported any. It is kept from now on. */

@@ -31,6 +31,7 @@ final class ProcessLoad {
     private long receiving;
     private long firstReportMicros = NEVER;
     private long lastReportMicros = NEVER;
+    private boolean hasMissedBase;
     private boolean silent;
     private boolean unreachable;
 
@@ -52,6 +53,11 @@ final class ProcessLoad {
         return silent || unreachable || lastReportMicros == NEVER;
     }
 
+    /** Whether it has reported to an earlier controller, and this one waits for its snapshot. */
+    boolean owesSnapshot() {
+        return hasMissedBase && held == 0;
+    }
+
     boolean isUnreachable() {
         return unreachable;
     }
@@ -65,6 +71,7 @@ final class ProcessLoad {
             return report.sequence() == held ? new Receipt.Held(held) : new Receipt.Outdated();
         }
         if (!report.isSnapshot() && held < report.baseSequence()) {
+            hasMissedBase = true;
             return new Receipt.BaseMissing(report.sequence());
         }
         try {

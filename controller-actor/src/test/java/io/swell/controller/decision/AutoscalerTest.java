@@ -90,7 +90,7 @@ class AutoscalerTest {
     }
 
     @Test
-    void withManyProcessesOnlyADoubledLoadIsDecidedWithinHalfASecond() {
+    void withManyProcessesOnlyADoubledLoadIsDecidedWithinASecond() {
         deploy(1, config(1, 5));
         autoscaler.load().admit(A, true, true);
         for (int i = 0; i < 40; i++) {
@@ -102,7 +102,7 @@ class AutoscalerTest {
         report(deployed.get(0), 0, 15, SECOND + 1);
         autoscaler.decide(SECOND + 1);
         assertThat(evaluatedSince(SECOND + 1)).isEmpty();
-        assertThat(autoscaler.dueMicros()).isLessThanOrEqualTo(SECOND + SECOND / 2);
+        assertThat(autoscaler.dueMicros()).isLessThanOrEqualTo(2 * SECOND);
 
         report(deployed.get(0), 0, 21, SECOND + 2);
         autoscaler.decide(SECOND + 2);

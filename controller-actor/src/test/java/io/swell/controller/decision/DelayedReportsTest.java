@@ -51,7 +51,7 @@ class DelayedReportsTest {
     private final SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(
                     "swell.deployments.shop { max-ongoing-requests = 10, autoscaling { max-replicas = 500, slo.wait = 500ms } }")
             .withFallback(ConfigFactory.defaultReference()));
-    private final Autoscaler autoscaler = new Autoscaler(settings.controller(), () -> 0);
+    private Autoscaler autoscaler = new Autoscaler(settings.controller(), () -> 0);
     private final Caller one = new Caller(Reported.A);
     private final Caller other = new Caller(Reported.B);
     private int perSecond = 100;
@@ -123,6 +123,52 @@ class DelayedReportsTest {
         play(8, one, other);
 
         assertThat(autoscaler.target(SHOP)).isBetween(16, 26);
+    }
+
+    @Test
+    void processesThatComeOverToANewControllerOneByOneAreNoTrend() {
+        perSecond = 1_000;
+        play(600, one, other);
+        usual = autoscaler.target(SHOP);
+        highest = usual;
+        replaceController();
+
+        askForSnapshot(one);
+        play(3, one);
+        askForSnapshot(other);
+        play(60, one, other);
+
+        assertThat(highest).isEqualTo(usual);
+    }
+
+    @Test
+    void aProcessThatNeverComesOverDoesNotStopTheScaling() {
+        replaceController();
+        perSecond = 800;
+
+        askForSnapshot(one);
+        for (int second = 0; second < 10; second++) {
+            askForSnapshot(other);
+            play(1, one);
+        }
+
+        assertThat(autoscaler.target(SHOP)).isGreaterThanOrEqualTo(16);
+    }
+
+    private void replaceController() {
+        byte[] learned = autoscaler.of(SHOP).state(now).orElseThrow();
+        autoscaler = new Autoscaler(settings.controller(), () -> 0);
+        autoscaler.deploy(settings.deployments().get(0), now);
+        autoscaler.adopt(SHOP, usual);
+        autoscaler.of(SHOP).restore(learned, now);
+        autoscaler.load().admit(one.process, true, false);
+        autoscaler.load().admit(other.process, true, false);
+    }
+
+    private void askForSnapshot(Caller caller) {
+        autoscaler
+                .load()
+                .record(Reported.by(caller.process, ++caller.sequence).on(1).build(), now);
     }
 
     @Test

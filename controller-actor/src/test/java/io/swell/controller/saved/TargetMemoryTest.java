@@ -7,8 +7,11 @@ import akka.actor.typed.ActorRef;
 import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.LWWMapKey;
 import akka.cluster.ddata.typed.javadsl.Replicator;
+import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.controller.ControllerFixture;
+import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.saved.file.SavedEntry.Kind;
+import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
@@ -26,6 +29,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TargetMemoryTest {
@@ -76,6 +80,40 @@ class TargetMemoryTest {
 
         cluster.directory.expectNoMessage(Duration.ofMillis(100)); // no process has reported, so no routes are sent
         assertThat(target(successor)).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STARTING", "RUNNING"})
+    void aReplicaAndItsReplacementCountOnce(ReplicaPhase ofReplacement) {
+        ActorRef<ControllerCommand> successor = successorWithSavedTarget(1);
+        SwellSettings settings =
+                SwellSettings.fromConfig(cluster.kit.system().settings().config());
+        String version = DeployedSpecs.spec(settings.deployments().get(0)).version();
+
+        cluster.report(
+                successor,
+                List.of(running(1).get(0), cluster.hosted(new ReplicaId(ECHO, "1-1-2"), version, ofReplacement)));
+        cluster.push(successor, cluster.queued(1, MetricsReport.SNAPSHOT, 0));
+        cluster.directory.receiveMessage(Duration.ofSeconds(20)); // routes are sent once the target is adopted
+
+        assertThat(target(successor)).isOne();
+    }
+
+    @Test
+    void theNextControllerWaitsForHostsWhileItReadsSnapshots() {
+        ActorRef<ControllerCommand> successor = successorWithSavedTarget(1);
+        cluster.push(successor, cluster.queued(2, 1, 0));
+        cluster.status(successor);
+
+        cluster.clock.advance(Duration.ofSeconds(2));
+        cluster.push(successor, cluster.queued(3, MetricsReport.SNAPSHOT, 0));
+        cluster.status(successor);
+        cluster.clock.advance(Duration.ofSeconds(2));
+        cluster.push(successor, cluster.queued(4, 3, 0));
+
+        cluster.status(successor); // the turn is over before the next question
+
+        assertThat(cluster.status(successor).deployments().get(0).health()).isEqualTo(Availability.UNKNOWN);
     }
 
     /** The first controller died during an update: old and new replicas run together. */

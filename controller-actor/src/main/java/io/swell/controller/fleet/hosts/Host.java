@@ -43,6 +43,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
 
     private RegisteredHandlers handlers = RegisteredHandlers.ANY;
     private long joinedMicros;
+    private boolean isAdopted;
     private boolean reachable;
     private boolean absent;
     private long sequence = HostChanges.EVERYTHING;
@@ -115,7 +116,13 @@ public final class Host implements NodeFilter.Node<HostNeed> {
         return joinedMicros;
     }
 
-    public void setJoined(long micros) {
+    /** Whether it was a member when this controller began, and so may be of any age. */
+    public boolean isAdopted() {
+        return isAdopted;
+    }
+
+    public void setJoined(long micros, boolean adopted) {
+        isAdopted = adopted;
         joinedMicros = micros;
     }
 

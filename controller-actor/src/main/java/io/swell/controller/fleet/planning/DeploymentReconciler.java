@@ -314,7 +314,8 @@ public final class DeploymentReconciler {
      */
     public boolean moveToSecondHost(DeploymentState deployment, long now) {
         Predicate<Host> isSound = host -> deployment.backoff().doubt(deployment.id(), host, true, now) == null;
-        Predicate<Host> mayTake = host -> !host.isRemovable() || now - host.joinedMicros() < Spreading.CALM_MICROS;
+        Predicate<Host> mayTake =
+                host -> !host.isRemovable() || (!host.isAdopted() && now - host.joinedMicros() < Spreading.CALM_MICROS);
         return deployment.hasAllOnOneHost() && move(deployment, isSound.and(mayTake), now);
     }
 
