@@ -54,6 +54,9 @@ final class ProcessRows {
     private final BitSet known = new BitSet();
     private final BitSet mentioned = new BitSet();
     private final BitSet used = new BitSet();
+    /** All lower rows are used. */
+    private int firstFree;
+
     /** Rows that the present snapshot has not named yet. */
     private final BitSet unnumbered = new BitSet();
     /** The same by ordinal. */
@@ -99,7 +102,8 @@ final class ProcessRows {
      */
     boolean name(int number, int deploymentOrdinal) {
         Integer had = unnumberedRows.isEmpty() ? null : unnumberedRows.remove(deploymentOrdinal);
-        int row = had == null ? used.nextClearBit(0) : had;
+        firstFree = used.nextClearBit(firstFree);
+        int row = had == null ? firstFree : had;
         if (row >= handles.length) {
             grow(row + 1 + row / 4);
         }
@@ -111,6 +115,7 @@ final class ProcessRows {
     }
 
     void remove(int row) {
+        firstFree = Math.min(firstFree, row);
         used.clear(row);
         unnumbered.clear(row);
         known.clear(row);

@@ -16,10 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,7 +47,7 @@ public final class Recall {
     private final SavedTexts saved;
     private final Replicator.ReadConsistency nodes;
     private final Logger log;
-    private final Set<String> awaited = new HashSet<>();
+    private final Map<String, Replicator.ReadConsistency> awaited = new HashMap<>();
     private final List<String> unreadable = new ArrayList<>();
     private int notConfirmed;
 
@@ -115,7 +113,7 @@ public final class Recall {
     /** The first controller of a cluster has nothing to read. */
     private void read(String key, Replicator.ReadConsistency from) {
         if (saved.term().number() > 1) {
-            awaited.add(key);
+            awaited.put(key, from);
             replicator.askGet(
                     ask -> new Replicator.Get<>(LWWMapKey.create(key), from, ask),
                     response -> new Read(key, from, response));
@@ -142,11 +140,19 @@ public final class Recall {
             return next.get();
         }
         return Behaviors.receiveMessage(message -> {
-            if (message instanceof Read answer && awaited.remove(answer.key())) {
+            if (message instanceof Read answer && awaited.remove(answer.key(), answer.nodes())) {
                 take(kind, answer);
+            } else if (message instanceof MajorityChanged) {
+                new HashMap<>(awaited).forEach(this::askOthersAgain);
             }
             return await(kind, next);
         });
+    }
+
+    private void askOthersAgain(String key, Replicator.ReadConsistency from) {
+        if (!from.equals(Replicator.readLocal())) {
+            read(key, from);
+        }
     }
 
     private void take(Kind kind, Read answer) {

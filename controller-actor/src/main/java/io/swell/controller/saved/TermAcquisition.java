@@ -16,6 +16,7 @@ import io.swell.shared.protocol.Term;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Takes a term number higher than all earlier ones when a controller starts, so that nodes ignore its predecessors.
@@ -40,11 +41,7 @@ public final class TermAcquisition {
     /** How long a majority may take to confirm a write. */
     static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /**
-     * How long a majority may take to answer the first read; each later one may take twice as long, for busy nodes. A node
-     * that has just left still counts for up to a second, but does not answer: with two controller nodes, to ask again is
-     * faster than to wait.
-     */
+    /** How long a majority may take to answer the first read; each later one may take twice as long, for busy nodes. */
     private static final Duration FIRST_READ_TIMEOUT = Duration.ofMillis(500);
 
     private static final Duration LONGEST_READ_TIMEOUT = Duration.ofSeconds(8);
@@ -63,17 +60,9 @@ public final class TermAcquisition {
         }
     }
 
-    private record Read(Replicator.GetResponse<LWWMap<String, String>> response) implements ControllerCommand.Local {}
-
-    private record Raised(Replicator.UpdateResponse<LWWMap<String, String>> response)
+    /** The next step of an attempt, after an answer or a pause. Those of an attempt that was given up are ignored. */
+    private record Step(Object attempt, Supplier<Behavior<ControllerCommand>> action)
             implements ControllerCommand.Local {}
-
-    private record Confirmed(Replicator.GetResponse<LWWMap<String, String>> response)
-            implements ControllerCommand.Local {}
-
-    private enum Retry implements ControllerCommand.Local {
-        INSTANCE
-    }
 
     private final ActorContext<ControllerCommand> context;
     private final ReplicatorMessageAdapter<ControllerCommand, LWWMap<String, String>> replicator;
@@ -81,6 +70,7 @@ public final class TermAcquisition {
     private final Term heard;
     private final Function<Term, Behavior<ControllerCommand>> next;
     private Duration readTimeout = FIRST_READ_TIMEOUT;
+    private Object attempt = new Object();
 
     private TermAcquisition(
             ActorContext<ControllerCommand> context, Term heard, Function<Term, Behavior<ControllerCommand>> next) {
@@ -104,39 +94,45 @@ public final class TermAcquisition {
     }
 
     private Behavior<ControllerCommand> begin() {
+        MajorityChanged.subscribe(context);
         read();
         return Behaviors.receive(ControllerCommand.class)
-                .onMessage(Read.class, this::onRead)
-                .onMessage(Raised.class, this::onRaised)
-                .onMessage(Confirmed.class, this::onConfirmed)
-                .onMessage(Retry.class, retry -> {
-                    read();
-                    return Behaviors.same();
-                })
+                .onMessage(Step.class, step -> step.attempt().equals(attempt), step -> step.action()
+                        .get())
+                .onMessage(MajorityChanged.class, changed -> read())
                 .onAnyMessage(dropped -> Behaviors.same())
                 .build();
     }
 
-    private void read() {
-        replicator.askGet(ask -> new Replicator.Get<>(KEY, new Replicator.ReadMajority(readTimeout), ask), Read::new);
+    private <R> Function<R, ControllerCommand> answerTo(Function<R, Behavior<ControllerCommand>> handler) {
+        Object asking = attempt;
+        return response -> new Step(asking, () -> handler.apply(response));
     }
 
-    private Behavior<ControllerCommand> onRead(Read message) {
-        if (message.response() instanceof Replicator.GetFailure) {
+    private Behavior<ControllerCommand> read() {
+        attempt = new Object();
+        replicator.askGet(
+                ask -> new Replicator.Get<>(KEY, new Replicator.ReadMajority(readTimeout), ask),
+                answerTo(this::onRead));
+        return Behaviors.same();
+    }
+
+    private Behavior<ControllerCommand> onRead(Replicator.GetResponse<LWWMap<String, String>> response) {
+        if (response instanceof Replicator.GetFailure) {
             return tryAgain("no majority to read the term from");
         }
         replicator.askUpdate(
                 ask -> new Replicator.Update<>(
                         KEY, LWWMap.empty(), new Replicator.WriteMajority(TIMEOUT), ask, this::raised),
-                Raised::new);
+                answerTo(this::onRaised));
         return Behaviors.same();
     }
 
-    private Behavior<ControllerCommand> onRaised(Raised message) {
-        if (!(message.response() instanceof Replicator.UpdateSuccess)) {
+    private Behavior<ControllerCommand> onRaised(Replicator.UpdateResponse<LWWMap<String, String>> response) {
+        if (!(response instanceof Replicator.UpdateSuccess)) {
             return tryAgain("no majority to write the term to");
         }
-        replicator.askGet(ask -> new Replicator.Get<>(KEY, Replicator.readLocal(), ask), Confirmed::new);
+        replicator.askGet(ask -> new Replicator.Get<>(KEY, Replicator.readLocal(), ask), answerTo(this::onConfirmed));
         return Behaviors.same();
     }
 
@@ -148,8 +144,8 @@ public final class TermAcquisition {
         return latest.put(self, ENTRY, text, (before, its) -> number - 1);
     }
 
-    private Behavior<ControllerCommand> onConfirmed(Confirmed message) {
-        if (message.response() instanceof Replicator.GetSuccess<LWWMap<String, String>> success) {
+    private Behavior<ControllerCommand> onConfirmed(Replicator.GetResponse<LWWMap<String, String>> response) {
+        if (response instanceof Replicator.GetSuccess<LWWMap<String, String>> success) {
             Optional<Term> own = latest(success.get(KEY))
                     .filter(term -> term.holder() == self.uniqueAddress().longUid());
             if (own.isPresent()) {
@@ -179,7 +175,7 @@ public final class TermAcquisition {
         if (readTimeout.compareTo(LONGEST_READ_TIMEOUT) < 0) {
             readTimeout = readTimeout.multipliedBy(2);
         }
-        context.scheduleOnce(RETRY, context.getSelf(), Retry.INSTANCE);
+        context.scheduleOnce(RETRY, context.getSelf(), new Step(attempt, this::read));
         return Behaviors.same();
     }
 }

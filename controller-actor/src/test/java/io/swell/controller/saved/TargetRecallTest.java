@@ -133,6 +133,22 @@ class TargetRecallTest {
     }
 
     @Test
+    void asksAgainWhenTheNodeThatItWaitsForMayBeGone() {
+        var recall = spawnWithProbe();
+        List<Get> unanswered =
+                Kind.TARGET.keys().stream().map(key -> expectGet()).toList();
+
+        recall.tell(MajorityChanged.INSTANCE);
+
+        for (Get first : unanswered) {
+            Get again = expectGet();
+            assertThat(again.consistency()).isEqualTo(first.consistency());
+            again.answer(new Replicator.NotFound<>(again.key()));
+        }
+        recalled.expectMessage(Map.of());
+    }
+
+    @Test
     void dropsMessagesThatArriveDuringTheRecall() {
         TestProbe<StatusPage> asker = cluster.kit.createTestProbe(StatusPage.class);
         var recall = spawnWithProbe();

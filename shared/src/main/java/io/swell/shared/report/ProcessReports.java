@@ -107,7 +107,7 @@ public final class ProcessReports {
             schedule.want();
         }
         if (session.isInFlight()) {
-            schedule.acknowledgedLate();
+            schedule.waitLonger();
         }
         return !session.isInFlight();
     }
@@ -118,6 +118,7 @@ public final class ProcessReports {
             return false;
         }
         schedule.grant(nextInterval);
+        schedule.waitLonger(); // a new controller has asked all processes
         return hurry();
     }
 

@@ -23,7 +23,7 @@ final class PushSchedule {
     /** The report in flight counts as lost after so many times {@code ack-timeout}. */
     private int timeouts = 1;
 
-    private boolean hadLateAnswer;
+    private boolean isBehind;
 
     /**
      * Starts the schedule.
@@ -50,15 +50,15 @@ final class PushSchedule {
         intervalNanos = interval.toNanos();
     }
 
-    /** A report that had counted as lost was acknowledged. */
-    void acknowledgedLate() {
+    /** The controller is behind, or is about to be. */
+    void waitLonger() {
         timeouts = Math.min(MOST_TIMEOUTS, 2 * timeouts);
-        hadLateAnswer = true;
+        isBehind = true;
     }
 
     void sent(long nowNanos) {
-        timeouts = hadLateAnswer ? timeouts : Math.max(1, timeouts / 2);
-        hadLateAnswer = false;
+        timeouts = isBehind ? timeouts : Math.max(1, timeouts / 2);
+        isBehind = false;
         lastNanos = nowNanos;
         if (urgent) {
             lastUrgentNanos = nowNanos;
