@@ -119,14 +119,14 @@ public final class Fleet implements Bench {
         double seconds = (System.nanoTime() - began) / 1e9;
         report.variant("first-starts").put("secondsUntilAllRun", seconds);
         finding("First starts of 2 s each: all deployments ran %.0f s after the nodes had begun to join.", seconds);
-        awaitFewStarts(rig, plan);
+        awaitFewStarts(rig, plan, quick ? 4 : 18);
         rig.awaitCompiled(Duration.ofSeconds(quick ? 20 : 90));
     }
 
-    /** Replicas move while their reservations grow towards their use. Waits for three minutes at most. */
-    private static void awaitFewStarts(Rig rig, FleetPlan plan) {
+    /** Replicas move while their reservations grow towards their use. Waits so many times ten seconds at most. */
+    private static void awaitFewStarts(Rig rig, FleetPlan plan, int tries) {
         long starts = Long.MAX_VALUE;
-        for (int i = 0; i < 18 && starts > plan.deployments() / 50; i++) {
+        for (int i = 0; i < tries && starts > plan.deployments() / 50; i++) {
             long before = replicaStarts(rig);
             Rig.sleep(Duration.ofSeconds(10));
             starts = replicaStarts(rig) - before;
