@@ -397,11 +397,11 @@ public final class Autoscaler {
 
     private void collectCauses(long nowMicros) {
         Reporters reporters = load.reporters();
+        long pauseMicros = reporters.known() > MANY_PROCESSES ? PAUSE_MICROS : 0;
         if (!reporters.equals(lastReporters)) {
             lastReporters = reporters;
-            deployments.forEach(deployments::touch);
+            deployments.forEach(each -> deployments.loadChanged(each.load.ordinal(), pauseMicros, nowMicros));
         }
-        long pauseMicros = reporters.known() > MANY_PROCESSES ? PAUSE_MICROS : 0;
         load.takeChanged(ordinal -> {
             deployments.loadChanged(ordinal, pauseMicros, nowMicros);
             Scaled changed = chains.exist() ? deployments.at(ordinal) : null;
@@ -414,9 +414,6 @@ public final class Autoscaler {
     }
 
     private void sample(int ordinal, long nowMicros) {
-        Scaled scaled = deployments.at(ordinal);
-        if (scaled != null) {
-            scaled.state.sample(nowMicros, load.integralMicros(ordinal, nowMicros));
-        }
+        deployments.sample(ordinal, nowMicros);
     }
 }

@@ -418,6 +418,10 @@ public final class DeploymentScaler {
                 .map(state -> AutoSlots.save(slots(), state));
     }
 
+    long nextSampleMicros() {
+        return window.nextSampleMicros();
+    }
+
     long lookBackMicros() {
         return window.lookBackMicros();
     }

@@ -89,6 +89,11 @@ final class LookBackWindow {
         lastIntegral = integralMicros;
     }
 
+    /** After a sample, further ones are ignored until then. */
+    long nextSampleMicros() {
+        return lastMicros + spacingMicros;
+    }
+
     long lookBackMicros() {
         return lookBackMicros;
     }

@@ -14,6 +14,7 @@ import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,9 @@ final class ScaledDeployments {
 
     /** Deployments that are declared alike share their rules, to save memory. */
     private final Map<Declared, DecisionRules> sharedRules = new HashMap<>();
+
+    /** By ordinal, the time before which its window takes no sample. To ask the windows would take a third of the time of a report. */
+    private long[] nextSampleMicros = {};
 
     private final Queue<Scaled> dirty = new ArrayDeque<>();
     private final DueDeployments<Scaled> due = new DueDeployments<>();
@@ -104,6 +108,7 @@ final class ScaledDeployments {
         Scaled known = find(deployment);
         if (known != null) {
             known.state.reconfigure(config, slots, nowMicros);
+            nextSampleMicros[known.load.ordinal()] = Long.MIN_VALUE;
             return known;
         }
         DecisionRules rules = sharedRules.computeIfAbsent(
@@ -116,6 +121,10 @@ final class ScaledDeployments {
             byOrdinal.add(null);
         }
         byOrdinal.set(added.load.ordinal(), added);
+        if (nextSampleMicros.length < byOrdinal.size()) {
+            nextSampleMicros = Arrays.copyOf(nextSampleMicros, 2 * byOrdinal.size());
+        }
+        nextSampleMicros[added.load.ordinal()] = Long.MIN_VALUE;
         return added;
     }
 
@@ -153,6 +162,16 @@ final class ScaledDeployments {
         return scaled;
     }
 
+    /** Notes the load before a report changes it. */
+    void sample(int ordinal, long nowMicros) {
+        Scaled scaled =
+                ordinal < nextSampleMicros.length && nowMicros >= nextSampleMicros[ordinal] ? at(ordinal) : null;
+        if (scaled != null) {
+            scaled.state.sample(nowMicros, load.integralMicros(ordinal, nowMicros));
+            nextSampleMicros[ordinal] = scaled.state.nextSampleMicros();
+        }
+    }
+
     /** A decision is due. */
     void touch(Scaled scaled) {
         if (!scaled.isDirty) {
@@ -162,7 +181,7 @@ final class ScaledDeployments {
     }
 
     /**
-     * A report has changed the load. Handles may report load for a deployment that does not exist.
+     * The load has changed, or the processes that report it. Handles may report load for a deployment that does not exist.
      *
      * @param pauseMicros least time between two decisions, unless the load or the queue has more than doubled; halved while calls wait
      */

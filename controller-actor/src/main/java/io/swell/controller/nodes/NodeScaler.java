@@ -49,6 +49,11 @@ public final class NodeScaler {
     /** Offers are repeated every few seconds. */
     private static final long OFFER_MICROS = 15 * Times.SECOND;
 
+    /** From so many deployments on, a plan takes milliseconds. */
+    private static final int MANY_DEPLOYMENTS = 500;
+
+    private static final long LONGEST_REST_MICROS = 3 * Times.SECOND;
+
     private final NodePlanner planner;
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
@@ -73,6 +78,7 @@ public final class NodeScaler {
     private long dueMicros;
     private long sampleMicros;
     private long hostNews;
+    private long restsUntilMicros = Long.MIN_VALUE;
     private boolean skipsQuietPlans;
     private long quietUntilMicros = Long.MIN_VALUE;
     private long longestLookBackMicros;
@@ -164,6 +170,7 @@ public final class NodeScaler {
         }
         dueMicros = nowMicros;
         quietUntilMicros = nowMicros;
+        restsUntilMicros = nowMicros;
     }
 
     /** When {@link #plan} is due though nothing happens; {@link Long#MAX_VALUE} for never. */
@@ -191,6 +198,9 @@ public final class NodeScaler {
         if (!planner.hasPools() || (nowMicros < nextPlanMicros() && hostNews == fleet.hostNews())) {
             return List.of();
         }
+        boolean rests = nowMicros < restsUntilMicros
+                && hostNews == fleet.hostNews()
+                && fleet.unplaced().isEmpty();
         hostNews = fleet.hostNews();
         if (nowMicros >= sampleMicros) {
             sampleMicros = nowMicros + INTERVAL_MICROS;
@@ -200,7 +210,7 @@ public final class NodeScaler {
         quietUntilMicros = reservations.dueMicros();
         Reporters reporters = autoscaler.load().reporters();
         boolean isNew = nowMicros - beganMicros < PATIENCE_MICROS;
-        if (isNew && reporters.fresh() < reporters.known()) {
+        if (rests || (isNew && reporters.fresh() < reporters.known())) {
             return List.of();
         }
         FleetSnapshot snapshot = servers.snapshot(this::toBuyFor, this::hasOwnReserve);
@@ -218,7 +228,17 @@ public final class NodeScaler {
         }
         fleet.supplyChanged();
         nodesForLoad.measure(snapshot, nowMicros);
+        restsUntilMicros = nowMicros + (commands.isEmpty() ? restMicros() : 0);
         return commands;
+    }
+
+    /** In a large cluster whose replicas all have hosts, a plan without commands holds until a provider is to be asked again. */
+    private long restMicros() {
+        return specs.ids().size() < MANY_DEPLOYMENTS
+                ? 0
+                : planner.configs().stream()
+                        .mapToLong(pool -> Times.micros(pool.pollInterval()))
+                        .reduce(LONGEST_REST_MICROS, Math::min);
     }
 
     private void sample(long nowMicros) {
