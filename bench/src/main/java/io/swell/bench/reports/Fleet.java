@@ -51,7 +51,7 @@ public final class Fleet implements Bench {
 
     @Override
     public BenchReport run(BenchMain.Call call) {
-        FleetPlan plan = new FleetPlan(call.number("--deployments", 2_000), call.number("--jvms", 200));
+        FleetPlan plan = new FleetPlan(call.number("--deployments", 2_000), call.number("--jvms", 200), !call.quick());
         try (Rig rig = new Rig(configuration(plan), heapMebibytes(plan), heapMebibytes(plan), "")) {
             begin(rig, plan, call.quick());
             double empty = heap(rig.idle.ask("gc"));
@@ -102,7 +102,9 @@ public final class Fleet implements Bench {
     }
 
     private void begin(Rig rig, FleetPlan plan, boolean quick) {
-        rig.sender.ask("fleet", Map.of("deployments", plan.deployments(), "jvms", plan.jvms()));
+        rig.sender.ask(
+                "fleet",
+                Map.of("deployments", plan.deployments(), "jvms", plan.jvms(), "takesTurns", plan.takesTurns()));
         Rig.await("the cluster", () -> rig.controller.ask("members").get("up").asInt() == 2);
         rig.controller.ask("scrape");
         long began = System.nanoTime();

@@ -11,8 +11,10 @@ import java.util.stream.IntStream;
 /**
  * The deployments of the bench {@code fleet}. They belong to applications of up to 2,000 each: one server, 5 % workers, and services.
  * Each JVM is a node of one pool, and runs one application: it calls all its services, and can read the backlogs of all its workers.
+ *
+ * @param takesTurns whether nodes measure their heaps, so that first starts take turns: about ten a second
  */
-public record FleetPlan(int deployments, int jvms) {
+public record FleetPlan(int deployments, int jvms, boolean takesTurns) {
 
     public static final int PER_APPLICATION = 2_000;
     public static final String POOL = "general";

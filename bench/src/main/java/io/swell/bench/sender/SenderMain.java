@@ -111,7 +111,9 @@ public final class SenderMain {
     /** Hosts and processes that are created from now on belong to this {@link FleetPlan}. */
     private Map<String, ?> fleet(JsonNode arguments) {
         fleet = Optional.of(new FleetPlan(
-                arguments.get("deployments").asInt(), arguments.get("jvms").asInt()));
+                arguments.get("deployments").asInt(),
+                arguments.get("jvms").asInt(),
+                arguments.get("takesTurns").asBoolean()));
         return Map.of();
     }
 
