@@ -33,6 +33,13 @@ final class SavedBooks {
             .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
+    // Jackson examines a class when it first writes it. In an overloaded pod, that would hold up the controller for
+    // many seconds.
+    static {
+        UsualRoutes.Usual usual = new UsualRoutes.Usual(0.1, 0.2, 0);
+        write(Map.of(new DeploymentId("any"), CaseBook.of(new CaseBook.Saved(0, List.of(), Map.of("any", usual)))));
+    }
+
     private SavedBooks() {}
 
     static byte[] write(Map<DeploymentId, CaseBook> books) {
