@@ -70,6 +70,8 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     /** No handle has used the deployment for a while. */
     private record Unused(DeploymentId deployment) implements DirectoryCommand.Local {}
 
+    private record WatchRoundOver() implements DirectoryCommand.Local {}
+
     private record Removed(DeploymentId deployment) implements DirectoryCommand.Local {}
 
     private record HandleTerminated(DeploymentId deployment, ActorRef<HandleCommand> handle)
@@ -105,6 +107,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
     private final PayloadChannel channel;
     private final RoutesReader reader;
     private final RemovedDeployments removals;
+    private final PacedWatches watches;
     /** Deployments that the configuration of this process declares. */
     private final Set<String> declared;
 
@@ -135,6 +138,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
             RoutingListener listener) {
         super(context);
         this.timers = timers;
+        this.watches = new PacedWatches(() -> timers.startSingleTimer(new WatchRoundOver(), PacedWatches.ROUND));
         this.deathGrace = settings.deathGrace();
         this.reachability = reachability;
         this.listener = listener;
@@ -168,6 +172,10 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
                 .onMessage(HandleTerminated.class, this::onHandleTerminated)
                 .onMessage(Unused.class, this::onUnused)
                 .onMessage(Removed.class, this::onRemoved)
+                .onMessage(WatchRoundOver.class, over -> {
+                    watches.endRound();
+                    return this;
+                })
                 .onMessage(CountReplicas.class, this::onCountReplicas)
                 .build();
     }
@@ -421,11 +429,19 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
         }
     }
 
+    private void watch(KnownReplica replica) {
+        Runnable watch = () -> getContext()
+                .watchWith(replica.ref(), new ReplicaTerminated(replica.load().replica()));
+        if (replica.ref().path().address().hasLocalScope()) {
+            watch.run();
+        } else {
+            watches.add(watch);
+        }
+    }
+
     private void connect(List<KnownReplica> replicas) {
         for (KnownReplica replica : replicas) {
-            getContext()
-                    .watchWith(
-                            replica.ref(), new ReplicaTerminated(replica.load().replica()));
+            watch(replica);
             Peer peer = channel.peerOf(replica.ref());
             Address node = replica.ref().path().address();
             replica.load().setNodeState(silent.getOrDefault(node, NodeState.REACHABLE));
