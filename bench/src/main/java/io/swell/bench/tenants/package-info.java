@@ -1,4 +1,4 @@
-/** Thousands of small deployments in real JVMs. */
+/** Internal. Thousands of small deployments in real JVMs. */
 @NullMarked
 package io.swell.bench.tenants;
 
