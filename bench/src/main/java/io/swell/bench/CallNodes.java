@@ -21,22 +21,22 @@ final class CallNodes implements AutoCloseable {
     private final ChildJvm peer;
     private CpuUse idle = CpuUse.NONE;
 
-    private CallNodes(boolean hasEntities, List<String> options) {
+    private CallNodes(boolean hasAllKinds, List<String> options) {
         String callerPort = Integer.toString(BenchNode.freePort());
         String peerPort = Integer.toString(BenchNode.freePort());
-        String entities = Boolean.toString(hasEntities);
+        String allKinds = Boolean.toString(hasAllKinds);
         caller = ChildJvm.start(
-                "caller", CallNode.class, HEAP_MEBIBYTES, options, callerPort, callerPort, peerPort, entities);
+                "caller", CallNode.class, HEAP_MEBIBYTES, options, callerPort, callerPort, peerPort, allKinds);
         peer = ChildJvm.start(
-                "peer", CallNode.class, HEAP_MEBIBYTES, options, peerPort, callerPort, peerPort, entities);
+                "peer", CallNode.class, HEAP_MEBIBYTES, options, peerPort, callerPort, peerPort, allKinds);
     }
 
     /** Nodes of this version, for all kinds of calls. */
-    static CallNodes withEntities() {
+    static CallNodes withAllKinds() {
         return new CallNodes(true, List.of());
     }
 
-    /** Nodes without sharded entities, whose JVMs get these options. */
+    /** Nodes without routers and sharded entities, whose JVMs get these options. */
     static CallNodes withOptions(List<String> options) {
         return new CallNodes(false, options);
     }

@@ -49,7 +49,8 @@ final class Calls implements Bench {
         }
     }
 
-    private static final List<Way> OF_SWELL = List.of(Way.SWELL, Way.SERVICE, Way.BEHAVIOR, Way.SPAWNED, Way.ROUTER);
+    /** Version 0.8 has no router. */
+    private static final List<Way> OF_BOTH_VERSIONS = List.of(Way.SWELL, Way.SERVICE, Way.BEHAVIOR, Way.SPAWNED);
 
     /** Calls of one kind, measured in each round. */
     private record Kind(
@@ -106,7 +107,7 @@ final class Calls implements Bench {
     }
 
     private static BenchReport besideAsks(boolean quick) {
-        try (CallNodes nodes = CallNodes.withEntities()) {
+        try (CallNodes nodes = CallNodes.withAllKinds()) {
             List<Group> groups = new ArrayList<>();
             for (String to : RECEIVERS) {
                 for (int inFlight : IN_FLIGHT) {
@@ -128,7 +129,7 @@ final class Calls implements Bench {
             List<Pair> pairs = new ArrayList<>();
             for (String to : RECEIVERS) {
                 for (int inFlight : IN_FLIGHT) {
-                    for (Way way : OF_SWELL) {
+                    for (Way way : OF_BOTH_VERSIONS) {
                         pairs.add(new Pair(new Kind(way, own, to, inFlight), new Kind(way, others, to, inFlight)));
                     }
                 }

@@ -32,6 +32,12 @@ final class ActorCallers {
             swell.deployments {
               caller-actor { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }
               peer-actor { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }
+            }
+            """;
+
+    static final String OF_ROUTERS =
+            """
+            swell.deployments {
               caller-routee { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }
               peer-routee { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }
             }
@@ -74,29 +80,35 @@ final class ActorCallers {
     private final ActorSystem<?> system;
     private final Map<String, Caller> callers;
 
-    private ActorCallers(ActorSystem<?> system, Map<String, Caller> callers) {
+    /** @param callers gets the callers of both nodes' echoes */
+    ActorCallers(ActorSystem<?> system, Map<String, Caller> callers) {
         this.system = system;
         this.callers = callers;
     }
 
-    /** Offers this node's echo in each way, and adds the callers of both nodes' echoes. */
-    static void start(ActorSystem<?> system, String node, ActorRef<Ask> echo, Map<String, Caller> callers) {
+    void startHandles(String node) {
         Swell swell = Swell.get(system);
-        system.receptionist().tell(Receptionist.register(ServiceKey.create(Ask.class, node), echo));
+
         swell.registerHandler(
                 node + "-actor",
                 replica -> RequestHandler.ofBehavior(Long.class, Long.class, CallNode.echo(), Ask::new));
-        swell.registerHandler(
-                node + "-routee", replica -> new RouteeHandler<>(Ask.class, Routee.of(CallNode.echo()), system));
-        ActorCallers actors = new ActorCallers(system, callers);
-        BiFunction<Long, ActorRef<Object>, Ask> ask = (number, self) -> new Ask(number, self.narrow());
         for (String called : List.of("caller", "peer")) {
-            actors.add("group " + called, Routers.group(ServiceKey.create(Ask.class, called)), ask);
-            actors.add("router " + called, swell.router(called + "-routee", Ask.class), ask);
-            actors.add(
+            add(
                     "spawned " + called,
                     swell.handleBehavior(called + "-actor", Long.class, Long.class),
                     (number, self) -> new ActorHandle.Call<>(number, self.narrow()));
+        }
+    }
+
+    void startRouters(String node, ActorRef<Ask> echo) {
+        Swell swell = Swell.get(system);
+        system.receptionist().tell(Receptionist.register(ServiceKey.create(Ask.class, node), echo));
+        swell.registerHandler(
+                node + "-routee", replica -> new RouteeHandler<>(Ask.class, Routee.of(CallNode.echo()), system));
+        BiFunction<Long, ActorRef<Object>, Ask> ask = (number, self) -> new Ask(number, self.narrow());
+        for (String called : List.of("caller", "peer")) {
+            add("group " + called, Routers.group(ServiceKey.create(Ask.class, called)), ask);
+            add("router " + called, swell.router(called + "-routee", Ask.class), ask);
         }
     }
 

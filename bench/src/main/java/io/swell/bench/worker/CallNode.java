@@ -33,7 +33,7 @@ import java.util.function.LongFunction;
  * Main class of the two nodes of the calls bench, the caller and its peer. Each has deployments, an actor and a
  * sharded entity, which answer a number with the same number.
  *
- * <p>Arguments: own port, port of the caller, port of the peer, and whether there are sharded entities. They are left out when two
+ * <p>Arguments: own port, port of the caller, port of the peer, and whether there are routers and sharded entities. They are left out when two
  * versions of Swell are compared.
  */
 public final class CallNode {
@@ -74,17 +74,27 @@ public final class CallNode {
     /** By kind and receiver, such as {@code ask peer}. */
     private final Map<String, Caller> callers = new HashMap<>();
 
-    private CallNode(int port, int callerPort, int peerPort, boolean hasEntities) {
+    private CallNode(int port, int callerPort, int peerPort, boolean hasAllKinds) {
         String node = port == callerPort ? "caller" : "peer";
         String roles = (port == callerPort ? "controller, " : "") + "handle, replica, " + node;
         ActorSystem<Void> system = NodeMain.start(BenchNode.config(
-                port, callerPort, roles, CONFIGURATION + BenchServices.CONFIGURATION + ActorCallers.CONFIGURATION));
+                port,
+                callerPort,
+                roles,
+                CONFIGURATION
+                        + BenchServices.CONFIGURATION
+                        + ActorCallers.CONFIGURATION
+                        + (hasAllKinds ? ActorCallers.OF_ROUTERS : "")));
         Swell.get(system).registerHandler(node, context -> new Echo());
         Swell.get(system).registerHandler(node + "-behavior", context -> RequestHandler.ofBehavior(echoHandler()));
         Map<String, LongFunction<CompletionStage<Long>>> callable = new HashMap<>();
         BenchServices.start(Swell.get(system), node, callable);
         ActorRef<Ask> echo = system.systemActorOf(echo(), ACTOR, DispatcherSelector.defaultDispatcher());
-        ActorCallers.start(system, node, echo, callers);
+        ActorCallers actors = new ActorCallers(system, callers);
+        actors.startHandles(node);
+        if (hasAllKinds) {
+            actors.startRouters(node, echo);
+        }
         for (String called : new String[] {"caller", "peer"}) {
             callable.put("swell " + called, deployment(system, called));
             callable.put("behavior " + called, deployment(system, called + "-behavior"));
@@ -94,7 +104,7 @@ public final class CallNode {
             callable.put(
                     "ask " + called,
                     number -> AskPattern.ask(actor, replyTo -> new Ask(number, replyTo), TIMEOUT, system.scheduler()));
-            if (hasEntities) {
+            if (hasAllKinds) {
                 callable.put("entity " + called, ShardedEcho.on(called, system, TIMEOUT));
             }
         }
