@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * Measures the CPU time of a call within a JVM and to another one, beside a group router, and the asks of an actor and a sharded entity,
  * which answer with as little work. With {@code --beside}, it compares the calls of two versions instead. Both versions then run
- * the same kinds of calls, since the JIT compiler may make slower code in a JVM that runs more kinds.
+ * the same kinds of calls, since the JIT compiler may make slower code in a JVM that runs more kinds. The routers follow afterwards.
  *
  * <p>All alternate, in an order that is reversed in every other round, so that a drift of the machine's speed cancels
  * out. CPU time that the nodes use without calls is subtracted.
@@ -50,7 +50,9 @@ final class Calls implements Bench {
     }
 
     /** Version 0.8 has no router. */
-    private static final List<Way> OF_BOTH_VERSIONS = List.of(Way.SWELL, Way.SERVICE, Way.BEHAVIOR, Way.SPAWNED);
+    private static final List<Way> OF_BOTH_VERSIONS = List.of(Way.SWELL, Way.SERVICE, Way.SPAWNED);
+
+    private static final List<Way> OF_ACTORS = List.of(Way.SPAWNED, Way.GROUP, Way.ROUTER);
 
     /** Calls of one kind, measured in each round. */
     private record Kind(
@@ -108,24 +110,26 @@ final class Calls implements Bench {
 
     private static BenchReport besideAsks(boolean quick) {
         try (CallNodes nodes = CallNodes.withAllKinds()) {
-            List<Group> groups = new ArrayList<>();
-            for (String to : RECEIVERS) {
-                for (int inFlight : IN_FLIGHT) {
-                    Map<Way, Kind> kinds = new EnumMap<>(Way.class);
-                    for (Way way : Way.values()) {
-                        kinds.put(way, new Kind(way, nodes, to, inFlight));
-                    }
-                    groups.add(new Group(kinds));
-                }
-            }
-            measure(groups.stream().flatMap(group -> group.kinds().values().stream()), quick);
-            return report(groups);
+            return report(measureGroups(nodes, List.of(Way.values()), quick));
         }
+    }
+
+    private static List<Group> measureGroups(CallNodes nodes, List<Way> ways, boolean quick) {
+        List<Group> groups = new ArrayList<>();
+        for (String to : RECEIVERS) {
+            for (int inFlight : IN_FLIGHT) {
+                Map<Way, Kind> kinds = new EnumMap<>(Way.class);
+                ways.forEach(way -> kinds.put(way, new Kind(way, nodes, to, inFlight)));
+                groups.add(new Group(kinds));
+            }
+        }
+        measure(groups.stream().flatMap(group -> group.kinds().values().stream()), quick);
+        return groups;
     }
 
     private static BenchReport besideVersion(Path checkout, boolean quick) {
         try (CallNodes others = CallNodes.withOptions(OtherVersion.options(checkout));
-                CallNodes own = CallNodes.withOptions(List.of())) {
+                CallNodes own = CallNodes.withAllKinds()) {
             List<Pair> pairs = new ArrayList<>();
             for (String to : RECEIVERS) {
                 for (int inFlight : IN_FLIGHT) {
@@ -135,7 +139,7 @@ final class Calls implements Bench {
                 }
             }
             measure(pairs.stream().flatMap(pair -> Stream.of(pair.own(), pair.other())), quick);
-            return reportPairs(pairs);
+            return addRouters(reportPairs(pairs), measureGroups(own, OF_ACTORS, quick));
         }
     }
 
@@ -156,8 +160,7 @@ final class Calls implements Bench {
 
     private static BenchReport report(List<Group> groups) {
         BenchReport report = new BenchReport("calls");
-        TextTable table =
-                new TextTable("", "to", ">in flight", ">CPU µs", ">calls/s", ">times an ask", ">times a group router");
+        TextTable table = new TextTable("", "to", ">in flight", ">CPU µs", ">calls/s", ">times an ask");
         for (Group group : groups) {
             boolean isLocal = group.of(Way.SWELL).isLocal();
             boolean isAlone = group.of(Way.SWELL).inFlight() == 1;
@@ -165,20 +168,18 @@ final class Calls implements Bench {
             for (Way way : Way.values()) {
                 Kind kind = group.of(way);
                 Samples timesAsk = group.times(way, Way.ASK);
-                Samples timesRouter = group.times(way, Way.GROUP);
+
                 table.row(
                         kind.title(),
                         isLocal ? "same JVM" : "other JVM",
                         kind.inFlight(),
                         kind.micros().text("%.1f"),
                         String.format(Locale.ROOT, "%,.0f", kind.perSecond().median()),
-                        timesAsk.text("%.1f"),
-                        timesRouter.text("%.1f"));
+                        timesAsk.text("%.1f"));
                 Map<String, Object> figures = report.variant(kind.title() + " " + where);
                 figures.put("cpuMicros", kind.micros().median());
                 figures.put("callsPerSecond", kind.perSecond().median());
                 figures.put("timesAsk", timesAsk.median());
-                figures.put("timesGroupRouter", timesRouter.median());
             }
             report.must(Must.atMost(
                     "call of a service " + where,
@@ -191,12 +192,23 @@ final class Calls implements Bench {
                         "times an ask",
                         isAlone ? MOST_TIMES_ASK_ALONE : MOST_TIMES_ASK,
                         group.times(Way.SWELL, Way.ASK).median()));
-            } else if (!isAlone) {
-                report.must(Must.atMost(
-                        Way.SPAWNED.title + " " + where,
-                        "times a group router",
-                        MOST_TIMES_GROUP_ROUTER,
-                        group.times(Way.SPAWNED, Way.GROUP).median()));
+            }
+        }
+        return addRouters(report.table(table), groups);
+    }
+
+    private static BenchReport addRouters(BenchReport report, List<Group> groups) {
+        TextTable table = new TextTable("", ">CPU µs", ">times a group router");
+        for (Group group : groups) {
+            for (Way way : OF_ACTORS) {
+                Kind kind = group.of(way);
+                String what = kind.title() + " " + kind.where();
+                Samples times = group.times(way, Way.GROUP);
+                table.row(what, kind.micros().text("%.1f"), times.text("%.2f"));
+                report.variant(what + ", beside a group router").put("timesGroupRouter", times.median());
+                if (way == Way.SPAWNED && !kind.isLocal() && kind.inFlight() > 1) {
+                    report.must(Must.atMost(what, "times a group router", MOST_TIMES_GROUP_ROUTER, times.median()));
+                }
             }
         }
         return report.table(table);

@@ -33,8 +33,8 @@ import java.util.function.LongFunction;
  * Main class of the two nodes of the calls bench, the caller and its peer. Each has deployments, an actor and a
  * sharded entity, which answer a number with the same number.
  *
- * <p>Arguments: own port, port of the caller, port of the peer, and whether there are routers and sharded entities. They are left out when two
- * versions of Swell are compared.
+ * <p>Arguments: own port, port of the caller, port of the peer, and whether there are routers and sharded entities. Another
+ * version of Swell runs without them.
  */
 public final class CallNode {
 
