@@ -50,6 +50,9 @@ final class RabbitAdapter implements BrokerAdapter {
     private static final BrokerTimeout CONSUMER_TIMEOUT =
             new BrokerTimeout("the default of RabbitMQ's consumer_timeout", Duration.ofMinutes(30));
 
+    /** Waits that are derived from counts are no more exact than this, so less prefetched work is no reason to doubt them. */
+    private static final Duration LITTLE_WORK = Duration.ofSeconds(5);
+
     record Configurer(ScaledListeners listeners, ApplicationContext context) implements RabbitListenerConfigurer {
 
         @Override
@@ -194,11 +197,8 @@ final class RabbitAdapter implements BrokerAdapter {
     }
 
     private static boolean isMuch(int messages, Started listener) {
-        return listener.prefetch()
-                        .timeFor(messages)
-                        .orElse(Duration.ZERO)
-                        .compareTo(listener.goal().dividedBy(2))
-                > 0;
+        Duration work = listener.prefetch().timeFor(messages).orElse(Duration.ZERO);
+        return work.compareTo(listener.goal().dividedBy(2)) > 0 && work.compareTo(LITTLE_WORK) > 0;
     }
 
     private String disorder(boolean oneHoldsMuch) {
