@@ -85,7 +85,9 @@ public record DeploymentView(
 
     /** Says that waits are not measured, and why; empty if they are. */
     public Optional<String> unmeasuredSentence() {
-        return Optional.ofNullable(unmeasured).map(why -> "waits are not measured: " + why);
+        return Optional.ofNullable(unmeasured)
+                .filter(why -> !why.isEmpty())
+                .map(why -> "waits are not measured: " + why);
     }
 
     /** Its bottleneck in a sentence; empty for none. */
