@@ -13,7 +13,7 @@ public record Link(DeploymentId deployment, Limit limit) {
         STARTING,
         MAX_REPLICAS,
         BUDGET,
-        /** It is paused, scaled by hand, or only recommends. */
+        /** An operator has paused the scaling, set the replicas, or set {@code recommend-only}. */
         OPERATOR,
         /** More replicas have failed to help. */
         BOTTLENECK,

@@ -80,7 +80,7 @@ public final class Autoscaler {
         return load;
     }
 
-    /** Who calls whom. It takes in the reports of edges. */
+    /** The graph of calls between deployments, which the reports of the JVMs update. */
     public Chains chains() {
         return chains;
     }

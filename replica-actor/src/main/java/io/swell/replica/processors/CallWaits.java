@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What one call of a replica, or one request of a server, waits for on its node: a slot or thread, a CPU, connections, the garbage
- * collector, and whatever its nested calls wait for. It is late if the sum exceeds {@code slo.wait}. Thread-safe.
+ * collector, and the waits of its nested calls. The call is late if the sum exceeds {@code slo.wait}. Thread-safe.
  *
  * <p>Linux counts the wait for a CPU for each thread, so that is read before and after the call's code. Where no reading is taken, the
  * call is charged the share of their time that all calls of its {@link WaitGauge} have lately waited. The wait for a connection is the

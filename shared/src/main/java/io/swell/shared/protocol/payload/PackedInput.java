@@ -21,7 +21,7 @@ public final class PackedInput {
 
     /** @param buffer ends where the message does */
     public PackedInput(ByteBuffer buffer) {
-        this.buffer = buffer.slice(); // big-endian, whatever the order of the transport
+        this.buffer = buffer.slice(); // a slice is big-endian, as PackedOutput writes
     }
 
     /** False where the sender's version has no further field. */
