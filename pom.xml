@@ -6,7 +6,7 @@
     <groupId>io.swell</groupId>
     <artifactId>swell-bom</artifactId>
     <version>0.9.0-SNAPSHOT</version>
-    <relativePath>bom</relativePath>
+    <relativePath>build-support/bom</relativePath>
   </parent>
   <artifactId>swell-parent</artifactId>
   <packaging>pom</packaging>
@@ -14,20 +14,26 @@
   <description>An autoscaling runtime for Akka.</description>
 
   <modules>
-    <module>bom</module>
-    <module>bom/scala3</module>
+    <!-- The design: three kinds of actors, and what they share. -->
     <module>shared</module>
-    <module>json</module>
-    <module>test-support</module>
     <module>controller-actor</module>
-    <module>simulator</module>
     <module>handle-actor</module>
     <module>replica-actor</module>
-    <module>services</module>
-    <module>workers</module>
-    <module>embed</module>
-    <module>testkit</module>
-    <module>page</module>
+
+    <!-- What an application runs on top of them. -->
+    <module>runtime/json</module>
+    <module>runtime/services</module>
+    <module>runtime/workers</module>
+    <module>runtime/embed</module>
+
+    <!-- What people run and test with. -->
+    <module>tools/simulator</module>
+    <module>tools/testkit</module>
+    <module>tools/page</module>
+    <module>tools/cli</module>
+    <module>bench</module>
+
+    <!-- Other libraries and platforms. -->
     <module>integrations/prometheus</module>
     <module>integrations/http</module>
     <module>integrations/kubernetes</module>
@@ -38,10 +44,13 @@
     <module>integrations/grpc</module>
     <module>integrations/spring-boot</module>
     <module>integrations/spring-web</module>
-    <module>cli</module>
-    <module>dist</module>
-    <module>bench</module>
-    <module>pekko</module>
+
+    <!-- Versions, helpers of tests, the archive, and the build for Pekko. -->
+    <module>build-support/bom</module>
+    <module>build-support/bom/scala3</module>
+    <module>build-support/test-support</module>
+    <module>build-support/dist</module>
+    <module>build-support/pekko</module>
   </modules>
 
   <properties>

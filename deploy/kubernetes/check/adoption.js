@@ -266,7 +266,7 @@ const steps = {
     await loadImage("docker.io/library/busybox:1.37", {}, "sh");
     const shop = { classes: join(example, "target/classes"), lib: join(example, "target/dependency") };
     await loadImage("registry.example/shop:1", shop, "java", `-Dspring.datasource.hikari.maximum-pool-size=${CONNECTIONS}`, "-cp", "/opt/app/classes:/opt/app/lib/*", "com.example.shop.ShopApplication");
-    await loadImage("registry.example/swell:1", { swell: join(root, "swell"), lib: join(root, "cli/target/app/current") }, "/opt/app/swell");
+    await loadImage("registry.example/swell:1", { swell: join(root, "swell"), lib: join(root, "tools/cli/target/app/current") }, "/opt/app/swell");
   },
 
   async plain() {

@@ -64,7 +64,7 @@ class PublicApiTest {
     /** As {@code Class.member}. The tag exists only in the sources, so these are read. */
     private static Set<String> hiddenMembers() throws IOException {
         Set<String> hidden = new HashSet<>();
-        try (Stream<Path> modules = Files.list(Path.of("../.."))) {
+        try (Stream<Path> modules = Files.walk(Path.of("../.."), 2)) {
             for (Path sources : modules.map(module -> module.resolve("src/main/java"))
                     .filter(Files::isDirectory)
                     .toList()) {

@@ -1,0 +1,33 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.swell</groupId>
+    <artifactId>swell-parent</artifactId>
+    <version>0.9.0-SNAPSHOT</version>
+    <relativePath>../..</relativePath>
+  </parent>
+  <artifactId>swell-simulator</artifactId>
+  <name>Swell simulator</name>
+  <properties>
+    <module.name>io.swell.simulator</module.name>
+  </properties>
+  <dependencies>
+    <!-- Its pure packages only; ArchitectureTest says so. -->
+    <dependency>
+      <groupId>io.swell</groupId>
+      <artifactId>swell-controller-actor</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swell</groupId>
+      <artifactId>swell-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+</project>
