@@ -3,8 +3,8 @@ package io.swell.handle;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.input.LogText;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
+import io.swell.shared.text.LogText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -2,9 +2,9 @@ package io.swell;
 
 import akka.actor.typed.ActorRef;
 import io.swell.node.management.ControllerClient;
-import io.swell.shared.input.LogText;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.text.LogText;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -13,7 +13,7 @@ import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
 import io.swell.handle.RequestFailure;
 import io.swell.replica.RequestHandler;
-import io.swell.shared.input.Failures;
+import io.swell.shared.text.Failures;
 import io.swell.testsupport.FreePorts;
 import java.time.Duration;
 import java.util.ArrayList;

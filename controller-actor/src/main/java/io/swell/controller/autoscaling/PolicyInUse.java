@@ -2,7 +2,7 @@ package io.swell.controller.autoscaling;
 
 import io.swell.controller.autoscaling.adaptive.Facts;
 import io.swell.shared.config.AutoscalingConfig;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import java.io.Serial;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -3,7 +3,7 @@ package io.swell.controller.autoscaling;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BacklogConfig;
 import io.swell.shared.input.NearestKey;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Collections;
 import java.util.Map;

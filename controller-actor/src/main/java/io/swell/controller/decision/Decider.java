@@ -13,7 +13,7 @@ import io.swell.controller.decision.Decision.Wanted;
 import io.swell.controller.decision.Evaluation.Memory;
 import io.swell.controller.decision.LookBackWindow.Reading;
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 
 /**
  * Decides how many replicas one deployment should have. The same observation, rules and memory give the same decision, if

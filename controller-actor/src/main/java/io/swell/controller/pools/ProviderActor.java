@@ -16,7 +16,7 @@ import io.swell.provider.NodeProvider;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.input.DurationText;
-import io.swell.shared.input.Failures;
+import io.swell.shared.text.Failures;
 import java.util.ArrayDeque;
 import java.util.EnumMap;
 import java.util.Map;

@@ -3,10 +3,10 @@ package io.swell.controller.saved;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.swell.shared.input.Json;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.ClusterStatus.AppliedStatus.Trial;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.text.Json;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -11,7 +11,7 @@ import io.swell.controller.saved.file.SavedEntry;
 import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.controller.saved.file.StateFile;
 import io.swell.shared.input.SetAsideFile;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

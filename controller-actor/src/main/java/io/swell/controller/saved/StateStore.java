@@ -9,7 +9,7 @@ import akka.cluster.ddata.SelfUniqueAddress;
 import akka.pattern.Patterns;
 import io.swell.controller.saved.file.SavedEntry;
 import io.swell.controller.saved.file.SavedEntry.Kind;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

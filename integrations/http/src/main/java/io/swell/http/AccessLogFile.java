@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import java.io.IOException;
 import java.io.Writer;
 import java.math.BigDecimal;

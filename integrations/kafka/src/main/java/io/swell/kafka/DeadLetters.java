@@ -2,7 +2,7 @@ package io.swell.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.swell.kafka;
 
-import io.swell.shared.input.Failures;
+import io.swell.shared.text.Failures;
 import io.swell.worker.Backoff;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

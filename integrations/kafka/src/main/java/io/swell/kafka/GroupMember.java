@@ -1,7 +1,7 @@
 package io.swell.kafka;
 
-import io.swell.shared.input.Failures;
-import io.swell.shared.input.LoggedFailure;
+import io.swell.shared.text.Failures;
+import io.swell.shared.text.LoggedFailure;
 import io.swell.worker.QueueListener;
 import java.time.Duration;
 import java.util.Collection;

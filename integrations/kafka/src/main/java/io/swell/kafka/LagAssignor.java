@@ -2,7 +2,7 @@ package io.swell.kafka;
 
 import static java.util.Comparator.comparing;
 
-import io.swell.shared.input.Failures;
+import io.swell.shared.text.Failures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.swell.kafka;
 
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 
 /**

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.provider.NodeListing;
-import io.swell.shared.input.Json;
+import io.swell.shared.text.Json;
 import java.io.IOException;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.partitioningBy;
 
 import io.swell.postgres.Borrowed.Transaction;
-import io.swell.shared.input.Failures;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.Failures;
+import io.swell.shared.text.ShortText;
 import io.swell.worker.Backlog;
 import io.swell.worker.Backoff;
 import io.swell.worker.JobQueue;

@@ -1,6 +1,6 @@
 package io.swell.postgres;
 
-import io.swell.shared.input.Failures;
+import io.swell.shared.text.Failures;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.IdentityHashMap;

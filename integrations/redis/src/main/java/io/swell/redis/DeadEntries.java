@@ -4,7 +4,7 @@ import static io.swell.redis.Group.number;
 import static io.swell.redis.Group.text;
 import static redis.clients.jedis.util.SafeEncoder.encode;
 
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.swell.redis;
 import static io.swell.redis.Group.number;
 import static io.swell.redis.Group.text;
 
-import io.swell.shared.input.Failures;
+import io.swell.shared.text.Failures;
 import io.swell.worker.Backlog;
 import io.swell.worker.Backoff;
 import io.swell.worker.JobQueue;

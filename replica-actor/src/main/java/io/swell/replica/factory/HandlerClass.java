@@ -3,7 +3,7 @@ package io.swell.replica.factory;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.RequestHandlerFactory;
-import io.swell.shared.input.Failures;
+import io.swell.shared.text.Failures;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;

@@ -1,6 +1,6 @@
 package io.swell.replica.factory;
 
-import io.swell.shared.input.Failures;
+import io.swell.shared.text.Failures;
 
 /** A deployment's handler cannot be created. The message is for the author of the configuration. */
 public final class HandlerUnusableException extends Exception {

@@ -1,6 +1,6 @@
 package io.swell.replica.heap;
 
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

@@ -3,12 +3,12 @@ package io.swell.replica.host;
 import akka.actor.typed.ActorRef;
 import io.swell.replica.running.RequestGauge;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.input.ShortText;
 import io.swell.shared.load.WarmUp;
 import io.swell.shared.protocol.ControllerCommand.HostedReplica;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.text.ShortText;
 import java.time.Duration;
 import java.util.OptionalInt;
 

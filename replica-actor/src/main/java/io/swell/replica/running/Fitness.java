@@ -1,6 +1,6 @@
 package io.swell.replica.running;
 
-import io.swell.shared.input.Failures;
+import io.swell.shared.text.Failures;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.swell.replica.running;
 
-import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.payload.CheckedValue;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
 import io.swell.shared.protocol.service.StreamCall;
+import io.swell.shared.text.Failures;
 import io.swell.shared.transport.PayloadChannel;
 import java.io.NotSerializableException;
 import java.util.HashMap;

@@ -16,11 +16,11 @@ import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.factory.HandlerUnusableException;
 import io.swell.replica.running.GuardedHandler.Outcome;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.text.Failures;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

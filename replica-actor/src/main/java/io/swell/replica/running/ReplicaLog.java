@@ -2,10 +2,10 @@ package io.swell.replica.running;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.DurationText;
-import io.swell.shared.input.Failures;
-import io.swell.shared.input.LogText;
-import io.swell.shared.input.LoggedFailure;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.text.Failures;
+import io.swell.shared.text.LogText;
+import io.swell.shared.text.LoggedFailure;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

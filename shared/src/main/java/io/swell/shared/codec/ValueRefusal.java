@@ -1,9 +1,9 @@
 package io.swell.shared.codec;
 
 import io.swell.shared.codec.wire.ValueOutput;
-import io.swell.shared.input.Failures;
-import io.swell.shared.input.LogText;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.Failures;
+import io.swell.shared.text.LogText;
+import io.swell.shared.text.ShortText;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.swell.shared.input;
 
+import io.swell.shared.text.ShortText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.swell.shared.load;
 
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.input.ShortText;
 import io.swell.shared.load.PoolReading.Holds;
 import io.swell.shared.load.PoolReading.OfPool;
+import io.swell.shared.text.ShortText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.swell.shared.load;
 
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

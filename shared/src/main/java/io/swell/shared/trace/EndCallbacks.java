@@ -1,7 +1,7 @@
 package io.swell.shared.trace;
 
-import io.swell.shared.input.Failures;
 import io.swell.shared.input.TraceLimit;
+import io.swell.shared.text.Failures;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -79,6 +79,7 @@ class ArchitectureTest {
                 "io.swell.shared.schedule",
                 "io.swell.shared.balancing",
                 "io.swell.shared.input",
+                "io.swell.shared.text",
                 "io.swell.node.management.view",
                 "io.swell.node.page.view"
             })

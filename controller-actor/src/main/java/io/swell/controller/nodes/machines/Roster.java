@@ -6,7 +6,7 @@ import io.swell.controller.nodes.machines.OpenOrders.Order;
 import io.swell.provider.NodeListing;
 import io.swell.provider.NodeListing.State;
 import io.swell.shared.id.ProcessId;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

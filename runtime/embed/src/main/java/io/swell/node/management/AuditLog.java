@@ -4,7 +4,7 @@ import akka.http.javadsl.model.AttributeKeys;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.StatusCode;
 import io.swell.node.management.access.Visitor;
-import io.swell.shared.input.LogText;
+import io.swell.shared.text.LogText;
 import java.net.InetAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

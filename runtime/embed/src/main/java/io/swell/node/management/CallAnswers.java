@@ -12,10 +12,10 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import io.swell.handle.RequestFailure;
 import io.swell.service.outside.JsonStream;
 import io.swell.service.outside.OutsideReply;
-import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.service.BinaryKind;
 import io.swell.shared.protocol.service.SplitJson;
+import io.swell.shared.text.Failures;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON with which the operators' endpoint answers a call: one line, or one for each element of a stream. */

@@ -8,7 +8,7 @@ import akka.http.javadsl.model.headers.RawHeader;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.node.management.view.ErrorView;
-import io.swell.shared.input.Json;
+import io.swell.shared.text.Json;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.cluster.typed.Cluster;
-import io.swell.shared.input.Failures;
+import io.swell.shared.text.Failures;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

@@ -7,7 +7,7 @@ import io.swell.provider.NodeListing.State;
 import io.swell.provider.NodeProvider;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.hocon.ConfigSection;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

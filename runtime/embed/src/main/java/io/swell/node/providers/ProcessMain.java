@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigLoadingStrategy;
 import com.typesafe.config.ConfigParseOptions;
 import io.swell.node.NodeMain;
-import io.swell.shared.input.Failures;
+import io.swell.shared.text.Failures;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

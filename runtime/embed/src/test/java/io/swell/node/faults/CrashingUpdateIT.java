@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
-import io.swell.shared.input.Json;
+import io.swell.shared.text.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;

@@ -20,7 +20,7 @@ import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import io.swell.value.Blob;
 import java.io.IOException;
 import java.lang.invoke.MethodType;

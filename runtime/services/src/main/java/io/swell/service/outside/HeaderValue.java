@@ -2,8 +2,8 @@ package io.swell.service.outside;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.swell.shared.input.LogText;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.LogText;
+import io.swell.shared.text.ShortText;
 import io.swell.value.Blob;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

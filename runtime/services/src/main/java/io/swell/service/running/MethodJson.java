@@ -2,12 +2,12 @@ package io.swell.service.running;
 
 import akka.actor.typed.ActorSystem;
 import io.swell.service.ServiceMethod;
-import io.swell.shared.input.Failures;
 import io.swell.shared.json.JsonParameters;
 import io.swell.shared.json.JsonResults;
 import io.swell.shared.json.PayloadJson;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.service.Thrown;
+import io.swell.shared.text.Failures;
 import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
 import java.lang.reflect.Field;

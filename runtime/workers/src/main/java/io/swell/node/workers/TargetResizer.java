@@ -2,9 +2,9 @@ package io.swell.node.workers;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.BacklogCommand;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
+import io.swell.shared.text.Failures;
 import io.swell.worker.ScaleTarget;
 import io.swell.worker.running.UserCalls;
 import java.time.Duration;

@@ -5,8 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
-import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
+import io.swell.shared.text.Failures;
 import io.swell.worker.Backlog;
 import io.swell.worker.JobQueue;
 import io.swell.worker.QueueListener;

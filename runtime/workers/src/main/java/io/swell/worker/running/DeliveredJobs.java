@@ -3,10 +3,10 @@ package io.swell.worker.running;
 import static io.swell.worker.running.UserCalls.LOG;
 
 import io.swell.shared.input.DurationText;
-import io.swell.shared.input.Failures;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.text.Failures;
 import io.swell.worker.QueueConsumer;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,10 +4,10 @@ import static io.swell.worker.running.UserCalls.LOG;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.swell.replica.running.Work;
-import io.swell.shared.input.Failures;
-import io.swell.shared.input.LogText;
-import io.swell.shared.input.LoggedFailure;
 import io.swell.shared.input.TraceLimit;
+import io.swell.shared.text.Failures;
+import io.swell.shared.text.LogText;
+import io.swell.shared.text.LoggedFailure;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.Tracing;
 import io.swell.worker.QueueWorker;

@@ -6,9 +6,9 @@ import static io.swell.worker.running.UserCalls.logFailure;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.swell.shared.input.DurationText;
-import io.swell.shared.input.Failures;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.text.Failures;
 import io.swell.worker.QueueListener;
 import io.swell.worker.QueueWorker;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.swell.worker.running;
 
-import io.swell.shared.input.Failures;
+import io.swell.shared.text.Failures;
 import io.swell.worker.JobQueue;
 import java.util.HashSet;
 import java.util.List;

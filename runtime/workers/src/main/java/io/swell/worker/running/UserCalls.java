@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.input.Failures;
+import io.swell.shared.text.Failures;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;

@@ -12,7 +12,7 @@ import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.hocon.Require.BrokenRule;
 import io.swell.shared.config.hocon.Require.BrokenRules;
 import io.swell.shared.input.NearestKey;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,7 +2,7 @@ package io.swell.shared.protocol.hosts;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import io.swell.shared.id.ProcessId;
-import io.swell.shared.input.ShortText;
+import io.swell.shared.text.ShortText;
 import java.util.Optional;
 
 /**

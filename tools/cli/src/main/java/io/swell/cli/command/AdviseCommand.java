@@ -10,7 +10,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
-import io.swell.shared.input.Json;
+import io.swell.shared.text.Json;
 import io.swell.simulator.replay.Advice;
 import io.swell.simulator.replay.Advisor;
 import io.swell.simulator.replay.IdleAdvice;

@@ -18,7 +18,7 @@ import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.ManagementSettings;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.input.BadInput;
-import io.swell.shared.input.Json;
+import io.swell.shared.text.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

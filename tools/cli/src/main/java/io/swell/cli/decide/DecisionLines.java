@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.controller.decision.DecisionDryRun.Step;
 import io.swell.shared.input.InputLines;
-import io.swell.shared.input.Json;
+import io.swell.shared.text.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
-import io.swell.shared.input.Json;
+import io.swell.shared.text.Json;
 import java.util.Optional;
 import java.util.OptionalInt;
 

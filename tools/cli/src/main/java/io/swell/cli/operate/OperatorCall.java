@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.DurationText;
-import io.swell.shared.input.LogText;
+import io.swell.shared.text.LogText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,6 +1,6 @@
 package io.swell.cli.operate;
 
-import io.swell.shared.input.LogText;
+import io.swell.shared.text.LogText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.swell.cli.table;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.swell.shared.input.Json;
 import io.swell.shared.input.WrittenDuration;
+import io.swell.shared.text.Json;
 import io.swell.simulator.trace.ServiceLaw;
 import java.time.DateTimeException;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.swell.cli.text;
 import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
-import io.swell.shared.input.LogText;
+import io.swell.shared.text.LogText;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.cli.CommandRun;
-import io.swell.shared.input.Json;
+import io.swell.shared.text.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.input.Json;
+import io.swell.shared.text.Json;
 import io.swell.simulator.Trace;
 import io.swell.simulator.trace.RequestLimit;
 import io.swell.simulator.trace.ServiceLaw;

@@ -11,7 +11,7 @@ import akka.util.ByteString;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.swell.node.page.view.HeaderView;
 import io.swell.node.page.view.RowView;
-import io.swell.shared.input.Json;
+import io.swell.shared.text.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -17,7 +17,7 @@ import io.swell.node.management.RequestBody;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.input.Json;
+import io.swell.shared.text.Json;
 import io.swell.simulator.replay.SettingChanges;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.cli.simulate.report.Report;
-import io.swell.shared.input.Json;
+import io.swell.shared.text.Json;
 import io.swell.simulator.Outcome;
 import io.swell.simulator.frontier.Frontier;
 import io.swell.simulator.timeline.LoadTimeline;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.shared.input.BadInput;
-import io.swell.shared.input.Json;
+import io.swell.shared.text.Json;
 import io.swell.simulator.Outcome;
 import io.swell.simulator.TargetChange;
 import io.swell.simulator.frontier.Frontier;

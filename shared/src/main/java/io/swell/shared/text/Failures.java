@@ -1,4 +1,4 @@
-package io.swell.shared.input;
+package io.swell.shared.text;
 
 import java.lang.reflect.InvocationTargetException;
 import java.util.concurrent.CompletionException;

@@ -1,4 +1,4 @@
-package io.swell.shared.input;
+package io.swell.shared.text;
 
 /** Shortens text from outside, which may be of any length, for messages. */
 public final class ShortText {

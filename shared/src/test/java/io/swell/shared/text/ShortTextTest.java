@@ -1,4 +1,4 @@
-package io.swell.shared.input;
+package io.swell.shared.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;

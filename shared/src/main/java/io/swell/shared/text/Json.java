@@ -1,4 +1,4 @@
-package io.swell.shared.input;
+package io.swell.shared.text;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.swell.shared.jackson.JacksonParts;

@@ -1,4 +1,4 @@
-package io.swell.shared.input;
+package io.swell.shared.text;
 
 import java.io.Serial;
 import java.util.Collections;

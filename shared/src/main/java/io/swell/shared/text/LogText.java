@@ -1,4 +1,4 @@
-package io.swell.shared.input;
+package io.swell.shared.text;
 
 import java.util.Locale;
 import java.util.regex.MatchResult;
