@@ -5,7 +5,7 @@ import io.swell.handle.routing.CallListener;
 import io.swell.handle.routing.RunningReplicas;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.load.RouteTimes;
+import io.swell.shared.measure.RouteTimes;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.Tracing;

@@ -5,7 +5,7 @@ import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.load.LoadMeter;
-import io.swell.shared.load.RouteTimes;
+import io.swell.shared.measure.RouteTimes;
 import io.swell.shared.protocol.HandleCommand;
 
 /** A handle's way to the {@code MetricsPusherActor} of its JVM, and to that JVM's metrics. */

@@ -7,7 +7,7 @@ import io.swell.controller.autoscaling.adaptive.Facts;
 import io.swell.controller.autoscaling.adaptive.Hold;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BacklogConfig;
-import io.swell.shared.load.WaitingJobs;
+import io.swell.shared.measure.WaitingJobs;
 import io.swell.shared.protocol.JobAges;
 import java.time.Duration;
 import java.util.OptionalDouble;

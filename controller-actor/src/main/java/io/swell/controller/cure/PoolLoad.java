@@ -3,7 +3,7 @@ package io.swell.controller.cure;
 import io.swell.shared.load.Part;
 import io.swell.shared.load.PoolReading.Holds;
 import io.swell.shared.load.PoolReading.OfPool;
-import io.swell.shared.load.SizedPool;
+import io.swell.shared.measure.SizedPool;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

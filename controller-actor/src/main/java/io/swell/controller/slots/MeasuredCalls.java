@@ -2,8 +2,8 @@ package io.swell.controller.slots;
 
 import io.swell.controller.throughput.Window;
 import io.swell.shared.load.Part;
-import io.swell.shared.load.ServerCpu;
-import io.swell.shared.load.ServerGauge;
+import io.swell.shared.measure.ServerCpu;
+import io.swell.shared.measure.ServerGauge;
 import io.swell.shared.protocol.hosts.ActorUse;
 
 /** What has been measured of one deployment's calls. It outlasts a change of the {@link Capacity}. One thread only. */

@@ -1,7 +1,7 @@
 package io.swell.controller.slots;
 
 import io.swell.controller.throughput.Window;
-import io.swell.shared.load.ServerGauge;
+import io.swell.shared.measure.ServerGauge;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package io.swell.controller.slots;
 
-import io.swell.shared.load.ServerGauge;
+import io.swell.shared.measure.ServerGauge;
 
 /**
  * Limits downscales of nodes whose size is unknown. Their idle CPU may belong to others, so the nodes that stay must not get more work than

@@ -3,7 +3,7 @@ package io.swell.controller.slots;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.EarlyRequests;
 import io.swell.shared.load.Part;
-import io.swell.shared.load.ServerGauge;
+import io.swell.shared.measure.ServerGauge;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import java.util.Comparator;
 import java.util.EnumMap;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.PoolReading;
-import io.swell.shared.load.RouteTimes;
 import io.swell.shared.load.Unexplained;
+import io.swell.shared.measure.RouteTimes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

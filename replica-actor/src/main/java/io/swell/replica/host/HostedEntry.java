@@ -3,7 +3,7 @@ package io.swell.replica.host;
 import akka.actor.typed.ActorRef;
 import io.swell.replica.running.RequestGauge;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.load.WarmUp;
+import io.swell.shared.measure.WarmUp;
 import io.swell.shared.protocol.ControllerCommand.HostedReplica;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.HostCommand.ReplicaSpec;

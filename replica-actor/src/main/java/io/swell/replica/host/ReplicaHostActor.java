@@ -25,7 +25,7 @@ import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.load.WarmUp;
+import io.swell.shared.measure.WarmUp;
 import io.swell.shared.protocol.ControllerCommand.HandlersChecked;
 import io.swell.shared.protocol.ControllerCommand.TermRefused;
 import io.swell.shared.protocol.HostCommand;

@@ -2,7 +2,7 @@ package io.swell.replica.host;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.load.WarmUp;
+import io.swell.shared.measure.WarmUp;
 import io.swell.shared.protocol.HostCommand.StartReplica;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;

@@ -1,7 +1,7 @@
 package io.swell.replica.processors;
 
-import io.swell.shared.load.PoolGauge;
-import io.swell.shared.load.SizedPool;
+import io.swell.shared.measure.PoolGauge;
+import io.swell.shared.measure.SizedPool;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.swell.replica.processors;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.swell.shared.load.Pauses;
-import io.swell.shared.load.PoolGauge;
-import io.swell.shared.load.SizedPool;
+import io.swell.shared.measure.Pauses;
+import io.swell.shared.measure.PoolGauge;
+import io.swell.shared.measure.SizedPool;
 import io.swell.shared.pauses.PauseWatch;
 import java.io.FileInputStream;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import io.swell.replica.processors.CallWaits;
 import io.swell.replica.processors.WaitGauge;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.load.SizedPool;
+import io.swell.shared.measure.SizedPool;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.Tracing;

@@ -4,7 +4,7 @@ import io.swell.replica.RequestContext;
 import io.swell.replica.processors.CallWaits;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.load.SizedPool;
+import io.swell.shared.measure.SizedPool;
 import io.swell.shared.trace.ParentRequest;
 import io.swell.shared.trace.Tracing;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import io.swell.replica.processors.ServiceThreads;
 import io.swell.replica.running.RequestGauge;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.load.WarmUp;
+import io.swell.shared.measure.WarmUp;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

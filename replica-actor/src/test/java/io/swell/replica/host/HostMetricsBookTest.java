@@ -11,7 +11,7 @@ import io.swell.replica.running.ReplicaMetrics;
 import io.swell.replica.running.ReplicaNews;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.load.WarmUp;
+import io.swell.shared.measure.WarmUp;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.MetricSum;
 import io.swell.shared.protocol.ReplicaCommand;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.swell.replica.TestSystems;
-import io.swell.shared.load.WarmUp;
+import io.swell.shared.measure.WarmUp;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.ReplicaCommand;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import io.swell.replica.TestSystems;
 import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.load.WarmUp;
+import io.swell.shared.measure.WarmUp;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.HostCommand.StartReplica;
 import java.time.Duration;

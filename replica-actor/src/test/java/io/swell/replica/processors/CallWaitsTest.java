@@ -3,7 +3,7 @@ package io.swell.replica.processors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.swell.shared.load.Pauses;
+import io.swell.shared.measure.Pauses;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;

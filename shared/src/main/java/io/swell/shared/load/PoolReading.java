@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How one deployment has used the {@linkplain SizedPool pools} of one node, as means of about {@link #SECONDS}.
+ * How one deployment has used the thread and connection pools of one node, as means of about {@link #SECONDS}.
  *
  * @param cpu the share of the node's CPU that was used
  * @param routes the busiest ones of a server

@@ -8,8 +8,15 @@ package io.swell.shared.load;
 public record RouteUse(
         String route, long requests, double shortestSeconds, double usualSeconds, double longestUsualSeconds) {
 
+    /** A request is overdue after so many times the longest usual time. */
+    private static final double OVERDUE = 1.5;
+
+    public static boolean isOverdue(double time, double longestUsual) {
+        return longestUsual > 0 && time > OVERDUE * longestUsual;
+    }
+
     /** Whether even the quickest would be unexplained with these usual times. False if they are 0. */
     public boolean wereAllSlowerThan(double usual, double longestUsual, double goalSeconds) {
-        return RouteTime.isOverdue(shortestSeconds, longestUsual) && shortestSeconds - usual > goalSeconds;
+        return isOverdue(shortestSeconds, longestUsual) && shortestSeconds - usual > goalSeconds;
     }
 }

@@ -1,6 +1,6 @@
 package io.swell.shared.pauses;
 
-import io.swell.shared.load.Pauses;
+import io.swell.shared.measure.Pauses;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;

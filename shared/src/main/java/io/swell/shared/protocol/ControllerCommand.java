@@ -13,7 +13,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.OrderLimits;
 import io.swell.shared.load.EarlyRequests;
 import io.swell.shared.load.Part;
-import io.swell.shared.load.ServerGauge;
+import io.swell.shared.measure.ServerGauge;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.HostUse;

@@ -72,6 +72,7 @@ class ArchitectureTest {
                 "io.swell.handle.routing",
                 "io.swell.handle.statistics",
                 "io.swell.shared.load",
+                "io.swell.shared.measure",
                 "io.swell.shared.report",
                 "io.swell.shared.recording",
                 "io.swell.shared.id",

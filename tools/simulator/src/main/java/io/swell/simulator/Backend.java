@@ -1,6 +1,6 @@
 package io.swell.simulator;
 
-import io.swell.shared.load.PoolUse;
+import io.swell.shared.measure.PoolUse;
 import java.util.ArrayDeque;
 import java.util.PriorityQueue;
 

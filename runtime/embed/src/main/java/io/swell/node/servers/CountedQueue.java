@@ -1,7 +1,7 @@
 package io.swell.node.servers;
 
 import io.swell.server.ServerLoad.Usage;
-import io.swell.shared.load.PoolUse;
+import io.swell.shared.measure.PoolUse;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;

@@ -2,7 +2,7 @@ package io.swell.node.servers;
 
 import io.swell.replica.processors.CallWaits;
 import io.swell.server.ServerRequest;
-import io.swell.shared.load.RouteTimes;
+import io.swell.shared.measure.RouteTimes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.swell.node.servers;
 
 import io.swell.replica.processors.CallWaits;
-import io.swell.shared.load.PoolUse;
+import io.swell.shared.measure.PoolUse;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -1,6 +1,6 @@
 package io.swell.node.servers;
 
-import io.swell.shared.load.OpenRequests.Open;
+import io.swell.shared.measure.OpenRequests.Open;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.swell.node.servers;
 
-import io.swell.shared.load.PoolUse;
+import io.swell.shared.measure.PoolUse;
 
 /** Measures the queue of a server's executor, in which requests wait before any filter sees them. One thread samples. */
 interface ServerQueue {

@@ -1,6 +1,6 @@
 package io.swell.node.servers;
 
-import io.swell.shared.load.PoolUse;
+import io.swell.shared.measure.PoolUse;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,6 +1,6 @@
 package io.swell.node.servers;
 
-import io.swell.shared.load.PoolUse;
+import io.swell.shared.measure.PoolUse;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -2,7 +2,7 @@ package io.swell.node.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.shared.load.OpenRequests.Open;
+import io.swell.shared.measure.OpenRequests.Open;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

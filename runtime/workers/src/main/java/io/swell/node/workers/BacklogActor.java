@@ -13,7 +13,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.swell.handle.reports.ReadingsRelay;
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.load.WaitingJobs.Begun;
+import io.swell.shared.measure.WaitingJobs.Begun;
 import io.swell.shared.protocol.BacklogCommand;
 import io.swell.shared.protocol.BacklogCommand.ReadBacklog;
 import io.swell.shared.protocol.BacklogCommand.StandBy;

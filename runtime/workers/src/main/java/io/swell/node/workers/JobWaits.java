@@ -1,7 +1,7 @@
 package io.swell.node.workers;
 
-import io.swell.shared.load.WaitingJobs;
-import io.swell.shared.load.WaitingJobs.Begun;
+import io.swell.shared.measure.WaitingJobs;
+import io.swell.shared.measure.WaitingJobs.Begun;
 import io.swell.shared.protocol.JobAges;
 import io.swell.worker.Backlog;
 import io.swell.worker.Backlog.Partition;

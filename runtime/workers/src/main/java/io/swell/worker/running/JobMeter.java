@@ -1,7 +1,7 @@
 package io.swell.worker.running;
 
 import io.swell.shared.load.LoadMeter;
-import io.swell.shared.load.WaitingJobs.Begun;
+import io.swell.shared.measure.WaitingJobs.Begun;
 import io.swell.shared.pauses.PauseWatch;
 import io.swell.shared.protocol.JobTally;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.swell.worker.running;
 
-import io.swell.shared.load.Pauses;
+import io.swell.shared.measure.Pauses;
 import java.util.function.LongFunction;
 
 /**

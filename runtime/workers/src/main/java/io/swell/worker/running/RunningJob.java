@@ -5,7 +5,7 @@ import io.swell.replica.running.WorkContext;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.DurationText;
-import io.swell.shared.load.SizedPool;
+import io.swell.shared.measure.SizedPool;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.Tracing;
 import java.time.Duration;

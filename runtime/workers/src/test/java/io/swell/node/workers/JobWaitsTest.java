@@ -3,7 +3,7 @@ package io.swell.node.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.swell.shared.load.WaitingJobs.Begun;
+import io.swell.shared.measure.WaitingJobs.Begun;
 import io.swell.shared.protocol.JobAges;
 import io.swell.shared.protocol.JobTally;
 import io.swell.worker.Backlog;

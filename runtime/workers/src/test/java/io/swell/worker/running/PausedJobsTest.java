@@ -3,7 +3,7 @@ package io.swell.worker.running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.swell.shared.load.Pauses;
+import io.swell.shared.measure.Pauses;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

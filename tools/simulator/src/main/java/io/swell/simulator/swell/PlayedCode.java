@@ -1,6 +1,6 @@
 package io.swell.simulator.swell;
 
-import io.swell.shared.load.WarmUp;
+import io.swell.shared.measure.WarmUp;
 
 /**
  * One deployment's code on a simulated node. A real {@link WarmUp} judges it by the times of its calls and by the JIT compiler, which is

@@ -3,7 +3,7 @@ package io.swell.simulator.swell;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.shared.config.DeploymentConfig;
-import io.swell.shared.load.WarmUp;
+import io.swell.shared.measure.WarmUp;
 import io.swell.simulator.Agenda;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Routing;

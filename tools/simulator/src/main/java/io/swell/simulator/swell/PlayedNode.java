@@ -10,7 +10,7 @@ import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.load.WarmUp;
+import io.swell.shared.measure.WarmUp;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;

@@ -9,7 +9,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadMeter;
-import io.swell.shared.load.PoolUse;
+import io.swell.shared.measure.PoolUse;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.simulator.Conditions;

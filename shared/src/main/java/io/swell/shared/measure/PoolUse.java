@@ -1,4 +1,4 @@
-package io.swell.shared.load;
+package io.swell.shared.measure;
 
 /**
  * The state of a pool of threads or connections at an instant.

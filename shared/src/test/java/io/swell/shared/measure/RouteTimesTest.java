@@ -1,8 +1,9 @@
-package io.swell.shared.load;
+package io.swell.shared.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.Unexplained;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 

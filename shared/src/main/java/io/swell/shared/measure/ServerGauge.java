@@ -1,7 +1,8 @@
-package io.swell.shared.load;
+package io.swell.shared.measure;
 
-import io.swell.shared.load.OpenRequests.Totals;
-import io.swell.shared.load.OpenRequests.Unseen;
+import io.swell.shared.load.Part;
+import io.swell.shared.measure.OpenRequests.Totals;
+import io.swell.shared.measure.OpenRequests.Unseen;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

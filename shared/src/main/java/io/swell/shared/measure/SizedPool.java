@@ -1,5 +1,7 @@
-package io.swell.shared.load;
+package io.swell.shared.measure;
 
+import io.swell.shared.load.Part;
+import io.swell.shared.load.PoolReading;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntSupplier;

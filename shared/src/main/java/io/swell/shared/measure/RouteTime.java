@@ -1,5 +1,6 @@
-package io.swell.shared.load;
+package io.swell.shared.measure;
 
+import io.swell.shared.load.RouteUse;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -12,9 +13,6 @@ import java.util.concurrent.atomic.LongAdder;
  * neither a cold start nor a bad minute counts as usual.
  */
 final class RouteTime {
-
-    /** A request is overdue after so many times the longest usual time. */
-    private static final double OVERDUE = 1.5;
 
     /** Of a period. With more, its longest time would be that of a rare accident. */
     private static final int MOST_SAMPLES = 200;
@@ -49,11 +47,7 @@ final class RouteTime {
 
     /** By how much a request has exceeded the usual time; 0 unless it is overdue. */
     long excessOf(long nanos) {
-        return isOverdue((double) nanos, (double) longestUsualNanos) ? nanos - usualNanos : 0;
-    }
-
-    static boolean isOverdue(double time, double longestUsual) {
-        return longestUsual > 0 && time > OVERDUE * longestUsual;
+        return RouteUse.isOverdue((double) nanos, (double) longestUsualNanos) ? nanos - usualNanos : 0;
     }
 
     /** Counts a request for {@link #take}. */

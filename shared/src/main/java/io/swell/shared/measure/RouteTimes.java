@@ -1,6 +1,8 @@
-package io.swell.shared.load;
+package io.swell.shared.measure;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.RouteUse;
+import io.swell.shared.load.Unexplained;
 import io.swell.shared.text.ShortText;
 import java.util.Comparator;
 import java.util.HashMap;

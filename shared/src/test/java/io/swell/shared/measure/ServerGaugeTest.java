@@ -1,13 +1,14 @@
-package io.swell.shared.load;
+package io.swell.shared.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.swell.shared.load.OpenRequests.Totals;
-import io.swell.shared.load.OpenRequests.Unseen;
-import io.swell.shared.load.ServerGauge.Cpu;
-import io.swell.shared.load.ServerGauge.Parts;
-import io.swell.shared.load.ServerGauge.Reading;
+import io.swell.shared.load.Part;
+import io.swell.shared.measure.OpenRequests.Totals;
+import io.swell.shared.measure.OpenRequests.Unseen;
+import io.swell.shared.measure.ServerGauge.Cpu;
+import io.swell.shared.measure.ServerGauge.Parts;
+import io.swell.shared.measure.ServerGauge.Reading;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

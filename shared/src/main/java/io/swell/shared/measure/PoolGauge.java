@@ -1,6 +1,7 @@
-package io.swell.shared.load;
+package io.swell.shared.measure;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.PoolReading.Holds;
 import io.swell.shared.load.PoolReading.OfPool;
 import io.swell.shared.text.ShortText;

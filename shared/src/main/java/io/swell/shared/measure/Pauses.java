@@ -1,4 +1,4 @@
-package io.swell.shared.load;
+package io.swell.shared.measure;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;

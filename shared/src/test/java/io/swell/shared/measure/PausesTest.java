@@ -1,4 +1,4 @@
-package io.swell.shared.load;
+package io.swell.shared.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,7 @@
-package io.swell.shared.load;
+package io.swell.shared.measure;
 
+import io.swell.shared.load.EarlyRequests;
+import io.swell.shared.load.LoadMeter;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
