@@ -22,6 +22,7 @@ import io.swell.controller.saved.Recall;
 import io.swell.controller.saved.SavedTexts;
 import io.swell.controller.saved.TermAcquisition;
 import io.swell.controller.saved.file.SavedEntry.Kind;
+import io.swell.controller.workers.BacklogOffers;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;

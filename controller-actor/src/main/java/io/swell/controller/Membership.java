@@ -9,6 +9,7 @@ import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.routes.RoutingBook;
 import io.swell.controller.turn.Turn;
+import io.swell.controller.workers.BacklogOffers;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.SayGoodbye;

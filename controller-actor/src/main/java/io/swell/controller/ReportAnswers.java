@@ -7,6 +7,7 @@ import io.swell.controller.load.Reporters;
 import io.swell.controller.pace.ReportPace;
 import io.swell.controller.pace.ReportRounds;
 import io.swell.controller.pace.RoundAttendance;
+import io.swell.controller.workers.BacklogOffers;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.PusherCommand;

@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.workers;
 
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.BacklogOffer;

@@ -1,5 +1,6 @@
-package io.swell.controller;
+package io.swell.controller.workers;
 
+import io.swell.controller.ControllerState;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.BacklogChanges;
@@ -18,7 +19,7 @@ import java.util.function.ObjIntConsumer;
  * Keeps the offers of each process, which hold for as long as it reports, and passes those that matter to {@link BacklogReaders}: offers
  * that have changed, those of readers, and those for backlogs that need a reader.
  */
-final class BacklogOffers {
+public final class BacklogOffers {
 
     /** Between two rounds of reports, so that the fifth round after a reader's last report names its successor. */
     private static final long SILENT_MICROS = 4_500_000;
@@ -45,13 +46,13 @@ final class BacklogOffers {
     private long dueMicros = Long.MAX_VALUE;
 
     /** @param grant saves a target that was adopted */
-    BacklogOffers(ControllerState state, ObjIntConsumer<DeploymentId> grant) {
+    public BacklogOffers(ControllerState state, ObjIntConsumer<DeploymentId> grant) {
         this.state = state;
         this.readers = new BacklogReaders(state, grant);
     }
 
     /** Takes in the offers of a report, which may be none. */
-    void take(ProcessId process, List<BacklogOffer> changed, long nowMicros) {
+    public void take(ProcessId process, List<BacklogOffer> changed, long nowMicros) {
         Sender sender = changed.isEmpty() ? processes.get(process) : processes.computeIfAbsent(process, Sender::new);
         if (sender == null) {
             return;
@@ -86,13 +87,13 @@ final class BacklogOffers {
     }
 
     /** What goes with the acknowledgement of this report. */
-    Optional<BacklogChanges> answer(MetricsReport report) {
+    public Optional<BacklogChanges> answer(MetricsReport report) {
         Sender sender = processes.get(report.process());
         return sender == null ? Optional.empty() : sender.commands.answer(report);
     }
 
     /** The process has left. */
-    void remove(ProcessId process) {
+    public void remove(ProcessId process) {
         Sender sender = processes.remove(process);
         if (sender != null) {
             withdraw(sender);
@@ -100,7 +101,7 @@ final class BacklogOffers {
     }
 
     /** Withdraws the offers of silent processes. To be called before each turn. */
-    void check(long nowMicros) {
+    public void check(long nowMicros) {
         if (nowMicros >= dueMicros) {
             dueMicros = Long.MAX_VALUE;
             processes.values().forEach(sender -> check(sender, nowMicros));
@@ -122,7 +123,7 @@ final class BacklogOffers {
     }
 
     /** When a process may have been silent for too long; {@link Long#MAX_VALUE} for never. */
-    long dueMicros() {
+    public long dueMicros() {
         return dueMicros;
     }
 }

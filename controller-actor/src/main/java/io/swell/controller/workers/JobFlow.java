@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.workers;
 
 import io.swell.controller.decision.WorkerTraits;
 import io.swell.shared.id.ProcessId;

@@ -1,5 +1,6 @@
-package io.swell.controller;
+package io.swell.controller.workers;
 
+import io.swell.controller.ControllerState;
 import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.QueueLimits;

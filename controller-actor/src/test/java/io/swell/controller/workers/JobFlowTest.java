@@ -1,9 +1,9 @@
-package io.swell.controller;
+package io.swell.controller.workers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.JobFlow.Load;
-import io.swell.controller.JobFlow.Verdict;
+import io.swell.controller.workers.JobFlow.Load;
+import io.swell.controller.workers.JobFlow.Verdict;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand.ListenerState;
 import io.swell.shared.protocol.ControllerCommand.WorkerHealth;
