@@ -14,6 +14,8 @@ import akka.cluster.typed.Join;
 import akka.remote.artery.QuarantinedEvent;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import com.typesafe.config.Config;
+import io.swell.node.checks.ScalaBuilds;
+import io.swell.node.checks.Toolkit;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.InvalidConfiguration;
@@ -137,7 +139,7 @@ public final class Joining {
     }
 
     /** Whether this node is in no cluster yet, and has the other one as a seed node. */
-    static boolean waitsFor(ActorSystem<?> system, Address other) {
+    public static boolean waitsFor(ActorSystem<?> system, Address other) {
         return isOutside(Cluster.get(system))
                 && system.settings()
                         .config()

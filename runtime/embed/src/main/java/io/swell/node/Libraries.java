@@ -8,6 +8,7 @@ import akka.serialization.Serializer;
 import akka.serialization.Serializers;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.swell.node.checks.ScalaBuilds;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.jackson.JacksonParts;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
 /**
  * Finds out whether the libraries on the class path can write and read messages. A service that declares Akka or Jackson itself
  * may bring versions that cannot, and then its calls would time out without a cause.
+ *
+ * <p>{@code swell doctor} calls this class in the jars of a service, which may have another version of Swell. So it must keep its name.
  */
 public final class Libraries {
 

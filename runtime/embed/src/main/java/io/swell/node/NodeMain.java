@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
 import io.swell.controller.ControllerSingleton;
 import io.swell.controller.pools.NodeProviders;
+import io.swell.node.checks.MergedJar;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.RemovalTimes;
 import io.swell.node.remoting.ClusterPort;

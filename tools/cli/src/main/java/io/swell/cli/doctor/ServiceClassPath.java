@@ -2,8 +2,8 @@ package io.swell.cli.doctor;
 
 import akka.actor.ActorSystem;
 import io.swell.Swell;
-import io.swell.node.MergedJar;
-import io.swell.node.ScalaBuilds;
+import io.swell.node.checks.MergedJar;
+import io.swell.node.checks.ScalaBuilds;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;

@@ -1,4 +1,4 @@
-package io.swell.node;
+package io.swell.node.checks;
 
 import akka.actor.ActorRef;
 import akka.actor.Address;
@@ -11,6 +11,7 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.event.Logging;
+import io.swell.node.Joining;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Warns when a node that runs Pekko connects to a node that runs Akka, or the reverse. Artery ignores them, and its warning is the
  * only sign of them. A member connects back, so that the other node finds out too; a node whose seed node it is then ends.
  */
-final class OtherToolkitWatch {
+public final class OtherToolkitWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(OtherToolkitWatch.class);
     private static final Pattern HANDSHAKE = Pattern.compile(
@@ -31,7 +32,7 @@ final class OtherToolkitWatch {
 
     private OtherToolkitWatch() {}
 
-    static void start(ActorSystem<?> system) {
+    public static void start(ActorSystem<?> system) {
         Set<String> reported = new HashSet<>();
         Behavior<Logging.Warning> watch = Behaviors.receiveMessage(warning -> {
             Matcher handshake = HANDSHAKE.matcher(String.valueOf(warning.message()));

@@ -1,4 +1,4 @@
-package io.swell.node;
+package io.swell.node.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.swell.node;
+package io.swell.node.checks;
 
 import com.typesafe.config.Config;
 import io.swell.shared.config.ConfigProblem;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Detects a mix-up of Akka and Pekko: jars and settings that belong to the other of the two. */
-final class Toolkit {
+public final class Toolkit {
 
     static final String OWN = "Akka";
 
@@ -33,7 +33,7 @@ final class Toolkit {
     private Toolkit() {}
 
     /** The two builds have the same class names, so the order of the class path would decide which classes run. */
-    static void requireOneBuild(ClassLoader classes) {
+    public static void requireOneBuild(ClassLoader classes) {
         if (classes.getResource("META-INF/swell/" + OTHER_PREFIX) != null) {
             throw new IllegalStateException("the class path has Swell for Akka and Swell for Pekko: keep either"
                     + " io.swell:swell or io.swell:swell-pekko, and take page, test kit and BOM of the same kind"
@@ -42,7 +42,7 @@ final class Toolkit {
     }
 
     /** Refuses a configuration that was written for the other one. */
-    static void requireOwnSettings(Config config) {
+    public static void requireOwnSettings(Config config) {
         List<ConfigProblem> problems = new ArrayList<>();
         boolean programUsesBoth = config.hasPath(OTHER_PREFIX + ".version");
         for (String key : KEYS_OF_A_NODE) {

@@ -1,4 +1,4 @@
-package io.swell.node;
+package io.swell.node.checks;
 
 import akka.actor.ActorRef;
 import java.io.IOException;
@@ -28,7 +28,7 @@ public final class ScalaBuilds {
     private ScalaBuilds() {}
 
     /** Throws an {@link IllegalStateException} with the cure if this process's class path has a problem. */
-    static void requireOne() {
+    public static void requireOne() {
         problemOf(ScalaBuilds.class.getClassLoader()).ifPresent(problem -> {
             throw new IllegalStateException(problem);
         });

@@ -1,4 +1,4 @@
-package io.swell.node;
+package io.swell.node.checks;
 
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Warns if this controller node's configuration has other deployments than that of the active controller, since they would change in a
  * fail-over. Until then the status names this node. Checks once for each node that hosts the controller.
  */
-final class DifferingFile {
+public final class DifferingFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(DifferingFile.class);
     private static final String ROLE = "controller";
@@ -65,7 +65,7 @@ final class DifferingFile {
     }
 
     /** Begins to check, if this node may host the controller. */
-    static void warn(
+    public static void warn(
             ActorSystem<?> system,
             Collection<DeploymentConfig> declared,
             ActorRef<ControllerCommand> controller,

@@ -1,4 +1,4 @@
-package io.swell.node;
+package io.swell.node.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.swell.node.NodeMain;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -1,4 +1,4 @@
-package io.swell.node;
+package io.swell.node.checks;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Warns if the cluster lacks a role that calls need, such as {@code controller} or {@code replica}. */
-final class MissingRoles {
+public final class MissingRoles {
 
     private static final Logger LOG = LoggerFactory.getLogger(MissingRoles.class);
 
@@ -27,7 +27,7 @@ final class MissingRoles {
     private MissingRoles() {}
 
     /** Checks once, a while after this node has joined a cluster. */
-    static void warnAfterJoining(ActorSystem<?> system) {
+    public static void warnAfterJoining(ActorSystem<?> system) {
         Cluster cluster = Cluster.get(Adapter.toClassic(system));
         boolean hasPools =
                 !system.settings().config().getObject("swell.node-pools").isEmpty();

@@ -1,4 +1,4 @@
-package io.swell.node;
+package io.swell.node.checks;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
@@ -22,7 +22,7 @@ public final class MergedJar {
                                 + " Add an AppendingTransformer to Maven's shade plugin, or append(\"reference.conf\") to Gradle's shadowJar; see docs/start/project.md#build-one-jar");
     }
 
-    static void requireDefaults() {
+    public static void requireDefaults() {
         problemOf(Thread.currentThread().getContextClassLoader()).ifPresent(problem -> {
             throw new BadInput(List.of(problem));
         });
