@@ -126,7 +126,7 @@ class StartTest {
                         "--spring.profiles.active=shop",
                         "--swell.management.enabled=true",
                         "--swell.management.port=0",
-                        "--logging.level.io.swell.node.LeavingTime=info")) {
+                        "--logging.level.io.swell.node.shutdown.LeavingTime=info")) {
             assertThat(output).doesNotContain("When asked to end");
 
             SYSTEM.set(job.getBean(Swell.class).system());

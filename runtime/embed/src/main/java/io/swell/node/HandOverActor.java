@@ -24,17 +24,20 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A server's node does not wait while something else sizes its pool, such as an HPA. Its successor may then run without Swell.
  */
-final class HandOverActor extends AbstractBehavior<HandOverActor.Command> {
+public final class HandOverActor extends AbstractBehavior<HandOverActor.Command> {
 
-    /** Only sent within the process. */
-    sealed interface Command {}
+    /**
+     * Only sent within the process. The receptionist sends this type's name to other nodes as part of the key, so nodes of different
+     * versions find each other only while it keeps its name and package.
+     */
+    public sealed interface Command {}
 
     /**
      * The node is told to end. The answer comes when it may close its port, at the latest after the limit.
      *
      * @param isGuest whether it runs a server in a pool that Swell does not size; it may never complete
      */
-    record Begin(Duration limit, CompletionStage<Boolean> isGuest, ActorRef<Done> replyTo) implements Command {}
+    public record Begin(Duration limit, CompletionStage<Boolean> isGuest, ActorRef<Done> replyTo) implements Command {}
 
     private record Listed(Receptionist.Listing listing) implements Command {}
 
@@ -58,7 +61,7 @@ final class HandOverActor extends AbstractBehavior<HandOverActor.Command> {
     private boolean hasSuccessor;
     private @Nullable ActorRef<Done> waiting;
 
-    static Behavior<Command> create(String pool) {
+    public static Behavior<Command> create(String pool) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new HandOverActor(context, timers, pool)));
     }
 

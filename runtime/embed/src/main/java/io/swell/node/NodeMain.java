@@ -14,6 +14,7 @@ import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.RemovalTimes;
 import io.swell.node.remoting.ClusterPort;
 import io.swell.node.services.HttpEndpoint;
+import io.swell.node.shutdown.LeavingTime;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.ServerDeployments;

@@ -36,6 +36,9 @@ import io.swell.node.requests.RequestBookActor;
 import io.swell.node.requests.ServiceTimesActor;
 import io.swell.node.servers.Servers;
 import io.swell.node.services.HttpEndpoint;
+import io.swell.node.shutdown.Leaving;
+import io.swell.node.shutdown.LeavingTime;
+import io.swell.node.shutdown.ShutdownPhases;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.host.ReplicaHostActor;
@@ -80,7 +83,7 @@ import org.jspecify.annotations.Nullable;
 /** Starts and connects the actors of one process, once per actor system. Its roles decide which there are. */
 public final class ProcessParts implements HandleRegistry {
 
-    static final String REPLICA_ROLE = "replica";
+    public static final String REPLICA_ROLE = "replica";
     private static final String CLUSTER_PROVIDER = "akka.cluster.ClusterActorRefProvider";
 
     private final ActorSystem<?> system;

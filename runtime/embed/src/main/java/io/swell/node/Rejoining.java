@@ -9,6 +9,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import io.swell.node.membership.SwellDowningProvider;
+import io.swell.node.shutdown.SystemEnd;
 import io.swell.shared.lasting.LastingNode;
 import java.time.Duration;
 import java.util.Optional;
@@ -88,7 +89,7 @@ public final class Rejoining {
     }
 
     /** Whether the program may have actors, streams or shutdown tasks in the node's system. */
-    boolean programUsesSystem() {
+    public boolean programUsesSystem() {
         return obstacle.isPresent()
                 || SwellDowningProvider.singletonsOf(node.system()).isPresent();
     }

@@ -17,7 +17,7 @@ public final class RemovalExit {
 
     private RemovalExit() {}
 
-    static boolean isRemoval(Reason reason) {
+    public static boolean isRemoval(Reason reason) {
         return REASONS.contains(reason.getClass().getName());
     }
 

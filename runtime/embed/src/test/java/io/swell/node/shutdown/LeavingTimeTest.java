@@ -1,8 +1,9 @@
-package io.swell.node;
+package io.swell.node.shutdown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.swell.node.NodeMain;
 import io.swell.shared.config.SwellSettings;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.swell.node;
+package io.swell.node.shutdown;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -9,6 +9,8 @@ import akka.cluster.Cluster;
 import akka.cluster.MemberStatus;
 import io.swell.controller.ControllerHosts;
 import io.swell.controller.ControllerSingleton;
+import io.swell.node.Rejoining;
+import io.swell.node.RemovalExit;
 import io.swell.node.membership.ClusterFormation;
 import io.swell.node.membership.OtherNodes;
 import io.swell.shared.lasting.LastingNode;
@@ -38,7 +40,7 @@ import java.util.function.Supplier;
  *
  * <p>If the whole cluster stops, no node can take the replicas over. They then serve until the handles close.
  */
-final class ShutdownPhases {
+public final class ShutdownPhases {
 
     /** Nodes that are stopped together hear of each other within this time. If one does not, it hands its replicas to the others. */
     private static final Duration TOGETHER = Duration.ofSeconds(1);
@@ -52,18 +54,18 @@ final class ShutdownPhases {
     private volatile boolean closesLast;
     private volatile boolean keepsReplicas;
 
-    ShutdownPhases(ActorSystem<?> system, Leaving leaving) {
+    public ShutdownPhases(ActorSystem<?> system, Leaving leaving) {
         this.system = system;
         this.shutdown = CoordinatedShutdown.get(system);
         this.membership = system.registerExtension(ClusterFormation.getInstance());
         this.leaving = leaving;
     }
 
-    static Duration timeoutOf(ActorSystem<?> system, String phase) {
+    public static Duration timeoutOf(ActorSystem<?> system, String phase) {
         return Duration.ofNanos(CoordinatedShutdown.get(system).timeout(phase).toNanos());
     }
 
-    void addTasks() {
+    public void addTasks() {
         shutdown.addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "swell-announce", () -> announce(Stop.BEGUN));
         shutdown.addTask(CoordinatedShutdown.PhaseServiceRequestsDone(), "swell-leave", this::leave);
         String exiting = CoordinatedShutdown.PhaseClusterExiting();

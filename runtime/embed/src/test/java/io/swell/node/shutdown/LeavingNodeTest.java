@@ -1,4 +1,4 @@
-package io.swell.node;
+package io.swell.node.shutdown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +12,7 @@ import akka.cluster.typed.Cluster;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
 import io.swell.handle.DeploymentHandle;
+import io.swell.node.NodeMain;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
@@ -76,8 +77,8 @@ class LeavingNodeTest {
                         akka.coordinated-shutdown.exit-jvm = off
                         swell.replica-host.resources.cpu = 4
                         swell.deployments {
-                          shop { handler = "io.swell.node.LeavingNodeTest$Shop", replicas = 1 }
-                          tax { handler = "io.swell.node.LeavingNodeTest$Tax", replicas = 1 }
+                          shop { handler = "io.swell.node.shutdown.LeavingNodeTest$Shop", replicas = 1 }
+                          tax { handler = "io.swell.node.shutdown.LeavingNodeTest$Tax", replicas = 1 }
                         }
                         """))));
         nodes.add(node);

@@ -1,4 +1,4 @@
-package io.swell.node;
+package io.swell.node.shutdown;
 
 import akka.actor.typed.ActorSystem;
 import io.swell.shared.lasting.LastingNode;

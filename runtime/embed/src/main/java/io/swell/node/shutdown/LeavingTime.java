@@ -1,4 +1,4 @@
-package io.swell.node;
+package io.swell.node.shutdown;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -44,7 +44,7 @@ public final class LeavingTime {
     private Duration longestKnown;
 
     /** @param phase timeout of {@link #PHASE_TIMEOUT} */
-    LeavingTime(Duration phase, Config resolved) {
+    public LeavingTime(Duration phase, Config resolved) {
         this.forReplicas = phase.multipliedBy(9).dividedBy(10);
         this.forReplacements = duration(resolved, "swell.replica-host.replacement-timeout");
         this.longestKnown = forReplicas.minus(forReplacements);
@@ -60,7 +60,7 @@ public final class LeavingTime {
     }
 
     /** Defaults that follow from the longest job: the timeout of Akka's phase, and one for callers that allows as long for waiting. */
-    static Config derived(Config resolved) {
+    public static Config derived(Config resolved) {
         Config phase = ConfigFactory.parseMap(
                 Map.of(PHASE_TIMEOUT, phase(needed(resolved)).toMillis() + "ms"),
                 "derived from swell.replica-host.replacement-timeout and graceful-shutdown-timeout");
@@ -91,7 +91,7 @@ public final class LeavingTime {
     }
 
     /** Logs how long the node may take to end, which its supervisor must allow, and warns if that is not enough. */
-    void log(Config resolved) {
+    public void log(Config resolved) {
         warnIfLonger("its replicas", longestGraceful(resolved));
         LOG.info(
                 "When asked to end, this node may take {} s; its supervisor must not kill it sooner.",
@@ -102,7 +102,7 @@ public final class LeavingTime {
      * Warns when a replica starts that may take longer: an applied configuration can have a longer timeout than this
      * node's file.
      */
-    ReplicaListener watching(ReplicaListener others) {
+    public ReplicaListener watching(ReplicaListener others) {
         return new ReplicaListener() {
             @Override
             public void starts(ReplicaId replica, Duration gracefulShutdownTimeout) {

@@ -1,4 +1,4 @@
-package io.swell.node;
+package io.swell.node.shutdown;
 
 import akka.Done;
 import akka.actor.typed.ActorRef;
@@ -10,6 +10,8 @@ import akka.cluster.typed.Cluster;
 import io.swell.handle.HandleActor;
 import io.swell.handle.reports.LoadRecorderActor;
 import io.swell.handle.reports.MetricsPusherActor;
+import io.swell.node.HandOverActor;
+import io.swell.node.ProcessParts;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.management.ControllerClient;
 import io.swell.node.services.HttpEndpoint;
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /** The steps in which a process stops its replicas, its HTTP port and its handles. {@link ShutdownPhases} says when each is taken. */
 public final class Leaving {
 
-    record Parts(
+    public record Parts(
             ActorRef<ControllerCommand> controller,
             ActorRef<PusherCommand> pusher,
             Optional<ActorRef<HostCommand>> host,
@@ -72,7 +74,7 @@ public final class Leaving {
     private @Nullable CompletionStage<Done> left;
     private @Nullable CompletionStage<Done> ownWorkEnded;
 
-    Leaving(ActorSystem<?> system, SwellSettings settings, LeavingTime time, Parts parts) {
+    public Leaving(ActorSystem<?> system, SwellSettings settings, LeavingTime time, Parts parts) {
         this.system = system;
         this.settings = settings;
         this.parts = parts;
