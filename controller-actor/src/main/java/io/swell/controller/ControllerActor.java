@@ -29,7 +29,6 @@ import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.ControllerCommand.TermRefused;
-import io.swell.shared.protocol.Readings;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.timer.PreciseTimer;
 import io.swell.shared.transport.PayloadChannel;
@@ -69,6 +68,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private final ReportAnswers answers;
     private final Membership membership;
     private final HostIntake hostIntake;
+    private final ReadingsIntake readings;
     private final SilenceWatch silence;
     private final Deployer deployer;
     private final BacklogOffers backlogs;
@@ -157,6 +157,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         state.pace().setInterval(deployments.reportInterval(), nowMicros);
         this.saved = saved;
         this.operators = new OperatorRequests(context, setup, state, deployments, saved, deployer, this::takeTurn);
+        this.readings = new ReadingsIntake(state, backlogs, hostIntake, operators);
         this.crashes = new CrashFindings(
                 state.fleet().quarantine(), deployments, saved, deployer, wallOffsetMicros, context.getLog());
         this.history = new HistoryWriter(context.getSystem(), state, wallOffsetMicros, nowMicros);
@@ -225,15 +226,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         long nowMicros = nowMicros();
         Receipt receipt = loop.take(message, nowMicros);
         if (receipt instanceof Receipt.Held || receipt instanceof Receipt.Partial) {
-            Readings readings = message.readings();
-            backlogs.take(message.report().process(), readings.offers(), nowMicros);
-            readings.servers().forEach(use -> state.autoscaler().observeServer(use, nowMicros));
-            readings.unexplained().forEach(found -> state.autoscaler().observeUnexplained(found, nowMicros));
-            readings.pools()
-                    .forEach(pools -> state.turn().cures().take(message.report().process(), pools, nowMicros));
-            readings.edges().forEach(edge -> state.autoscaler().chains().take(edge, nowMicros));
-            readings.host().forEach(hostIntake::take);
-            readings.canaries().forEach(operators::count);
+            readings.take(message.report().process(), message.readings(), nowMicros);
         }
         if (answers.add(message, receipt, nowMicros)) {
             turns.withTheRound();

@@ -1,0 +1,35 @@
+package io.swell.controller;
+
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.turn.Turn;
+import io.swell.controller.workers.BacklogOffers;
+import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.Readings;
+
+/** Hands each kind of {@link Readings} in a load report to the part of the controller that uses it. */
+final class ReadingsIntake {
+
+    private final Autoscaler autoscaler;
+    private final Turn turn;
+    private final BacklogOffers backlogs;
+    private final HostIntake hosts;
+    private final OperatorRequests operators;
+
+    ReadingsIntake(ControllerState state, BacklogOffers backlogs, HostIntake hosts, OperatorRequests operators) {
+        this.autoscaler = state.autoscaler();
+        this.turn = state.turn();
+        this.backlogs = backlogs;
+        this.hosts = hosts;
+        this.operators = operators;
+    }
+
+    void take(ProcessId process, Readings readings, long nowMicros) {
+        backlogs.take(process, readings.offers(), nowMicros);
+        readings.servers().forEach(use -> autoscaler.observeServer(use, nowMicros));
+        readings.unexplained().forEach(found -> autoscaler.observeUnexplained(found, nowMicros));
+        readings.pools().forEach(pools -> turn.cures().take(process, pools, nowMicros));
+        readings.edges().forEach(edge -> autoscaler.chains().take(edge, nowMicros));
+        readings.host().forEach(hosts::take);
+        readings.canaries().forEach(operators::count);
+    }
+}
