@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.ReceiveBuilder;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.cluster.typed.Cluster;
@@ -193,9 +194,10 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         context.getLog().info("This controller decides from now on. term={} holder={}", term.number(), term.holder());
     }
 
+    /** Cases are tried in order, so the frequent reports come first. */
     @Override
     public Receive<ControllerCommand> createReceive() {
-        return newReceiveBuilder()
+        ReceiveBuilder<ControllerCommand> receive = newReceiveBuilder()
                 // reports
                 .onMessage(PushMetrics.class, this::onPushMetrics)
                 .onMessage(HostReport.class, this::onHostReport)
@@ -212,8 +214,11 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 .onMessage(
                         TermRefused.class,
                         refusal -> term.isBefore(refusal.highest()) ? takeAnotherTerm(refusal.highest()) : this)
-                .onMessage(Recall.Changed.class, this::onSavedChanged)
-                .onAnyMessage(this::onMemberOrOperator)
+                .onMessage(Recall.Changed.class, this::onSavedChanged);
+        MessageCases cases = new MessageCases(receive, this::nowMicros, () -> turns.soon(nowMicros()));
+        membership.addTo(cases);
+        operators.addTo(cases);
+        return receive.onAnyMessage(irrelevant -> this) // such as other cluster events, and late answers from its start
                 .onSignal(PostStop.class, stopped -> end())
                 .onSignal(PreRestart.class, failed -> end())
                 .build();
@@ -302,14 +307,6 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
             dueMicros = Math.min(dueMicros, silence.dueMicros());
         }
         turns.arm(dueMicros, nowMicros);
-    }
-
-    private Behavior<ControllerCommand> onMemberOrOperator(ControllerCommand message) {
-        long nowMicros = nowMicros();
-        if (operators.answer(message, nowMicros)) {
-            return this;
-        }
-        return membership.take(message, nowMicros) || operators.carryOut(message, nowMicros) ? turnSoon() : this;
     }
 
     /**

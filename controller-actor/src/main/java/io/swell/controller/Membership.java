@@ -54,22 +54,12 @@ final class Membership {
         this.introducedMicros = nowMicros;
     }
 
-    /** Returns whether the message was about members. A turn must follow then. */
-    boolean take(ControllerCommand message, long nowMicros) {
-        if (message instanceof ProcessJoined joined) {
-            joined(joined, true);
-        } else if (message instanceof SayGoodbye goodbye) {
-            saidGoodbye(goodbye.process(), nowMicros);
-        } else if (message instanceof ProcessGone gone) {
-            gone(gone.process(), nowMicros);
-        } else if (message instanceof ReachabilityChanged changed) {
-            reachable(changed.process(), changed.reachable());
-        } else if (message instanceof HostsFound found) {
-            found(found.hosts(), nowMicros);
-        } else {
-            return false;
-        }
-        return true;
+    void addTo(MessageCases cases) {
+        cases.onChange(ProcessJoined.class, (joined, now) -> joined(joined, true))
+                .onChange(SayGoodbye.class, (goodbye, now) -> saidGoodbye(goodbye.process(), now))
+                .onChange(ProcessGone.class, (gone, now) -> gone(gone.process(), now))
+                .onChange(ReachabilityChanged.class, (to, now) -> reachable(to.process(), to.reachable()))
+                .onChange(HostsFound.class, (found, now) -> found(found.hosts(), now));
     }
 
     /** @param isNew whether the process joined after this controller had started */

@@ -64,69 +64,49 @@ final class OperatorRequests {
         this.turn = turn;
     }
 
-    /** Returns whether the message was a question. */
-    boolean answer(ControllerCommand message, long nowMicros) {
-        StatusBoard status = state.status();
-        if (message instanceof GetStatus get) {
-            get.replyTo().tell(status.page(get.from(), get.decisions(), nowMicros, state.pace()));
-        } else if (message instanceof GetDeployment get) {
-            get.replyTo().tell(status.deployment(get.deployment(), nowMicros));
-        } else if (message instanceof GetMetrics get) {
-            get.replyTo().tell(status.metrics(nowMicros, state.pace()));
-        } else if (message instanceof GetConfiguration get) {
-            get.replyTo().tell(status.configuration(get.deployment()));
-        } else if (message instanceof GetHosts get) {
-            get.replyTo().tell(status.hosts(get.after()));
-        } else if (message instanceof FindRemoved find) {
-            find.replyTo().tell(status.removed(find.deployments()));
-        } else {
-            return false;
-        }
-        return true;
+    void addTo(MessageCases cases) {
+        addQuestions(cases, state.status());
+        addCommands(cases);
+        addLaterSteps(cases);
     }
 
-    /** Returns whether the message was a command, or a later step of one. A turn must follow then. */
-    boolean carryOut(ControllerCommand message, long nowMicros) {
-        if (message instanceof PauseScaling pause) {
-            override(OperatorOrder.of(pause), pause.replyTo(), nowMicros);
-        } else if (message instanceof ResumeScaling resume) {
-            override(OperatorOrder.of(resume), resume.replyTo(), nowMicros);
-        } else if (message instanceof ScaleByHand scale) {
-            override(OperatorOrder.of(scale), scale.replyTo(), nowMicros);
-        } else if (message instanceof ChangeDeployment change) {
-            turn.accept(nowMicros);
-            updateTrialsIf(changes.take(change, nowMicros));
-        } else if (message instanceof SetReportInterval change) {
-            changes.take(change, reportExpiry, nowMicros);
-        } else if (message instanceof ChangePool change) {
-            pools.take(change);
-        } else if (message instanceof OrderNodes order) {
-            pools.take(order);
-        } else {
-            return takeLaterStep(message, nowMicros);
-        }
-        return true;
+    private void addQuestions(MessageCases cases, StatusBoard status) {
+        cases.onQuestion(GetStatus.class, (get, now) -> get.replyTo()
+                        .tell(status.page(get.from(), get.decisions(), now, state.pace())))
+                .onQuestion(
+                        GetDeployment.class, (get, now) -> get.replyTo().tell(status.deployment(get.deployment(), now)))
+                .onQuestion(GetMetrics.class, (get, now) -> get.replyTo().tell(status.metrics(now, state.pace())))
+                .onQuestion(GetConfiguration.class, (get, now) -> get.replyTo()
+                        .tell(status.configuration(get.deployment())))
+                .onQuestion(GetHosts.class, (get, now) -> get.replyTo().tell(status.hosts(get.after())))
+                .onQuestion(FindRemoved.class, (find, now) -> find.replyTo().tell(status.removed(find.deployments())));
     }
 
-    private boolean takeLaterStep(ControllerCommand message, long nowMicros) {
-        if (message instanceof HandlersChecked answer) {
-            updateTrialsIf(changes.checked(answer, nowMicros));
-        } else if (message instanceof DeploymentChanges.AskAgain) {
-            changes.askAgain();
-        } else if (message instanceof AnswersOverdue overdue) {
-            updateTrialsIf(changes.answersOverdue(overdue, nowMicros));
-        } else if (message instanceof CanaryTrials.Check) {
-            updateTrialsIf(trials.check(nowMicros));
-        } else if (message instanceof DeploymentChanges.Kept kept) {
-            changes.kept(kept);
-        } else if (message instanceof DeploymentChanges.IntervalKept kept) {
-            changes.intervalKept(kept);
-        } else if (message instanceof PoolChanges.PoolKept kept) {
-            pools.kept(kept);
-        } else {
-            return false;
-        }
-        return true;
+    private void addCommands(MessageCases cases) {
+        cases.onChange(PauseScaling.class, (pause, now) -> override(OperatorOrder.of(pause), pause.replyTo(), now))
+                .onChange(
+                        ResumeScaling.class, (resume, now) -> override(OperatorOrder.of(resume), resume.replyTo(), now))
+                .onChange(ScaleByHand.class, (scale, now) -> override(OperatorOrder.of(scale), scale.replyTo(), now))
+                .onChange(ChangeDeployment.class, this::change)
+                .onChange(SetReportInterval.class, (change, now) -> changes.take(change, reportExpiry, now))
+                .onChange(ChangePool.class, (change, now) -> pools.take(change))
+                .onChange(OrderNodes.class, (order, now) -> pools.take(order));
+    }
+
+    /** The answers and timers that a command waits for. */
+    private void addLaterSteps(MessageCases cases) {
+        cases.onChange(HandlersChecked.class, (answer, now) -> updateTrialsIf(changes.checked(answer, now)))
+                .onChange(DeploymentChanges.AskAgain.class, (timer, now) -> changes.askAgain())
+                .onChange(AnswersOverdue.class, (timer, now) -> updateTrialsIf(changes.answersOverdue(timer, now)))
+                .onChange(CanaryTrials.Check.class, (timer, now) -> updateTrialsIf(trials.check(now)))
+                .onChange(DeploymentChanges.Kept.class, (kept, now) -> changes.kept(kept))
+                .onChange(DeploymentChanges.IntervalKept.class, (kept, now) -> changes.intervalKept(kept))
+                .onChange(PoolChanges.PoolKept.class, (kept, now) -> pools.kept(kept));
+    }
+
+    private void change(ChangeDeployment change, long nowMicros) {
+        turn.accept(nowMicros);
+        updateTrialsIf(changes.take(change, nowMicros));
     }
 
     /** Answers once the command is carried out and saved; the target may be lower if a budget has no room. */
