@@ -23,7 +23,6 @@ import io.swell.handle.routing.WaitingMemory;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.load.LoadMeter;
-import io.swell.shared.pauses.PauseWatch;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.Cancel;
@@ -32,13 +31,11 @@ import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.HandleCommand.SlotOffered;
-import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.PackedCalls;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Completed;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;
 import io.swell.shared.protocol.WireMessage;
-import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.trace.NestedCall;
 import io.swell.shared.transport.StreamReader;
 import java.time.Duration;
@@ -120,6 +117,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
 
     private final HandleId id;
     private final HandleSettings settings;
+    private final HandleRegistry pusher;
     private final LongSupplier nanoTime;
     private final ReplicaMessages replicaMessages;
     private final DueTimer timer;
@@ -179,6 +177,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         super(context);
         this.id = id;
         this.settings = settings;
+        this.pusher = pusher;
         this.nanoTime = nanoTime;
         this.replicaMessages = new ReplicaMessages(context, id, nanoTime);
         this.timer = new DueTimer(context);
@@ -253,9 +252,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
                 timeout);
         call.keyedBy(message.key());
         call.countAs(nested);
-        if (message.request() instanceof JsonCall || message.request() instanceof JsonMethodCall) {
-            call.waitedAtPort(PauseWatch.pauses(now).likelyWaitOfArrival(now));
-        }
+        call.waitedAtPort(pusher.waitedAtPort(message.request(), now));
         message.ticket().setNote(call);
         refusal().ifPresentOrElse(why -> ongoing.reject(call, why, now), () -> dispatcher.call(call, now));
     }

@@ -20,6 +20,14 @@ public interface HandleRegistry {
      */
     void urgent(DeploymentId deployment);
 
+    /**
+     * For how many nanoseconds a pause of this JVM has kept a request in the socket of an HTTP port. Called on the handle's thread, once
+     * for each call as it arrives; must return at once.
+     */
+    default long waitedAtPort(Object request, long nowNanos) {
+        return 0;
+    }
+
     /** As {@link RouteTimes#judge}, among all requests of this process to the deployment. */
     default boolean judge(DeploymentId deployment, RouteTimes.Ended request, long lateAfterNanos) {
         return false;

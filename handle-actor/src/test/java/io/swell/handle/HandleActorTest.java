@@ -285,6 +285,22 @@ class HandleActorTest {
     }
 
     @Test
+    void aWaitAtThePortCountsAgainstTheSlo() {
+        bench.setSloWait(Duration.ofMillis(100));
+        bench.waitsAtPort.put("paused", Duration.ofMillis(300));
+        bench.route(handle, "r1");
+
+        bench.call(handle, "paused");
+        HandleBench.complete(bench.executed("r1", "paused"), "done");
+        bench.settle(handle);
+
+        assertThat(bench.answered)
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("context")
+                .containsExactly(new AnsweredRequest(
+                        ECHO, true, CallContext.NONE, new Completed("done"), 300_000_000, 300_000_000, true));
+    }
+
+    @Test
     void anUnhealthyDeploymentStillServesWithTheReplicasItHas() {
         bench.route(handle, Availability.UNHEALTHY, "no class Foo", 1, -1, "r1");
         bench.call(handle, 1);

@@ -67,6 +67,7 @@ final class HandleBench implements AutoCloseable {
     final List<AnsweredRequest> answered = new CopyOnWriteArrayList<>();
     final List<Duration> slotsUsed = new CopyOnWriteArrayList<>();
     final List<CallEvent> events = new CopyOnWriteArrayList<>();
+    final Map<Object, Duration> waitsAtPort = new ConcurrentHashMap<>();
 
     private final ManualTime scheduler = ManualTime.get(kit.system());
     private final AtomicLong nanoTime = new AtomicLong(1_000_000_000);
@@ -273,6 +274,11 @@ final class HandleBench implements AutoCloseable {
         @Override
         public void urgent(DeploymentId deployment) {
             urgent.incrementAndGet();
+        }
+
+        @Override
+        public long waitedAtPort(Object request, long nowNanos) {
+            return waitsAtPort.getOrDefault(request, Duration.ZERO).toNanos();
         }
 
         @Override

@@ -59,13 +59,16 @@ import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.ServiceTally;
 import io.swell.shared.measure.RouteTimes;
+import io.swell.shared.pauses.PauseWatch;
 import io.swell.shared.probes.NodeProbes;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand;
+import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.removal.RemovedDeployments;
 import io.swell.shared.timer.PreciseTimer;
 import io.swell.shared.transport.SampleCall;
@@ -326,6 +329,14 @@ public final class ProcessParts implements HandleRegistry {
     @Override
     public void urgent(DeploymentId deployment) {
         pusher.tell(new MetricsPusherActor.NoteUrgency(deployment));
+    }
+
+    /** Calls in JSON are taken to have come through a port. */
+    @Override
+    public long waitedAtPort(Object request, long nowNanos) {
+        return request instanceof JsonCall || request instanceof JsonMethodCall
+                ? PauseWatch.pauses(nowNanos).likelyWaitOfArrival(nowNanos)
+                : 0;
     }
 
     @Override
