@@ -52,30 +52,102 @@ class ControllerActorTest {
         cluster.close();
     }
 
-    /** Each of these commands has a test in this package; a new command needs one too. */
     @Test
-    void listsEveryCommand() {
-        assertThat(Set.of(ControllerCommand.class.getPermittedSubclasses()))
-                .isEqualTo(Set.of(
-                        ControllerCommand.PushMetrics.class,
-                        ControllerCommand.SayGoodbye.class,
-                        ControllerCommand.TermRefused.class,
-                        ControllerCommand.HostReport.class,
-                        ControllerCommand.HostMetrics.class,
-                        ControllerCommand.GetStatus.class,
-                        ControllerCommand.GetDeployment.class,
-                        ControllerCommand.GetConfiguration.class,
-                        ControllerCommand.FindRemoved.class,
-                        ControllerCommand.GetHosts.class,
-                        ControllerCommand.PauseScaling.class,
-                        ControllerCommand.ResumeScaling.class,
-                        ControllerCommand.ScaleByHand.class,
-                        ControllerCommand.ChangeDeployment.class,
-                        ControllerCommand.HandlersChecked.class,
-                        ControllerCommand.SetReportInterval.class,
-                        ControllerCommand.ChangePool.class,
-                        ControllerCommand.OrderNodes.class,
-                        ControllerCommand.Local.class));
+    void aReportChangesTheTarget() {
+        cluster.introduced(controller);
+        assertThat(echo().target()).isZero();
+
+        cluster.push(controller, cluster.queued(1, MetricsReport.SNAPSHOT, 2)); // two requests wait
+
+        assertThat(cluster.expectStart().replica().deployment()).isEqualTo(ECHO);
+        assertThat(echo().queued()).isEqualTo(2);
+        assertThat(echo().target()).isOne();
+        assertThat(echo().decisions()).anyMatch(decision -> decision.sentence().startsWith("scaled 0 → 1"));
+    }
+
+    @Test
+    void aRequestForAnIdleDeploymentStartsAReplicaAndIsRoutedOnceItRuns() {
+        Term term = cluster.introduced(controller);
+
+        cluster.push(controller, cluster.queued(1, MetricsReport.SNAPSHOT, 1));
+        StartReplica start = cluster.expectStart();
+        assertThat(start.term()).isEqualTo(term);
+        assertThat(start.replica().deployment()).isEqualTo(ECHO);
+        assertThat(start.spec().handler()).isEqualTo("com.acme.Echo");
+        assertThat(start.spec().maxOngoingRequests()).isEqualTo(3);
+        RoutingUpdate nothingYet = cluster.directory.expectMessageClass(RoutingUpdate.class);
+        assertThat(nothingYet.complete()).isTrue();
+        assertThat(RoutingUpdates.routes(cluster.kit.system(), nothingYet))
+                .singleElement()
+                .satisfies(routes -> {
+                    assertThat(routes.availability()).isEqualTo(Availability.DEPLOYED);
+                    assertThat(routes.added()).isEmpty();
+                });
+
+        cluster.report(controller, List.of(cluster.hosted(start, ReplicaPhase.STARTING)));
+        cluster.directory.expectNoMessage(Duration.ofMillis(100));
+        cluster.report(controller, List.of(cluster.hosted(start, ReplicaPhase.RUNNING)));
+
+        RoutingUpdate update = cluster.directory.expectMessageClass(RoutingUpdate.class);
+        assertThat(update.term()).isEqualTo(term);
+        assertThat(update.version()).isEqualTo(2);
+        assertThat(update.complete()).isFalse();
+        assertThat(RoutingUpdates.routes(cluster.kit.system(), update))
+                .containsExactly(new DeploymentRoutes(
+                        ECHO,
+                        Availability.DEPLOYED,
+                        "",
+                        new RoutingLimits(3, -1, Optional.empty()),
+                        false,
+                        List.of(new ReplicaAddress(start.replica(), cluster.replicaRef, false)),
+                        List.of()));
+    }
+
+    @Test
+    void acknowledgesReportsWithTheReportInterval() {
+        Term term = cluster.introduced(controller);
+
+        cluster.push(controller, cluster.queued(1, MetricsReport.SNAPSHOT, 0));
+
+        cluster.pusher.expectMessage(new ReportAcknowledged(term, 1, INTERVAL));
+    }
+
+    @Test
+    void asksForASnapshotIfTheBaseOfAReportIsMissing() {
+        Term term = cluster.introduced(controller);
+
+        cluster.push(controller, cluster.queued(8, 7, 5));
+
+        cluster.pusher.expectMessage(new SnapshotNeeded(term, 8, INTERVAL));
+        assertThat(echo().ongoing()).isZero();
+    }
+
+    @Test
+    void ignoresReportsOfProcessesOutsideTheCluster() {
+        Term term = cluster.introduced(controller);
+        MetricsReport stranger = new MetricsReport(
+                new ProcessId("10.9.9.9:1", 1), 1, 0, 0, 1, 0, term, 0, false, 0, new String[0], PackedLoad.EMPTY);
+
+        cluster.push(controller, stranger);
+        cluster.push(controller, cluster.queued(2, MetricsReport.SNAPSHOT, 0));
+
+        cluster.pusher.expectMessage(new ReportAcknowledged(term, 2, INTERVAL));
+    }
+
+    @Test
+    void aGoodbyeRemovesTheLoadOfItsProcess() {
+        cluster.introduced(controller);
+        cluster.push(controller, cluster.queued(1, MetricsReport.SNAPSHOT, 3));
+        cluster.pusher.expectMessageClass(ReportAcknowledged.class);
+        assertThat(echo().ongoing()).isEqualTo(3);
+
+        controller.tell(new SayGoodbye(cluster.process, 2));
+
+        ClusterStatus status = cluster.status(controller);
+        assertThat(status.deployments().get(0).ongoing()).isZero();
+        assertThat(status.processes()).isEmpty();
+        cluster.push(controller, cluster.queued(3, MetricsReport.SNAPSHOT, 3));
+        cluster.pusher.expectNoMessage(Duration.ofMillis(100));
     }
 
     @Test
@@ -188,91 +260,6 @@ class ControllerActorTest {
     }
 
     @Test
-    void acknowledgesReportsWithTheReportInterval() {
-        Term term = cluster.introduced(controller);
-
-        cluster.push(controller, cluster.queued(1, MetricsReport.SNAPSHOT, 0));
-
-        cluster.pusher.expectMessage(new ReportAcknowledged(term, 1, INTERVAL));
-    }
-
-    @Test
-    void asksForASnapshotIfTheBaseOfAReportIsMissing() {
-        Term term = cluster.introduced(controller);
-
-        cluster.push(controller, cluster.queued(8, 7, 5));
-
-        cluster.pusher.expectMessage(new SnapshotNeeded(term, 8, INTERVAL));
-        assertThat(cluster.status(controller).deployments().get(0).ongoing()).isZero();
-    }
-
-    @Test
-    void ignoresReportsOfProcessesOutsideTheCluster() {
-        Term term = cluster.introduced(controller);
-        MetricsReport stranger = new MetricsReport(
-                new ProcessId("10.9.9.9:1", 1), 1, 0, 0, 1, 0, term, 0, false, 0, new String[0], PackedLoad.EMPTY);
-
-        cluster.push(controller, stranger);
-        cluster.push(controller, cluster.queued(2, MetricsReport.SNAPSHOT, 0));
-
-        cluster.pusher.expectMessage(new ReportAcknowledged(term, 2, INTERVAL));
-    }
-
-    @Test
-    void aRequestForAnIdleDeploymentStartsAReplicaAndIsRoutedOnceItRuns() {
-        Term term = cluster.introduced(controller);
-
-        cluster.push(controller, cluster.queued(1, MetricsReport.SNAPSHOT, 1));
-        StartReplica start = cluster.expectStart();
-        assertThat(start.term()).isEqualTo(term);
-        assertThat(start.replica().deployment()).isEqualTo(ECHO);
-        assertThat(start.spec().handler()).isEqualTo("com.acme.Echo");
-        assertThat(start.spec().maxOngoingRequests()).isEqualTo(3);
-        RoutingUpdate nothingYet = cluster.directory.expectMessageClass(RoutingUpdate.class);
-        assertThat(nothingYet.complete()).isTrue();
-        assertThat(RoutingUpdates.routes(cluster.kit.system(), nothingYet))
-                .singleElement()
-                .satisfies(routes -> {
-                    assertThat(routes.availability()).isEqualTo(Availability.DEPLOYED);
-                    assertThat(routes.added()).isEmpty();
-                });
-
-        cluster.report(controller, List.of(cluster.hosted(start, ReplicaPhase.STARTING)));
-        cluster.directory.expectNoMessage(Duration.ofMillis(100));
-        cluster.report(controller, List.of(cluster.hosted(start, ReplicaPhase.RUNNING)));
-
-        RoutingUpdate update = cluster.directory.expectMessageClass(RoutingUpdate.class);
-        assertThat(update.term()).isEqualTo(term);
-        assertThat(update.version()).isEqualTo(2);
-        assertThat(update.complete()).isFalse();
-        assertThat(RoutingUpdates.routes(cluster.kit.system(), update))
-                .containsExactly(new DeploymentRoutes(
-                        ECHO,
-                        Availability.DEPLOYED,
-                        "",
-                        new RoutingLimits(3, -1, Optional.empty()),
-                        false,
-                        List.of(new ReplicaAddress(start.replica(), cluster.replicaRef, false)),
-                        List.of()));
-    }
-
-    @Test
-    void aGoodbyeRemovesTheLoadOfItsProcess() {
-        cluster.introduced(controller);
-        cluster.push(controller, cluster.queued(1, MetricsReport.SNAPSHOT, 3));
-        cluster.pusher.expectMessageClass(ReportAcknowledged.class);
-        assertThat(cluster.status(controller).deployments().get(0).ongoing()).isEqualTo(3);
-
-        controller.tell(new SayGoodbye(cluster.process, 2));
-
-        ClusterStatus status = cluster.status(controller);
-        assertThat(status.deployments().get(0).ongoing()).isZero();
-        assertThat(status.processes()).isEmpty();
-        cluster.push(controller, cluster.queued(3, MetricsReport.SNAPSHOT, 3));
-        cluster.pusher.expectNoMessage(Duration.ofMillis(100));
-    }
-
-    @Test
     void theStatusListsReportingProcessesAndDecisions() {
         cluster.introduced(controller);
         assertThat(cluster.status(controller).processes()).singleElement().satisfies(process -> {
@@ -349,5 +336,35 @@ class ControllerActorTest {
                     cluster.clock.advance(Duration.ofSeconds(30));
                     return null;
                 });
+    }
+
+    /** Each of these commands has a test in this package; a new command needs one too. */
+    @Test
+    void listsEveryCommand() {
+        assertThat(Set.of(ControllerCommand.class.getPermittedSubclasses()))
+                .isEqualTo(Set.of(
+                        ControllerCommand.PushMetrics.class,
+                        ControllerCommand.SayGoodbye.class,
+                        ControllerCommand.TermRefused.class,
+                        ControllerCommand.HostReport.class,
+                        ControllerCommand.HostMetrics.class,
+                        ControllerCommand.GetStatus.class,
+                        ControllerCommand.GetDeployment.class,
+                        ControllerCommand.GetConfiguration.class,
+                        ControllerCommand.FindRemoved.class,
+                        ControllerCommand.GetHosts.class,
+                        ControllerCommand.PauseScaling.class,
+                        ControllerCommand.ResumeScaling.class,
+                        ControllerCommand.ScaleByHand.class,
+                        ControllerCommand.ChangeDeployment.class,
+                        ControllerCommand.HandlersChecked.class,
+                        ControllerCommand.SetReportInterval.class,
+                        ControllerCommand.ChangePool.class,
+                        ControllerCommand.OrderNodes.class,
+                        ControllerCommand.Local.class));
+    }
+
+    private ClusterStatus.DeploymentStatus echo() {
+        return cluster.status(controller).deployments().get(0);
     }
 }

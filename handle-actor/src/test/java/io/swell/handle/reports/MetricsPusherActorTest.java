@@ -21,7 +21,9 @@ import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.PusherCommand.ReportAcknowledged;
 import io.swell.shared.protocol.PusherCommand.SnapshotNeeded;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.protocol.columns.LoadColumns;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,11 +37,19 @@ class MetricsPusherActorTest {
         process.close();
     }
 
-    /** The other tests cover each of these messages. */
     @Test
-    void theTestsCoverEveryAnswerOfTheController() {
-        assertThat(Set.of(PusherCommand.class.getPermittedSubclasses()))
-                .isEqualTo(Set.of(ReportAcknowledged.class, SnapshotNeeded.class, PusherCommand.Local.class));
+    void manyHandlesMakeOneReport() {
+        List<LoadMeter> handles = process.registered(100);
+        handles.forEach(handle -> process.queue(handle, 3));
+        process.nothingSent(); // counting a request needs no message
+
+        process.pass(INTERVAL.toMillis());
+
+        LoadColumns report = process.nextReport().load().unpacked();
+        assertThat(report.rows()).as("one for each deployment").isOne();
+        assertThat(report.handles()).containsExactly(100);
+        assertThat(report.column(QUEUED)).containsExactly(300);
+        process.nothingSent();
     }
 
     @Test
@@ -324,5 +334,12 @@ class MetricsPusherActorTest {
         assertThat(report.isHeartbeat()).isTrue();
         assertThat(report.baseSequence()).isEqualTo(1);
         assertThat(report.processMicros()).isEqualTo(process.clock.micros());
+    }
+
+    /** The other tests cover each of these messages. */
+    @Test
+    void theTestsCoverEveryAnswerOfTheController() {
+        assertThat(Set.of(PusherCommand.class.getPermittedSubclasses()))
+                .isEqualTo(Set.of(ReportAcknowledged.class, SnapshotNeeded.class, PusherCommand.Local.class));
     }
 }

@@ -23,6 +23,8 @@ import io.swell.shared.protocol.Term;
 import io.swell.shared.timer.SingleTimer;
 import io.swell.testsupport.ManualClock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A pusher whose controller is a probe. Its first report is due after 500 ms; time is manual. */
 final class PusherFixture implements AutoCloseable {
@@ -98,6 +100,15 @@ final class PusherFixture implements AutoCloseable {
         LoadMeter meter = register(kit.createTestProbe(HandleCommand.class).getRef());
         acknowledge(nextReport());
         return meter;
+    }
+
+    /** Only the first handle of a deployment causes a report. */
+    List<LoadMeter> registered(int handles) {
+        List<LoadMeter> meters = new ArrayList<>(List.of(registered()));
+        while (meters.size() < handles) {
+            meters.add(register(kit.createTestProbe(HandleCommand.class).getRef()));
+        }
+        return meters;
     }
 
     void queue(LoadMeter meter, int requests) {
