@@ -10,13 +10,13 @@ import io.swell.controller.fleet.hosts.NodeSupply;
 import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.accounting.NodeLedger;
 import io.swell.controller.nodes.accounting.PoolMemory;
+import io.swell.controller.nodes.machines.MachineTracker;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.PoolOrders;
 import io.swell.controller.nodes.machines.ProviderAnswer;
 import io.swell.controller.nodes.machines.RetireReason;
 import io.swell.controller.nodes.machines.RollProgress;
-import io.swell.controller.nodes.machines.Roster;
 import io.swell.controller.nodes.machines.Strangers;
 import io.swell.controller.nodes.planning.Consolidation;
 import io.swell.controller.nodes.planning.Layout;
@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * Decides which nodes the pools add and remove. A plan has these steps:
  *
  * <pre>
- * which nodes exist, and which are on their way?       {@link Roster}, {@link Strangers}
+ * which nodes exist, and which are on their way?       {@link MachineTracker}, {@link Strangers}
  * which must go, though their room is needed?          {@code Retirements}
  * where do missing replicas go?                        {@link Layout}
  * where do the replicas of those nodes go?             {@code Replacements}, {@code Relocation}
@@ -168,10 +168,10 @@ public final class NodePlanner implements NodeSupply {
             boolean rolls = fitting.stream()
                     .anyMatch(pool -> rollOf(pool.config().name()).isPresent());
             int left = (rolls ? budget.mostInRollout() : budget.mostNodes())
-                    - fitting.stream().mapToInt(pool -> pool.roster.total()).sum();
+                    - fitting.stream().mapToInt(pool -> pool.machines.total()).sum();
             for (Pool pool : fitting) {
-                pool.limitByConnections(Math.min(pool.mostByConnections(), Math.max(0, pool.roster.total() + left)));
-                left -= pool.mostNodes() - pool.roster.total();
+                pool.limitByConnections(Math.min(pool.mostByConnections(), Math.max(0, pool.machines.total() + left)));
+                left -= pool.mostNodes() - pool.machines.total();
             }
         });
     }
@@ -196,12 +196,12 @@ public final class NodePlanner implements NodeSupply {
     /** The members that providers have proved to have ended since the last call. */
     public List<ProcessId> takeEnded() {
         return pools.values().stream()
-                .flatMap(pool -> pool.roster.takeEnded().stream())
+                .flatMap(pool -> pool.machines.takeEnded().stream())
                 .toList();
     }
 
     List<NodeListing.Exit> takeCrashes(String pool) {
-        return requireNonNull(pools.get(pool)).roster.takeCrashes();
+        return requireNonNull(pools.get(pool)).machines.takeCrashes();
     }
 
     /**
@@ -248,7 +248,7 @@ public final class NodePlanner implements NodeSupply {
     public Optional<String> drain(String node) {
         return withNode(node, (pool, id) -> pool.retirements
                 .drain(id)
-                .map(why -> "node " + Roster.shortened(id) + " cannot be drained: " + ReasonText.ofMachine(why)));
+                .map(why -> "node " + MachineTracker.shortened(id) + " cannot be drained: " + ReasonText.ofMachine(why)));
     }
 
     public Optional<String> cancelDrain(String node) {
@@ -260,17 +260,17 @@ public final class NodePlanner implements NodeSupply {
                 .filter(name -> !requireNonNull(pools.get(name)).idOf(node).isEmpty())
                 .toList();
         if (names.size() > 1) {
-            return Optional.of("several pools have a node " + Roster.shortened(node) + "; name it by its address");
+            return Optional.of("several pools have a node " + MachineTracker.shortened(node) + "; name it by its address");
         }
         return names.isEmpty()
-                ? Optional.of("no pool has a node " + Roster.shortened(node))
+                ? Optional.of("no pool has a node " + MachineTracker.shortened(node))
                 : withOwnPool(names.get(0), pool -> order.apply(pool, pool.idOf(node)));
     }
 
     private Optional<String> withOwnPool(String name, Function<Pool, Optional<String>> order) {
         Pool pool = pools.get(name);
         if (pool == null) {
-            return Optional.of("there is no pool " + Roster.shortened(name));
+            return Optional.of("there is no pool " + MachineTracker.shortened(name));
         }
         return pool.isOwn()
                 ? order.apply(pool)
@@ -281,7 +281,7 @@ public final class NodePlanner implements NodeSupply {
     public Optional<RollProgress> rollOf(String name) {
         return Optional.ofNullable(pools.get(name))
                 .flatMap(pool -> pool.retirements.roll.progress(
-                        pool.config(), pool.roster.live(), () -> ReasonText.ofRoll(pool)));
+                        pool.config(), pool.machines.live(), () -> ReasonText.ofRoll(pool)));
     }
 
     /** Empty unless the node is to be retired for such a reason, as of the latest plan. */

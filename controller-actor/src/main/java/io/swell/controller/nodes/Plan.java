@@ -8,10 +8,10 @@ import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.accounting.NodeLedger;
+import io.swell.controller.nodes.machines.MachineTracker;
+import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.Retirements.Mark;
-import io.swell.controller.nodes.machines.Roster;
-import io.swell.controller.nodes.machines.Roster.Entry;
 import io.swell.controller.nodes.machines.StayReason;
 import io.swell.controller.nodes.machines.Strangers;
 import io.swell.controller.nodes.machines.Strangers.Stranger;
@@ -75,7 +75,7 @@ record Plan(
     private PoolStatus status(Pool pool, NodeLedger ledger, int mostNodes) {
         NodePoolConfig config = pool.config();
         Stream<NodeStatus> members = layout.roomsOf(pool).map(room -> member(room, pool));
-        Stream<NodeStatus> absent = pool.roster.entries().stream()
+        Stream<NodeStatus> absent = pool.machines.entries().stream()
                 .filter(entry -> entry.host() == null)
                 .map(this::absent);
         return new PoolStatus(
@@ -105,7 +105,7 @@ record Plan(
         if (pool.coming() == 0 || !troubles(pool, true).isEmpty()) {
             return OptionalLong.empty();
         }
-        long requested = pool.roster.entries().stream()
+        long requested = pool.machines.entries().stream()
                 .filter(Entry::isComing)
                 .mapToLong(Entry::sinceMicros)
                 .min()
@@ -121,10 +121,10 @@ record Plan(
                         ? "an operator has scaled it to 0; Swell adds no node until that count is raised"
                         : "");
         troubles.add(pool.problem());
-        pool.roster.entries().stream()
+        pool.machines.entries().stream()
                 .filter(entry -> entry.isComing() || (entry.isSurge() && entry.host() == null))
                 .filter(entry -> !entry.problem().isEmpty()
-                        || (withLate && entry.isComing() && pool.roster.isLate(entry, atMicros)))
+                        || (withLate && entry.isComing() && pool.machines.isLate(entry, atMicros)))
                 .limit(MOST_NAMED)
                 .forEach(entry -> troubles.add("node " + entry.id() + " " + notJoined(entry)));
         troubles.add(pool.backoff.trouble(atMicros));
@@ -132,7 +132,7 @@ record Plan(
             troubles.add("needs " + wanted(pool) + " nodes, but " + pool.maximumInWords());
         }
         if (pool.hasRunOut(atMicros) && pool.problem().isEmpty()) {
-            troubles.add(pool.roster.orders.areStuck() ? "the provider does not launch the requested nodes" : "");
+            troubles.add(pool.machines.orders.areStuck() ? "the provider does not launch the requested nodes" : "");
         }
         pool.hosts().stream()
                 .filter(host -> host.serves() && !host.node().leak().isEmpty())
@@ -165,7 +165,7 @@ record Plan(
                     ? pool.rollout() + " does not finish, and no node is removed until it does: complete it or undo it"
                     : "";
         }
-        return pool.roster.entries().stream()
+        return pool.machines.entries().stream()
                 .filter(entry -> pool.mayChange() && entry.isStuck())
                 .findFirst()
                 .map(entry -> "the provider does not end node " + entry.id())
@@ -173,8 +173,8 @@ record Plan(
     }
 
     private String unmatched(Pool pool) {
-        return pool.roster.entries().stream()
-                .filter(entry -> entry.stage() == Roster.Stage.ANONYMOUS || (entry.isSpared() && entry.isOverdue()))
+        return pool.machines.entries().stream()
+                .filter(entry -> entry.stage() == MachineTracker.Stage.ANONYMOUS || (entry.isSpared() && entry.isOverdue()))
                 .map(entry -> strangers.onMachineFrom(entry.sinceMicros()))
                 .findFirst()
                 .orElseGet(() -> strangers.claiming(pool.config().name(), atMicros))
@@ -191,7 +191,7 @@ record Plan(
         if (!entry.problem().isEmpty()) {
             return "does not start: " + entry.problem();
         }
-        if (entry.stage() == Roster.Stage.LOST) {
+        if (entry.stage() == MachineTracker.Stage.LOST) {
             return "was lost " + time + " ago" + (entry.mayServe() ? ", and may still be serving" : "");
         }
         return entry.runs()

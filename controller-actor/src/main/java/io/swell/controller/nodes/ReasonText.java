@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Phase;
+import io.swell.controller.nodes.machines.MachineTracker;
+import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.RetireReason;
 import io.swell.controller.nodes.machines.Retirements;
 import io.swell.controller.nodes.machines.Roll;
-import io.swell.controller.nodes.machines.Roster;
-import io.swell.controller.nodes.machines.Roster.Entry;
 import io.swell.controller.nodes.machines.StayReason;
 import io.swell.controller.nodes.machines.StayReason.Cause;
 import io.swell.controller.nodes.machines.Strangers;
@@ -80,10 +80,10 @@ final class ReasonText {
     static String of(Strangers.Stranger stranger) {
         String member = "the member " + stranger.host().process().address();
         String pool = stranger.host().node().pool();
-        String id = Roster.shortened(stranger.host().node().id());
+        String id = MachineTracker.shortened(stranger.host().node().id());
         return switch (stranger.mismatch()) {
             case NO_POOL -> member + " names no pool";
-            case UNKNOWN_POOL -> member + " names the pool " + Roster.shortened(pool) + ", which is not configured";
+            case UNKNOWN_POOL -> member + " names the pool " + MachineTracker.shortened(pool) + ", which is not configured";
             case UNLISTED -> member + " has the id " + id + ", which the provider of " + pool + " does not list";
             case FOREIGN -> member + " with the id " + id + " runs on no machine of " + pool;
             case SHARED_ID -> member + " has the id " + id + ", as another member has";
@@ -108,7 +108,7 @@ final class ReasonText {
             return "replicas are being replaced";
         }
         boolean finishes = false;
-        for (Entry entry : pool.roster.entries()) {
+        for (Entry entry : pool.machines.entries()) {
             Optional<StayReason> obstacle = Retirements.whyCannotRetire(entry);
             if (roll.isOutdated(entry.id()) && obstacle.isPresent()) {
                 return "node " + entry.id() + " must be replaced manually: " + ofMachine(obstacle.get());

@@ -3,9 +3,9 @@ package io.swell.controller.nodes.accounting;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Phase;
+import io.swell.controller.nodes.machines.MachineTracker;
+import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.Pool;
-import io.swell.controller.nodes.machines.Roster;
-import io.swell.controller.nodes.machines.Roster.Entry;
 import io.swell.controller.nodes.machines.Times;
 import io.swell.controller.nodes.planning.Layout;
 import io.swell.controller.nodes.planning.Room;
@@ -88,9 +88,9 @@ public final class NodeLedger {
         countedMicros = now;
         pricePerHour = pool.config().pricePerHour();
         present = new Uses();
-        nodes = pool.problem().isEmpty() ? pool.roster.orders.size() : 0;
+        nodes = pool.problem().isEmpty() ? pool.machines.orders.size() : 0;
         present.starting = nodes;
-        for (Entry entry : pool.roster.entries()) {
+        for (Entry entry : pool.machines.entries()) {
             if (entry.host() == null) {
                 countAbsent(entry);
             }
@@ -119,7 +119,7 @@ public final class NodeLedger {
 
     /** The cluster keeps a member for some seconds after its process has ended. */
     private boolean isPaid(HostState host) {
-        Entry entry = pool.roster.find(host.node().id());
+        Entry entry = pool.machines.find(host.node().id());
         return entry == null ? host.reachable() && host.phase() != Phase.SEALED : host.equals(entry.host());
     }
 
@@ -127,7 +127,7 @@ public final class NodeLedger {
         nodes++;
         if (entry.isComing()) {
             present.starting++;
-        } else if (entry.stage() == Roster.Stage.ANONYMOUS) {
+        } else if (entry.stage() == MachineTracker.Stage.ANONYMOUS) {
             present.unusable++;
         } else {
             present.draining++;

@@ -2,7 +2,7 @@ package io.swell.controller.nodes.machines;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.HostKind;
-import io.swell.controller.nodes.machines.Roster.Entry;
+import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.shared.id.ProcessId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,10 +29,10 @@ final class ForeignMembers {
     /** By unlisted member, the ids of the machines on which it may run. */
     private final Map<ProcessId, Set<String>> candidates = new HashMap<>();
 
-    void observe(List<HostState> members, Roster roster, long listings) {
+    void observe(List<HostState> members, MachineTracker machines, long listings) {
         Set<ProcessId> unlisted = members.stream()
                 .filter(host ->
-                        host.kind() == HostKind.PLAIN && roster.find(host.node().id()) == null)
+                        host.kind() == HostKind.PLAIN && machines.find(host.node().id()) == null)
                 .map(HostState::process)
                 .collect(Collectors.toSet());
         seenAt.keySet().retainAll(unlisted);
@@ -40,14 +40,14 @@ final class ForeignMembers {
         if (unlisted.isEmpty()) {
             return;
         }
-        Set<String> unclaimed = roster.entries().stream()
+        Set<String> unclaimed = machines.entries().stream()
                 .filter(entry -> entry.runs() || entry.problem().isEmpty())
                 .map(Entry::id)
                 .collect(Collectors.toCollection(HashSet::new));
         members.forEach(host -> unclaimed.remove(host.node().id()));
         for (ProcessId member : unlisted) {
             long since = seenAt.computeIfAbsent(member, first -> listings);
-            if (listings >= since + LISTINGS_AWAITED && roster.orders.coming() == 0) {
+            if (listings >= since + LISTINGS_AWAITED && machines.orders.coming() == 0) {
                 candidates
                         .computeIfAbsent(member, first -> new HashSet<>(unclaimed))
                         .retainAll(unclaimed);

@@ -1,6 +1,6 @@
 package io.swell.controller.nodes.machines;
 
-import io.swell.controller.nodes.machines.Roster.Entry;
+import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import java.util.Comparator;
 
 /**
@@ -26,15 +26,15 @@ public final class LostMachines {
         if (!pool.mayClose()
                 || awaitsNode
                 || now < nextMicros
-                || pool.roster.entries().stream().anyMatch(Entry::isToRemove)) {
+                || pool.machines.entries().stream().anyMatch(Entry::isToRemove)) {
             return;
         }
-        pool.roster.entries().stream()
-                .filter(entry -> entry.mayServe() && pool.roster.isGivenUp(entry, now))
+        pool.machines.entries().stream()
+                .filter(entry -> entry.mayServe() && pool.machines.isGivenUp(entry, now))
                 .min(Comparator.comparingLong(Entry::sinceMicros))
                 .filter(entry -> !isShort || mustMakeRoom(entry, now))
                 .ifPresent(entry -> {
-                    pool.roster.dismiss(entry.id());
+                    pool.machines.dismiss(entry.id());
                     nextMicros = now + pool.startTimes.overdueMicros(); // for its load to show on the others
                 });
     }
@@ -44,8 +44,8 @@ public final class LostMachines {
      * whole {@code start-timeout} to return.
      */
     private boolean mustMakeRoom(Entry lost, long now) {
-        boolean isLastReplaced = pool.roster.orders.size() == 0
-                && pool.roster.entries().stream().allMatch(entry -> entry.host() != null || entry.mayServe());
+        boolean isLastReplaced = pool.machines.orders.size() == 0
+                && pool.machines.entries().stream().allMatch(entry -> entry.host() != null || entry.mayServe());
         return pool.isAtMaximum()
                 && isLastReplaced
                 && (!pool.servesCallers()

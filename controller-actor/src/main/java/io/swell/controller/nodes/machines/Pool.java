@@ -6,7 +6,7 @@ import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.HostKind;
 import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.fleet.hosts.Phase;
-import io.swell.controller.nodes.machines.Roster.Entry;
+import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.StayReason.Cause;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
@@ -38,7 +38,7 @@ public final class Pool {
     /** A listing that is slow or throttled for less than this, or than a node's start, is no reason to buy from a dearer pool. */
     private static final long LISTING_PATIENCE_MICROS = Times.MINUTE;
 
-    public final Roster roster;
+    public final MachineTracker machines;
     public final ProviderLine line;
     public final StartTimes startTimes;
     public final Retirements retirements;
@@ -81,8 +81,8 @@ public final class Pool {
     public Pool(NodePoolConfig config) {
         this.config = config;
         this.startTimes = new StartTimes(Times.micros(config.startTime()));
-        this.roster = new Roster(backoff, startTimes, Times.micros(config.startTimeout()));
-        this.line = new ProviderLine(config.name(), Times.micros(config.pollInterval()), roster, backoff);
+        this.machines = new MachineTracker(backoff, startTimes, Times.micros(config.startTimeout()));
+        this.line = new ProviderLine(config.name(), Times.micros(config.pollInterval()), machines, backoff);
         this.retirements = new Retirements(this, new Roll(config));
         this.size = declaredOver(UNKNOWN);
     }
@@ -115,7 +115,7 @@ public final class Pool {
         config = changed;
         size = isResized ? declaredOver(UNKNOWN) : size;
         startTimes.assume(Times.micros(changed.startTime()));
-        roster.giveUpAfter(Times.micros(changed.startTimeout()));
+        machines.giveUpAfter(Times.micros(changed.startTimeout()));
         line.pollEvery(Times.micros(changed.pollInterval()));
     }
 
@@ -136,7 +136,7 @@ public final class Pool {
 
     /** A replica fits no pool. If this one has no node, its next may be larger than its last; that is tried ever more rarely. */
     public void doubtSize(long now) {
-        if (roster.total() == 0 && hosts.isEmpty() && now >= forgetSizeMicros && !size.equals(declaredOver(UNKNOWN))) {
+        if (machines.total() == 0 && hosts.isEmpty() && now >= forgetSizeMicros && !size.equals(declaredOver(UNKNOWN))) {
             size = declaredOver(UNKNOWN);
             forgetSizeMicros = now + Times.pause(++sizesForgotten, 5 * Times.MINUTE, Times.HOUR);
         }
@@ -203,7 +203,7 @@ public final class Pool {
 
     /** Whether the rollout has taken much longer than starting each node once. */
     public boolean isRolloutOverdue(long now) {
-        long expected = Math.max(1, roster.live()) * startTimes.overdueMicros();
+        long expected = Math.max(1, machines.live()) * startTimes.overdueMicros();
         return isRollingOut() && now - rolloutBeganMicros >= Math.max(Times.MINUTE, expected);
     }
 
@@ -215,9 +215,9 @@ public final class Pool {
     /** Takes in its members. */
     public void observe(List<HostState> members, long now) {
         line.listing().ifPresent(listing -> {
-            managedBy = Roster.shortened(listing.managedBy());
+            managedBy = MachineTracker.shortened(listing.managedBy());
             rolloutBeganMicros = isRollingOut() ? rolloutBeganMicros : now;
-            rollout = Roster.shortened(listing.rollout());
+            rollout = MachineTracker.shortened(listing.rollout());
             providersMinimum = listing.minimum();
             providersMaximum = listing.maximum();
             stop.listed(listing, minimum());
@@ -225,18 +225,18 @@ public final class Pool {
         if (isStopped()) {
             backoff.forget(); // the nodes that it took did not fail
         }
-        foreign.observe(managedBy.isEmpty() && !onlyRecommends ? members : List.of(), roster, line.listings());
+        foreign.observe(managedBy.isEmpty() && !onlyRecommends ? members : List.of(), machines, line.listings());
         hosts = members.stream().filter(host -> !isForeign(host)).toList();
         openNodes =
                 (int) hosts.stream().filter(host -> host.phase() == Phase.OPEN).count();
         servesCallers = hosts.isEmpty()
                 ? servesCallers
                 : hosts.stream().anyMatch(host -> host.node().servesCallers());
-        roster.observe(members, foreign, now).stream()
+        machines.observe(members, foreign, now).stream()
                 .filter(this::isCurrent)
                 .forEach(joined -> checkSize(joined, now));
-        rejections.observe(roster.entries(), now);
-        handlers.observe(roster.entries());
+        rejections.observe(machines.entries(), now);
+        handlers.observe(machines.entries());
         for (int i = hosts.size() - 1; i >= 0; i--) {
             if (isCurrent(hosts.get(i))) {
                 size = declaredOver(hosts.get(i).resources().amounts());
@@ -251,29 +251,29 @@ public final class Pool {
 
     /** Gives up nodes that do not come, and begins, stops or ends a roll. To be called after all pools have observed their members. */
     public void judge(LongUnaryOperator strangers, boolean allReported, List<Demand> demands, long now) {
-        roster.spare(strangers, allReported && !line.isInDoubt(), now);
+        machines.spare(strangers, allReported && !line.isInDoubt(), now);
         if (!isOwn()) {
             retirements.roll.cancel(config); // the other autoscaler replaces the nodes
-            roster.takeFailedStarts();
+            machines.takeFailedStarts();
         }
         if (!mayChange()) {
             return;
         }
-        roster.judge(problem(), now);
-        roster.limitTo(config.maxNodes());
+        machines.judge(problem(), now);
+        machines.limitTo(config.maxNodes());
         Roll roll = retirements.roll;
-        roll.retain(id -> roster.find(id) != null);
-        retirements.drained.removeIf(id -> roster.find(id) == null);
+        roll.retain(id -> machines.find(id) != null);
+        retirements.drained.removeIf(id -> machines.find(id) == null);
         retirements.drained.stream()
-                .map(roster::find)
+                .map(machines::find)
                 .filter(entry -> entry != null && entry.host() == null && !entry.isSpared())
-                .forEach(entry -> roster.dismiss(entry.id()));
-        roster.takeFailedStarts().stream()
+                .forEach(entry -> machines.dismiss(entry.id()));
+        machines.takeFailedStarts().stream()
                 .filter(start -> !roll.isOutdated(start.node()))
                 .forEach(start -> roll.stop(start.why()));
         listingsBeforeRoll = roll.isDue(config) ? Math.min(listingsBeforeRoll, line.listings()) : Long.MAX_VALUE;
         if (line.listings() > listingsBeforeRoll && allReported) {
-            roll.begin(config, roster);
+            roll.begin(config, machines);
             listingsBeforeRoll = Long.MAX_VALUE;
             size = declaredOver(UNKNOWN);
             backoff.forget();
@@ -299,24 +299,24 @@ public final class Pool {
 
     /** Why the provider does not carry out orders; empty for no reason. */
     public String problem() {
-        return line.listing().map(NodeListing::problem).map(Roster::shortened).orElse("");
+        return line.listing().map(NodeListing::problem).map(MachineTracker::shortened).orElse("");
     }
 
     /** Whether the node is ending or marked for removal, so that plans must not count on it. */
     public boolean isGoing(HostState host) {
-        Entry entry = roster.find(host.node().id());
+        Entry entry = machines.find(host.node().id());
         return entry != null && entry.isGoing();
     }
 
     /** Whether the member is known to be one certain machine of the provider's list. */
     public boolean isMatched(HostState host) {
-        Entry entry = roster.find(host.node().id());
+        Entry entry = machines.find(host.node().id());
         return entry != null && !entry.isShared();
     }
 
     /** Whether the member counts for the minimum. If there is no listing to go by, all do. */
     public boolean owns(HostState host) {
-        return !isOwn() || line.listings() == 0 || roster.find(host.node().id()) != null;
+        return !isOwn() || line.listings() == 0 || machines.find(host.node().id()) != null;
     }
 
     /** Whether the member is known to run on none of the provider's machines. */
@@ -326,14 +326,14 @@ public final class Pool {
 
     /** Null unless the member is the present process of a listed machine. */
     public @Nullable Entry machineOf(HostState host) {
-        Entry entry = roster.find(host.node().id());
+        Entry entry = machines.find(host.node().id());
         HostState present = entry == null ? null : entry.host();
         return present != null && present.process().equals(host.process()) ? entry : null;
     }
 
     /** The id of the node with that id or address; empty if the pool has none. */
     public String idOf(String node) {
-        return roster.find(node) != null
+        return machines.find(node) != null
                 ? node
                 : hosts.stream()
                         .filter(host -> host.node().id().equals(node)
@@ -344,11 +344,11 @@ public final class Pool {
     }
 
     public int coming() {
-        return isOwn() ? roster.coming() : 0;
+        return isOwn() ? machines.coming() : 0;
     }
 
     public int doubtful() {
-        return isOwn() ? roster.doubtful() : 0;
+        return isOwn() ? machines.doubtful() : 0;
     }
 
     /** Sets the nodes that the {@code max-connections} of its deployments allow. */
@@ -375,13 +375,13 @@ public final class Pool {
     }
 
     public boolean isAtMaximum() {
-        return roster.total() >= mostNodes();
+        return machines.total() >= mostNodes();
     }
 
     /** Whether a node is on its way out, and will make room for another. */
     public boolean isShrinking() {
         return openNodes < hosts.size()
-                || roster.entries().stream().anyMatch(entry -> entry.isEnding() || entry.isToRemove());
+                || machines.entries().stream().anyMatch(entry -> entry.isEnding() || entry.isToRemove());
     }
 
     /** Whether the provider had no node lately, so that other pools come first. */
@@ -392,7 +392,7 @@ public final class Pool {
     /** How many nodes may be ordered now, or as soon as the provider has answered. */
     public int headroom(long now) {
         int most = laterHeadroom(now);
-        return backoff.isCautious(now) ? Math.max(0, Math.min(most, 1 - roster.coming())) : most;
+        return backoff.isCautious(now) ? Math.max(0, Math.min(most, 1 - machines.coming())) : most;
     }
 
     /** The same once a node has joined: after a failure, the pool orders one node first. */
@@ -400,10 +400,10 @@ public final class Pool {
         boolean isListed = line.listing().isPresent()
                 || (!line.isSuspended()
                         && line.unlistedMicros(now) < Math.max(LISTING_PATIENCE_MICROS, startTimes.usualMicros()));
-        if (!isOwn() || !isListed || backoff.isPaused(now) || roster.orders.areStuck()) {
+        if (!isOwn() || !isListed || backoff.isPaused(now) || machines.orders.areStuck()) {
             return 0;
         }
-        return Math.max(0, mostNodes() - roster.total());
+        return Math.max(0, mostNodes() - machines.total());
     }
 
     public boolean fits(ResourceAmounts need) {
@@ -472,9 +472,9 @@ public final class Pool {
 
     /** Without a minimum that is known before the provider is called, so that it is saved in time. */
     private boolean mayBecomeEmpty() {
-        return roster.entries().stream().noneMatch(entry -> entry.runs() && !entry.isGoing())
+        return machines.entries().stream().noneMatch(entry -> entry.runs() && !entry.isGoing())
                 && (line.isLowering()
-                        || (minimum() == 0 && roster.entries().stream().anyMatch(Entry::isUnwanted)));
+                        || (minimum() == 0 && machines.entries().stream().anyMatch(Entry::isUnwanted)));
     }
 
     /** Whether the pool is at its minimum, so that its nodes are paid for even if they are empty. */
@@ -493,7 +493,7 @@ public final class Pool {
         }
         if (isOwn() && !isMatched(host)) {
             return Optional.of(
-                    new StayReason(roster.find(host.node().id()) == null ? Cause.UNLISTED : Cause.SHARED_ID));
+                    new StayReason(machines.find(host.node().id()) == null ? Cause.UNLISTED : Cause.SHARED_ID));
         }
         return open > fewestNodes() ? Optional.empty() : Optional.of(whyFewest());
     }
@@ -550,7 +550,7 @@ public final class Pool {
         if (coming + doubtful == 0 || !mayRemove || isRollingOut()) {
             orderNeededMicros = now;
         } else if (now - orderNeededMicros >= keepEmptyMicros()) {
-            roster.withdrawStuck(coming, doubtful);
+            machines.withdrawStuck(coming, doubtful);
         }
     }
 }

@@ -2,7 +2,7 @@ package io.swell.controller.nodes.machines;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Code;
-import io.swell.controller.nodes.machines.Roster.Entry;
+import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package io.swell.controller.nodes.machines;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
+import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.NodeCommand.Call;
 import io.swell.controller.nodes.machines.ProviderAnswer.Method;
-import io.swell.controller.nodes.machines.Roster.Entry;
 import io.swell.provider.NodeListing;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -54,7 +54,7 @@ public final class ProviderLine {
     private record Busy(boolean isBusy, long sinceMicros) {}
 
     private final String pool;
-    private final Roster roster;
+    private final MachineTracker machines;
     private final OrderBackoff backoff;
     private final Map<Method, Failing> failing = new EnumMap<>(Method.class);
     private final Map<String, Busy> busy = new HashMap<>();
@@ -78,10 +78,10 @@ public final class ProviderLine {
     private long answeredMicros;
     private long repeatMicros = Long.MIN_VALUE;
 
-    ProviderLine(String pool, long pollMicros, Roster roster, OrderBackoff backoff) {
+    ProviderLine(String pool, long pollMicros, MachineTracker machines, OrderBackoff backoff) {
         this.pool = pool;
         this.pollMicros = pollMicros;
-        this.roster = roster;
+        this.machines = machines;
         this.backoff = backoff;
     }
 
@@ -93,7 +93,7 @@ public final class ProviderLine {
     /** Makes no call while there is a reason, unless the pool may grow nevertheless. */
     public void suspend(String why, boolean mayGrow, long now) {
         if (isInDoubt() && why.isEmpty()) {
-            roster.restartTimeouts(now);
+            machines.restartTimeouts(now);
         }
         listing = isSuspended ? null : listing;
         doubt = why;
@@ -157,12 +157,12 @@ public final class ProviderLine {
         boolean mayRepeat = mayChange && now >= repeatMicros && known.rollout().isEmpty();
         boolean grows = mayChange && more > 0;
         List<String> removed = mayRepeat && !isPaused(Method.REMOVE, now) ? toRemove(known, limits) : List.of();
-        int cancelTo = Math.max(known.ordered() - roster.orders.toCancel(), limits.minimum() + removed.size());
+        int cancelTo = Math.max(known.ordered() - machines.orders.toCancel(), limits.minimum() + removed.size());
         boolean cancels = mayRepeat && !grows && cancelTo < known.ordered() && !isPaused(Method.CANCEL, now);
         int size = Math.min(more, largestOrder);
         // Someone else may have lowered the count below the nodes that exist; raising it to their number would add
         // none.
-        int growTo = Math.max(known.ordered(), roster.live()) + size;
+        int growTo = Math.max(known.ordered(), machines.live()) + size;
         boolean isFresh = now - answeredMicros <= FRESH_MICROS;
         Call call = (grows || cancels) && !isFresh
                 ? onlyList
@@ -177,7 +177,7 @@ public final class ProviderLine {
         }
         if (call.growTo().isPresent()) {
             orderSize = size;
-            roster.orders.placed(size, growTo, now);
+            machines.orders.placed(size, growTo, now);
         }
         terminations(call).forEach(Termination::asked);
         underWay = call;
@@ -186,9 +186,9 @@ public final class ProviderLine {
 
     /** The count stays at the minimum or above, unless a node must first make room for its replacement. */
     private List<String> toRemove(NodeListing known, Limits limits) {
-        boolean mustMakeRoom = limits.isAtMaximum() || refusesOrders || roster.orders.areStuck();
-        int aboveMinimum = Math.max(known.ordered(), roster.live()) - limits.minimum();
-        return roster.entries().stream()
+        boolean mustMakeRoom = limits.isAtMaximum() || refusesOrders || machines.orders.areStuck();
+        int aboveMinimum = Math.max(known.ordered(), machines.live()) - limits.minimum();
+        return machines.entries().stream()
                 .filter(Entry::isToRemove)
                 .limit(Math.max(mustMakeRoom ? 1 : 0, aboveMinimum))
                 .map(Entry::id)
@@ -197,15 +197,15 @@ public final class ProviderLine {
 
     private Stream<Termination> terminations(Call call) {
         return call.remove().stream()
-                .flatMap(id -> Stream.ofNullable(roster.find(id)))
+                .flatMap(id -> Stream.ofNullable(machines.find(id)))
                 .map(Entry::termination);
     }
 
     private Map<String, Boolean> toProtect(long now) {
-        busy.keySet().removeIf(id -> roster.find(id) == null);
+        busy.keySet().removeIf(id -> machines.find(id) == null);
         told.keySet().retainAll(busy.keySet());
         Map<String, Boolean> changes = new TreeMap<>();
-        for (Entry entry : roster.entries()) {
+        for (Entry entry : machines.entries()) {
             HostState host = entry.host();
             if (host != null && !entry.isEnding()) {
                 Busy state = busy.merge(
@@ -236,9 +236,9 @@ public final class ProviderLine {
             largestOrder = refused != null && orderSize > 1 ? orderSize / 2 : Integer.MAX_VALUE;
         }
         if (refused != null) {
-            roster.orders.refused(orderSize);
+            machines.orders.refused(orderSize);
             if (orderSize == 1) {
-                backoff.failed("requesting nodes failed: " + Roster.shortened(refused), now);
+                backoff.failed("requesting nodes failed: " + MachineTracker.shortened(refused), now);
             }
         }
         if (!call.remove().isEmpty() || call.cancelTo().isPresent()) {
@@ -251,14 +251,14 @@ public final class ProviderLine {
         answer.listing().ifPresent(listed -> {
             listings++;
             unlistedMicros = Long.MAX_VALUE;
-            roster.listed(listed, now);
+            machines.listed(listed, now);
         });
         note(Method.LIST, true, answer, now);
-        note(Method.CANCEL, call.cancelTo().isPresent() || roster.orders.toCancel() == 0, answer, now);
+        note(Method.CANCEL, call.cancelTo().isPresent() || machines.orders.toCancel() == 0, answer, now);
         boolean rollsOut = listing != null && !listing.rollout().isEmpty();
-        boolean awaitsRemoval = roster.entries().stream().anyMatch(entry -> entry.isToRemove() || entry.isStuck());
+        boolean awaitsRemoval = machines.entries().stream().anyMatch(entry -> entry.isToRemove() || entry.isStuck());
         note(Method.REMOVE, !call.remove().isEmpty() || !awaitsRemoval || rollsOut, answer, now);
-        note(Method.PROTECT, !call.protect().isEmpty() || roster.entries().isEmpty(), answer, now);
+        note(Method.PROTECT, !call.protect().isEmpty() || machines.entries().isEmpty(), answer, now);
     }
 
     /** @param isSettled whether the method was called, or need not be any more */
@@ -270,7 +270,7 @@ public final class ProviderLine {
             long longest = method == Method.LIST ? LONGEST_LIST_PAUSE_MICROS : LONGEST_PAUSE_MICROS;
             failing.put(
                     method,
-                    new Failing(Roster.shortened(cause), times, now + Times.pause(times, REPEAT_MICROS, longest)));
+                    new Failing(MachineTracker.shortened(cause), times, now + Times.pause(times, REPEAT_MICROS, longest)));
         } else if (isSettled) {
             failing.remove(method);
         }

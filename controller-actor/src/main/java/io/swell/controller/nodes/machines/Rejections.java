@@ -1,7 +1,7 @@
 package io.swell.controller.nodes.machines;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.nodes.machines.Roster.Entry;
+import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.shared.id.ProcessId;
 import java.util.Collection;
 import java.util.HashMap;

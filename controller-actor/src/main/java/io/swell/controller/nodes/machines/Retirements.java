@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.HostKind;
 import io.swell.controller.fleet.hosts.Phase;
+import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.RetireReason.Trait;
-import io.swell.controller.nodes.machines.Roster.Entry;
 import io.swell.controller.nodes.machines.StayReason.Cause;
 import io.swell.shared.id.ProcessId;
 import java.util.Comparator;
@@ -149,7 +149,7 @@ public final class Retirements {
                 .filter(doubt -> doubt.isNodesFault() && pool.mayEmpty(host))
                 .findFirst()
                 .map(doubt ->
-                        "replicas of " + doubt.deployment() + " fail only here: " + Roster.shortened(doubt.cause()));
+                        "replicas of " + doubt.deployment() + " fail only here: " + MachineTracker.shortened(doubt.cause()));
     }
 
     private boolean outlastsItsCause(Mark mark, HostState host) {
@@ -177,7 +177,7 @@ public final class Retirements {
 
     /** Returns why the node cannot be drained; empty if it is. */
     public Optional<StayReason> drain(String id) {
-        Entry entry = pool.roster.find(id);
+        Entry entry = pool.machines.find(id);
         Optional<StayReason> obstacle =
                 entry == null ? Optional.of(new StayReason(Cause.UNLISTED)) : whyCannotRetire(entry);
         if (obstacle.isEmpty()) {
@@ -187,11 +187,11 @@ public final class Retirements {
     }
 
     public Optional<String> cancelDrain(String id) {
-        Entry entry = pool.roster.find(id);
+        Entry entry = pool.machines.find(id);
         if (entry != null && entry.isGoing()) {
             return Optional.of("node " + id + " is being removed already");
         }
-        return drained.remove(id) ? Optional.empty() : Optional.of("node " + Roster.shortened(id) + " is not drained");
+        return drained.remove(id) ? Optional.empty() : Optional.of("node " + MachineTracker.shortened(id) + " is not drained");
     }
 
     public static Optional<StayReason> whyCannotRetire(Entry entry) {
@@ -216,7 +216,7 @@ public final class Retirements {
     }
 
     public Optional<RetireReason> reasonOf(String id) {
-        return Optional.ofNullable(pool.roster.find(id))
+        return Optional.ofNullable(pool.machines.find(id))
                 .map(Entry::host)
                 .map(this::of)
                 .map(mark -> mark.reason);

@@ -3,7 +3,7 @@ package io.swell.controller.nodes.machines;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.nodes.machines.Roster.Entry;
+import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.id.DeploymentId;
 import java.util.HashSet;
@@ -52,12 +52,12 @@ public final class Roll {
     /**
      * Begins the roll that {@link #isDue}. If only the pool's size has changed, nodes that have the new size stay.
      *
-     * @param roster with a listing from after the order, and with all members
+     * @param machines with a listing from after the order, and with all members
      */
-    void begin(NodePoolConfig config, Roster roster) {
+    void begin(NodePoolConfig config, MachineTracker machines) {
         Map<String, Double> declared = config.resources().amounts();
         boolean takesAll = isDue || !version.equals(config.version());
-        for (Entry entry : roster.entries()) {
+        for (Entry entry : machines.entries()) {
             HostState host = entry.host();
             boolean hasNewSize =
                     host != null && host.resources().amounts().entrySet().containsAll(declared.entrySet());
@@ -112,7 +112,7 @@ public final class Roll {
             for (Demand demand : wereRunning) {
                 if (host.rejects(demand.code()) && renewed.stream().noneMatch(other -> runs(other, demand))) {
                     stop("replicas of " + demand.deployment() + " fail on the new node "
-                            + host.node().id() + ": " + Roster.shortened(host.whyRejects(demand.code())));
+                            + host.node().id() + ": " + MachineTracker.shortened(host.whyRejects(demand.code())));
                 }
             }
         }

@@ -64,7 +64,7 @@ public final class Strangers {
         if (!pool.isOwn() || pool.isMatched(host)) {
             return null;
         }
-        return pool.roster.find(host.node().id()) == null ? Mismatch.UNLISTED : Mismatch.SHARED_ID;
+        return pool.machines.find(host.node().id()) == null ? Mismatch.UNLISTED : Mismatch.SHARED_ID;
     }
 
     /** Those that may run on a machine that was ordered, or last seen, at that time. */

@@ -81,7 +81,7 @@ public final class Consolidation {
                         .filter(host -> !host.reachable() && host.serves())
                         .count()
                 + layout.openRoomsOf(pool).count()
-                + Math.max(0, pool.roster.presumed() - pool.roster.unlisted())
+                + Math.max(0, pool.machines.presumed() - pool.machines.unlisted())
                 - surplus(pool).stream()
                         .filter(node -> countsMoves || !node.room().member().serves())
                         .count();

@@ -8,10 +8,10 @@ import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.Phase;
+import io.swell.controller.nodes.machines.MachineTracker;
+import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.RetireReason.Trait;
-import io.swell.controller.nodes.machines.Roster;
-import io.swell.controller.nodes.machines.Roster.Entry;
 import io.swell.controller.nodes.machines.StayReason;
 import io.swell.controller.nodes.machines.StayReason.Cause;
 import io.swell.controller.nodes.planning.Room.Need;
@@ -406,7 +406,7 @@ public final class Layout {
                     .ifPresent(room -> useless.put(
                             room.process(),
                             "replicas of " + missing.purpose.subject() + " do not start here: "
-                                    + Roster.shortened(room.member().whyRejects(missing.code))));
+                                    + MachineTracker.shortened(room.member().whyRejects(missing.code))));
         }
     }
 
@@ -437,7 +437,7 @@ public final class Layout {
             }
         }
         // Machines whose members have wrong ids are not ordered again.
-        lacking -= Math.min(pool.roster.presumed(), (int)
+        lacking -= Math.min(pool.machines.presumed(), (int)
                 openRoomsOf(pool).filter(room -> !room.isOwned()).count());
         if (lacking <= 0) {
             return;

@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Phase;
+import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.RetireReason.Trait;
-import io.swell.controller.nodes.machines.Roster.Entry;
 import io.swell.controller.nodes.machines.StayReason;
 import io.swell.controller.nodes.machines.StayReason.Cause;
 import io.swell.controller.nodes.planning.Layout.Growth;
@@ -203,7 +203,7 @@ public final class Removals {
             commands.add(new NodeCommand.Open(host.process())); // nothing would remove it
         } else if (servingAboveMinimum.getOrDefault(pool, 0) > 0) {
             servingAboveMinimum.merge(pool, -1, Integer::sum);
-            pool.roster.dismiss(host.node().id());
+            pool.machines.dismiss(host.node().id());
             commands.add(new NodeCommand.Seal(host.process(), false, false));
         }
     }

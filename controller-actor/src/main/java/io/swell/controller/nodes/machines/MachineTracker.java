@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * be <i>overdue</i>, and no longer counts as room, or <i>spared</i>, because it may be one of the {@code Strangers}. A <i>surge</i> node
  * belongs to the platform's own rollout: it fills no order, is not counted on, and is never given up.
  */
-public final class Roster {
+public final class MachineTracker {
 
     /** A node that ends by itself sooner after it has joined counts as a failed start. */
     private static final long STABLE_MICROS = Times.MINUTE;
@@ -263,7 +263,7 @@ public final class Roster {
 
     private int unlisted;
 
-    Roster(OrderBackoff backoff, StartTimes startTimes, long timeoutMicros) {
+    MachineTracker(OrderBackoff backoff, StartTimes startTimes, long timeoutMicros) {
         this.backoff = backoff;
         this.startTimes = startTimes;
         this.timeoutMicros = timeoutMicros;
@@ -382,7 +382,7 @@ public final class Roster {
         hosts.forEach(host -> byId.merge(host.node().id(), host, (one, other) -> isAlive(other) ? other : one));
         Map<String, Integer> claims = new HashMap<>();
         hosts.stream()
-                .filter(Roster::isAlive)
+                .filter(MachineTracker::isAlive)
                 .forEach(host -> claims.merge(host.node().id(), 1, Integer::sum));
         List<HostState> joined = new ArrayList<>();
         for (Entry entry : entries.values()) {
