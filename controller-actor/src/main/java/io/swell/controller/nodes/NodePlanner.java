@@ -15,6 +15,7 @@ import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.PoolOrders;
 import io.swell.controller.nodes.machines.ProviderAnswer;
+import io.swell.controller.nodes.machines.ProviderText;
 import io.swell.controller.nodes.machines.RetireReason;
 import io.swell.controller.nodes.machines.RollProgress;
 import io.swell.controller.nodes.machines.Strangers;
@@ -196,12 +197,12 @@ public final class NodePlanner implements NodeSupply {
     /** The members that providers have proved to have ended since the last call. */
     public List<ProcessId> takeEnded() {
         return pools.values().stream()
-                .flatMap(pool -> pool.machines.takeEnded().stream())
+                .flatMap(pool -> pool.machines.exits.takeEnded().stream())
                 .toList();
     }
 
     List<NodeListing.Exit> takeCrashes(String pool) {
-        return requireNonNull(pools.get(pool)).machines.takeCrashes();
+        return requireNonNull(pools.get(pool)).machines.exits.takeCrashes();
     }
 
     /**
@@ -248,7 +249,7 @@ public final class NodePlanner implements NodeSupply {
     public Optional<String> drain(String node) {
         return withNode(node, (pool, id) -> pool.retirements
                 .drain(id)
-                .map(why -> "node " + MachineTracker.shortened(id) + " cannot be drained: " + ReasonText.ofMachine(why)));
+                .map(why -> "node " + ProviderText.shortened(id) + " cannot be drained: " + ReasonText.ofMachine(why)));
     }
 
     public Optional<String> cancelDrain(String node) {
@@ -260,17 +261,18 @@ public final class NodePlanner implements NodeSupply {
                 .filter(name -> !requireNonNull(pools.get(name)).idOf(node).isEmpty())
                 .toList();
         if (names.size() > 1) {
-            return Optional.of("several pools have a node " + MachineTracker.shortened(node) + "; name it by its address");
+            return Optional.of(
+                    "several pools have a node " + ProviderText.shortened(node) + "; name it by its address");
         }
         return names.isEmpty()
-                ? Optional.of("no pool has a node " + MachineTracker.shortened(node))
+                ? Optional.of("no pool has a node " + ProviderText.shortened(node))
                 : withOwnPool(names.get(0), pool -> order.apply(pool, pool.idOf(node)));
     }
 
     private Optional<String> withOwnPool(String name, Function<Pool, Optional<String>> order) {
         Pool pool = pools.get(name);
         if (pool == null) {
-            return Optional.of("there is no pool " + MachineTracker.shortened(name));
+            return Optional.of("there is no pool " + ProviderText.shortened(name));
         }
         return pool.isOwn()
                 ? order.apply(pool)

@@ -8,14 +8,13 @@ import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.accounting.NodeLedger;
-import io.swell.controller.nodes.machines.MachineTracker;
-import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.Retirements.Mark;
 import io.swell.controller.nodes.machines.StayReason;
 import io.swell.controller.nodes.machines.Strangers;
 import io.swell.controller.nodes.machines.Strangers.Stranger;
 import io.swell.controller.nodes.machines.Times;
+import io.swell.controller.nodes.machines.TrackedMachine;
 import io.swell.controller.nodes.planning.Consolidation;
 import io.swell.controller.nodes.planning.Layout;
 import io.swell.controller.nodes.planning.Removals;
@@ -75,8 +74,8 @@ record Plan(
     private PoolStatus status(Pool pool, NodeLedger ledger, int mostNodes) {
         NodePoolConfig config = pool.config();
         Stream<NodeStatus> members = layout.roomsOf(pool).map(room -> member(room, pool));
-        Stream<NodeStatus> absent = pool.machines.entries().stream()
-                .filter(entry -> entry.host() == null)
+        Stream<NodeStatus> absent = pool.machines.all().stream()
+                .filter(machine -> machine.host() == null)
                 .map(this::absent);
         return new PoolStatus(
                 config.name(),
@@ -105,9 +104,9 @@ record Plan(
         if (pool.coming() == 0 || !troubles(pool, true).isEmpty()) {
             return OptionalLong.empty();
         }
-        long requested = pool.machines.entries().stream()
-                .filter(Entry::isComing)
-                .mapToLong(Entry::sinceMicros)
+        long requested = pool.machines.all().stream()
+                .filter(TrackedMachine::isComing)
+                .mapToLong(TrackedMachine::sinceMicros)
                 .min()
                 .orElse(atMicros);
         return OptionalLong.of(Math.max(0, requested + pool.startTimes.usualMicros() - atMicros));
@@ -121,12 +120,12 @@ record Plan(
                         ? "an operator has scaled it to 0; Swell adds no node until that count is raised"
                         : "");
         troubles.add(pool.problem());
-        pool.machines.entries().stream()
-                .filter(entry -> entry.isComing() || (entry.isSurge() && entry.host() == null))
-                .filter(entry -> !entry.problem().isEmpty()
-                        || (withLate && entry.isComing() && pool.machines.isLate(entry, atMicros)))
+        pool.machines.all().stream()
+                .filter(machine -> machine.isComing() || (machine.isSurge() && machine.host() == null))
+                .filter(machine -> !machine.problem().isEmpty()
+                        || (withLate && machine.isComing() && pool.machines.isLate(machine, atMicros)))
                 .limit(MOST_NAMED)
-                .forEach(entry -> troubles.add("node " + entry.id() + " " + notJoined(entry)));
+                .forEach(machine -> troubles.add("node " + machine.id() + " " + notJoined(machine)));
         troubles.add(pool.backoff.trouble(atMicros));
         if (pool.isOwn() && layout.isShort(pool) && wanted(pool) > pool.mostNodes()) {
             troubles.add("needs " + wanted(pool) + " nodes, but " + pool.maximumInWords());
@@ -165,17 +164,18 @@ record Plan(
                     ? pool.rollout() + " does not finish, and no node is removed until it does: complete it or undo it"
                     : "";
         }
-        return pool.machines.entries().stream()
-                .filter(entry -> pool.mayChange() && entry.isStuck())
+        return pool.machines.all().stream()
+                .filter(machine -> pool.mayChange() && machine.isStuck())
                 .findFirst()
-                .map(entry -> "the provider does not end node " + entry.id())
+                .map(machine -> "the provider does not end node " + machine.id())
                 .orElse("");
     }
 
     private String unmatched(Pool pool) {
-        return pool.machines.entries().stream()
-                .filter(entry -> entry.stage() == MachineTracker.Stage.ANONYMOUS || (entry.isSpared() && entry.isOverdue()))
-                .map(entry -> strangers.onMachineFrom(entry.sinceMicros()))
+        return pool.machines.all().stream()
+                .filter(machine -> machine.stage() == TrackedMachine.Stage.ANONYMOUS
+                        || (machine.isSpared() && machine.isOverdue()))
+                .map(machine -> strangers.onMachineFrom(machine.sinceMicros()))
                 .findFirst()
                 .orElseGet(() -> strangers.claiming(pool.config().name(), atMicros))
                 .findFirst()
@@ -186,31 +186,32 @@ record Plan(
                 .orElse("");
     }
 
-    private String notJoined(Entry entry) {
-        String time = Times.words(atMicros - entry.sinceMicros());
-        if (!entry.problem().isEmpty()) {
-            return "does not start: " + entry.problem();
+    private String notJoined(TrackedMachine machine) {
+        String time = Times.words(atMicros - machine.sinceMicros());
+        if (!machine.problem().isEmpty()) {
+            return "does not start: " + machine.problem();
         }
-        if (entry.stage() == MachineTracker.Stage.LOST) {
-            return "was lost " + time + " ago" + (entry.mayServe() ? ", and may still be serving" : "");
+        if (machine.stage() == TrackedMachine.Stage.LOST) {
+            return "was lost " + time + " ago" + (machine.mayServe() ? ", and may still be serving" : "");
         }
-        return entry.runs()
+        return machine.runs()
                 ? "runs, but has not joined the cluster " + time + " after it was requested"
                 : "does not run yet, " + time + " after it was requested";
     }
 
-    private NodeStatus absent(Entry entry) {
-        Optional<Stranger> who = strangers.onMachineFrom(entry.sinceMicros()).findFirst();
-        if (who.isPresent() && entry.isSpared() && !entry.isComing()) {
-            return new NodeStatus(entry.id(), "", "open", 0, 0, "it may be serving, since " + ReasonText.of(who.get()));
+    private NodeStatus absent(TrackedMachine machine) {
+        Optional<Stranger> who = strangers.onMachineFrom(machine.sinceMicros()).findFirst();
+        if (who.isPresent() && machine.isSpared() && !machine.isComing()) {
+            return new NodeStatus(
+                    machine.id(), "", "open", 0, 0, "it may be serving, since " + ReasonText.of(who.get()));
         }
-        if (entry.isSurge() && !entry.isUnwanted()) {
-            String why = entry.problem().isEmpty() ? "a rollout has added it to replace a node" : notJoined(entry);
-            return new NodeStatus(entry.id(), "", "starting", 0, 0, why);
+        if (machine.isSurge() && !machine.isUnwanted()) {
+            String why = machine.problem().isEmpty() ? "a rollout has added it to replace a node" : notJoined(machine);
+            return new NodeStatus(machine.id(), "", "starting", 0, 0, why);
         }
-        return entry.isComing()
-                ? new NodeStatus(entry.id(), "", "starting", 0, 0, notJoined(entry))
-                : new NodeStatus(entry.id(), "", "ending", 0, 0, "waits for the provider to end it");
+        return machine.isComing()
+                ? new NodeStatus(machine.id(), "", "starting", 0, 0, notJoined(machine))
+                : new NodeStatus(machine.id(), "", "ending", 0, 0, "waits for the provider to end it");
     }
 
     private NodeStatus outside(Room room) {
@@ -239,7 +240,7 @@ record Plan(
     }
 
     private String whyIsThere(HostState host, Pool pool) {
-        Entry machine = pool.machineOf(host);
+        TrackedMachine machine = pool.machineOf(host);
         if (pool.isForeign(host)) {
             return "it runs on no machine of the provider, so it gets no replicas";
         }

@@ -4,15 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Phase;
-import io.swell.controller.nodes.machines.MachineTracker;
-import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.Pool;
+import io.swell.controller.nodes.machines.ProviderText;
 import io.swell.controller.nodes.machines.RetireReason;
 import io.swell.controller.nodes.machines.Retirements;
 import io.swell.controller.nodes.machines.Roll;
 import io.swell.controller.nodes.machines.StayReason;
 import io.swell.controller.nodes.machines.StayReason.Cause;
 import io.swell.controller.nodes.machines.Strangers;
+import io.swell.controller.nodes.machines.TrackedMachine;
 import java.util.Optional;
 
 /** Puts the planner's reasons into words, for the status and for operators' commands. */
@@ -80,10 +80,11 @@ final class ReasonText {
     static String of(Strangers.Stranger stranger) {
         String member = "the member " + stranger.host().process().address();
         String pool = stranger.host().node().pool();
-        String id = MachineTracker.shortened(stranger.host().node().id());
+        String id = ProviderText.shortened(stranger.host().node().id());
         return switch (stranger.mismatch()) {
             case NO_POOL -> member + " names no pool";
-            case UNKNOWN_POOL -> member + " names the pool " + MachineTracker.shortened(pool) + ", which is not configured";
+            case UNKNOWN_POOL ->
+                member + " names the pool " + ProviderText.shortened(pool) + ", which is not configured";
             case UNLISTED -> member + " has the id " + id + ", which the provider of " + pool + " does not list";
             case FOREIGN -> member + " with the id " + id + " runs on no machine of " + pool;
             case SHARED_ID -> member + " has the id " + id + ", as another member has";
@@ -108,12 +109,12 @@ final class ReasonText {
             return "replicas are being replaced";
         }
         boolean finishes = false;
-        for (Entry entry : pool.machines.entries()) {
-            Optional<StayReason> obstacle = Retirements.whyCannotRetire(entry);
-            if (roll.isOutdated(entry.id()) && obstacle.isPresent()) {
-                return "node " + entry.id() + " must be replaced manually: " + ofMachine(obstacle.get());
+        for (TrackedMachine machine : pool.machines.all()) {
+            Optional<StayReason> obstacle = Retirements.whyCannotRetire(machine);
+            if (roll.isOutdated(machine.id()) && obstacle.isPresent()) {
+                return "node " + machine.id() + " must be replaced manually: " + ofMachine(obstacle.get());
             }
-            finishes |= roll.isOutdated(entry.id()) && !entry.isUnwanted() && entry.host() != null;
+            finishes |= roll.isOutdated(machine.id()) && !machine.isUnwanted() && machine.host() != null;
         }
         return finishes ? "requests and jobs finish on old nodes" : "";
     }

@@ -3,10 +3,9 @@ package io.swell.controller.nodes.accounting;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Phase;
-import io.swell.controller.nodes.machines.MachineTracker;
-import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.Times;
+import io.swell.controller.nodes.machines.TrackedMachine;
 import io.swell.controller.nodes.planning.Layout;
 import io.swell.controller.nodes.planning.Room;
 import io.swell.controller.nodes.planning.Room.Shape;
@@ -90,9 +89,9 @@ public final class NodeLedger {
         present = new Uses();
         nodes = pool.problem().isEmpty() ? pool.machines.orders.size() : 0;
         present.starting = nodes;
-        for (Entry entry : pool.machines.entries()) {
-            if (entry.host() == null) {
-                countAbsent(entry);
+        for (TrackedMachine machine : pool.machines.all()) {
+            if (machine.host() == null) {
+                countAbsent(machine);
             }
         }
         layout.roomsOf(pool).filter(room -> isPaid(room.member())).forEach(room -> countMember(room, layout, shapes));
@@ -119,15 +118,15 @@ public final class NodeLedger {
 
     /** The cluster keeps a member for some seconds after its process has ended. */
     private boolean isPaid(HostState host) {
-        Entry entry = pool.machines.find(host.node().id());
-        return entry == null ? host.reachable() && host.phase() != Phase.SEALED : host.equals(entry.host());
+        TrackedMachine machine = pool.machines.find(host.node().id());
+        return machine == null ? host.reachable() && host.phase() != Phase.SEALED : host.equals(machine.host());
     }
 
-    private void countAbsent(Entry entry) {
+    private void countAbsent(TrackedMachine machine) {
         nodes++;
-        if (entry.isComing()) {
+        if (machine.isComing()) {
             present.starting++;
-        } else if (entry.stage() == MachineTracker.Stage.ANONYMOUS) {
+        } else if (machine.stage() == TrackedMachine.Stage.ANONYMOUS) {
             present.unusable++;
         } else {
             present.draining++;

@@ -2,7 +2,6 @@ package io.swell.controller.nodes.machines;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.HostKind;
-import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.shared.id.ProcessId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,8 +30,8 @@ final class ForeignMembers {
 
     void observe(List<HostState> members, MachineTracker machines, long listings) {
         Set<ProcessId> unlisted = members.stream()
-                .filter(host ->
-                        host.kind() == HostKind.PLAIN && machines.find(host.node().id()) == null)
+                .filter(host -> host.kind() == HostKind.PLAIN
+                        && machines.find(host.node().id()) == null)
                 .map(HostState::process)
                 .collect(Collectors.toSet());
         seenAt.keySet().retainAll(unlisted);
@@ -40,9 +39,9 @@ final class ForeignMembers {
         if (unlisted.isEmpty()) {
             return;
         }
-        Set<String> unclaimed = machines.entries().stream()
-                .filter(entry -> entry.runs() || entry.problem().isEmpty())
-                .map(Entry::id)
+        Set<String> unclaimed = machines.all().stream()
+                .filter(machine -> machine.runs() || machine.problem().isEmpty())
+                .map(TrackedMachine::id)
                 .collect(Collectors.toCollection(HashSet::new));
         members.forEach(host -> unclaimed.remove(host.node().id()));
         for (ProcessId member : unlisted) {

@@ -1,6 +1,5 @@
 package io.swell.controller.nodes.machines;
 
-import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import java.util.Comparator;
 
 /**
@@ -26,15 +25,15 @@ public final class LostMachines {
         if (!pool.mayClose()
                 || awaitsNode
                 || now < nextMicros
-                || pool.machines.entries().stream().anyMatch(Entry::isToRemove)) {
+                || pool.machines.all().stream().anyMatch(TrackedMachine::isToRemove)) {
             return;
         }
-        pool.machines.entries().stream()
-                .filter(entry -> entry.mayServe() && pool.machines.isGivenUp(entry, now))
-                .min(Comparator.comparingLong(Entry::sinceMicros))
-                .filter(entry -> !isShort || mustMakeRoom(entry, now))
-                .ifPresent(entry -> {
-                    pool.machines.dismiss(entry.id());
+        pool.machines.all().stream()
+                .filter(machine -> machine.mayServe() && pool.machines.isGivenUp(machine, now))
+                .min(Comparator.comparingLong(TrackedMachine::sinceMicros))
+                .filter(machine -> !isShort || mustMakeRoom(machine, now))
+                .ifPresent(machine -> {
+                    pool.machines.dismiss(machine.id());
                     nextMicros = now + pool.startTimes.overdueMicros(); // for its load to show on the others
                 });
     }
@@ -43,9 +42,9 @@ public final class LostMachines {
      * A pool at its maximum can launch a replacement only in the machine's place. If a load balancer sends the machine requests, it gets the
      * whole {@code start-timeout} to return.
      */
-    private boolean mustMakeRoom(Entry lost, long now) {
+    private boolean mustMakeRoom(TrackedMachine lost, long now) {
         boolean isLastReplaced = pool.machines.orders.size() == 0
-                && pool.machines.entries().stream().allMatch(entry -> entry.host() != null || entry.mayServe());
+                && pool.machines.all().stream().allMatch(machine -> machine.host() != null || machine.mayServe());
         return pool.isAtMaximum()
                 && isLastReplaced
                 && (!pool.servesCallers()

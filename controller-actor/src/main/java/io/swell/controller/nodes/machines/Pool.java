@@ -6,7 +6,6 @@ import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.HostKind;
 import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.fleet.hosts.Phase;
-import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.StayReason.Cause;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
@@ -136,7 +135,10 @@ public final class Pool {
 
     /** A replica fits no pool. If this one has no node, its next may be larger than its last; that is tried ever more rarely. */
     public void doubtSize(long now) {
-        if (machines.total() == 0 && hosts.isEmpty() && now >= forgetSizeMicros && !size.equals(declaredOver(UNKNOWN))) {
+        if (machines.total() == 0
+                && hosts.isEmpty()
+                && now >= forgetSizeMicros
+                && !size.equals(declaredOver(UNKNOWN))) {
             size = declaredOver(UNKNOWN);
             forgetSizeMicros = now + Times.pause(++sizesForgotten, 5 * Times.MINUTE, Times.HOUR);
         }
@@ -215,9 +217,9 @@ public final class Pool {
     /** Takes in its members. */
     public void observe(List<HostState> members, long now) {
         line.listing().ifPresent(listing -> {
-            managedBy = MachineTracker.shortened(listing.managedBy());
+            managedBy = ProviderText.shortened(listing.managedBy());
             rolloutBeganMicros = isRollingOut() ? rolloutBeganMicros : now;
-            rollout = MachineTracker.shortened(listing.rollout());
+            rollout = ProviderText.shortened(listing.rollout());
             providersMinimum = listing.minimum();
             providersMaximum = listing.maximum();
             stop.listed(listing, minimum());
@@ -235,8 +237,8 @@ public final class Pool {
         machines.observe(members, foreign, now).stream()
                 .filter(this::isCurrent)
                 .forEach(joined -> checkSize(joined, now));
-        rejections.observe(machines.entries(), now);
-        handlers.observe(machines.entries());
+        rejections.observe(machines.all(), now);
+        handlers.observe(machines.all());
         for (int i = hosts.size() - 1; i >= 0; i--) {
             if (isCurrent(hosts.get(i))) {
                 size = declaredOver(hosts.get(i).resources().amounts());
@@ -266,8 +268,8 @@ public final class Pool {
         retirements.drained.removeIf(id -> machines.find(id) == null);
         retirements.drained.stream()
                 .map(machines::find)
-                .filter(entry -> entry != null && entry.host() == null && !entry.isSpared())
-                .forEach(entry -> machines.dismiss(entry.id()));
+                .filter(machine -> machine != null && machine.host() == null && !machine.isSpared())
+                .forEach(machine -> machines.dismiss(machine.id()));
         machines.takeFailedStarts().stream()
                 .filter(start -> !roll.isOutdated(start.node()))
                 .forEach(start -> roll.stop(start.why()));
@@ -299,19 +301,22 @@ public final class Pool {
 
     /** Why the provider does not carry out orders; empty for no reason. */
     public String problem() {
-        return line.listing().map(NodeListing::problem).map(MachineTracker::shortened).orElse("");
+        return line.listing()
+                .map(NodeListing::problem)
+                .map(ProviderText::shortened)
+                .orElse("");
     }
 
     /** Whether the node is ending or marked for removal, so that plans must not count on it. */
     public boolean isGoing(HostState host) {
-        Entry entry = machines.find(host.node().id());
-        return entry != null && entry.isGoing();
+        TrackedMachine machine = machines.find(host.node().id());
+        return machine != null && machine.isGoing();
     }
 
     /** Whether the member is known to be one certain machine of the provider's list. */
     public boolean isMatched(HostState host) {
-        Entry entry = machines.find(host.node().id());
-        return entry != null && !entry.isShared();
+        TrackedMachine machine = machines.find(host.node().id());
+        return machine != null && !machine.isShared();
     }
 
     /** Whether the member counts for the minimum. If there is no listing to go by, all do. */
@@ -325,10 +330,10 @@ public final class Pool {
     }
 
     /** Null unless the member is the present process of a listed machine. */
-    public @Nullable Entry machineOf(HostState host) {
-        Entry entry = machines.find(host.node().id());
-        HostState present = entry == null ? null : entry.host();
-        return present != null && present.process().equals(host.process()) ? entry : null;
+    public @Nullable TrackedMachine machineOf(HostState host) {
+        TrackedMachine machine = machines.find(host.node().id());
+        HostState present = machine == null ? null : machine.host();
+        return present != null && present.process().equals(host.process()) ? machine : null;
     }
 
     /** The id of the node with that id or address; empty if the pool has none. */
@@ -381,7 +386,7 @@ public final class Pool {
     /** Whether a node is on its way out, and will make room for another. */
     public boolean isShrinking() {
         return openNodes < hosts.size()
-                || machines.entries().stream().anyMatch(entry -> entry.isEnding() || entry.isToRemove());
+                || machines.all().stream().anyMatch(machine -> machine.isEnding() || machine.isToRemove());
     }
 
     /** Whether the provider had no node lately, so that other pools come first. */
@@ -472,9 +477,9 @@ public final class Pool {
 
     /** Without a minimum that is known before the provider is called, so that it is saved in time. */
     private boolean mayBecomeEmpty() {
-        return machines.entries().stream().noneMatch(entry -> entry.runs() && !entry.isGoing())
+        return machines.all().stream().noneMatch(machine -> machine.runs() && !machine.isGoing())
                 && (line.isLowering()
-                        || (minimum() == 0 && machines.entries().stream().anyMatch(Entry::isUnwanted)));
+                        || (minimum() == 0 && machines.all().stream().anyMatch(TrackedMachine::isUnwanted)));
     }
 
     /** Whether the pool is at its minimum, so that its nodes are paid for even if they are empty. */

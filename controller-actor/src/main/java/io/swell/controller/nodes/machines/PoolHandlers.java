@@ -2,7 +2,6 @@ package io.swell.controller.nodes.machines;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Code;
-import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import java.util.Collection;
 import java.util.HashSet;
@@ -20,10 +19,10 @@ public final class PoolHandlers {
     private long newestMicros = Long.MIN_VALUE;
     private Set<RegisteredHandlers> present = Set.of();
 
-    void observe(Collection<Entry> nodes) {
+    void observe(Collection<TrackedMachine> nodes) {
         present = new HashSet<>();
         Set<RegisteredHandlers> latest = new HashSet<>();
-        for (Entry node : nodes) {
+        for (TrackedMachine node : nodes) {
             HostState host = node.host();
             if (host != null && !host.handlers().isAny()) {
                 present.add(host.handlers());

@@ -1,7 +1,6 @@
 package io.swell.controller.nodes.machines;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.NodeCommand.Call;
 import io.swell.controller.nodes.machines.ProviderAnswer.Method;
 import io.swell.provider.NodeListing;
@@ -188,34 +187,34 @@ public final class ProviderLine {
     private List<String> toRemove(NodeListing known, Limits limits) {
         boolean mustMakeRoom = limits.isAtMaximum() || refusesOrders || machines.orders.areStuck();
         int aboveMinimum = Math.max(known.ordered(), machines.live()) - limits.minimum();
-        return machines.entries().stream()
-                .filter(Entry::isToRemove)
+        return machines.all().stream()
+                .filter(TrackedMachine::isToRemove)
                 .limit(Math.max(mustMakeRoom ? 1 : 0, aboveMinimum))
-                .map(Entry::id)
+                .map(TrackedMachine::id)
                 .toList();
     }
 
     private Stream<Termination> terminations(Call call) {
         return call.remove().stream()
                 .flatMap(id -> Stream.ofNullable(machines.find(id)))
-                .map(Entry::termination);
+                .map(TrackedMachine::termination);
     }
 
     private Map<String, Boolean> toProtect(long now) {
         busy.keySet().removeIf(id -> machines.find(id) == null);
         told.keySet().retainAll(busy.keySet());
         Map<String, Boolean> changes = new TreeMap<>();
-        for (Entry entry : machines.entries()) {
-            HostState host = entry.host();
-            if (host != null && !entry.isEnding()) {
+        for (TrackedMachine machine : machines.all()) {
+            HostState host = machine.host();
+            if (host != null && !machine.isEnding()) {
                 Busy state = busy.merge(
-                        entry.id(),
+                        machine.id(),
                         new Busy(host.node().requestsAtRisk() > 0, now),
                         (before, present) -> before.isBusy() == present.isBusy() ? before : present);
                 if (changes.size() < MOST_PROTECTED
                         && now - state.sinceMicros() >= STEADY_MICROS
-                        && !Boolean.valueOf(state.isBusy()).equals(told.get(entry.id()))) {
-                    changes.put(entry.id(), state.isBusy());
+                        && !Boolean.valueOf(state.isBusy()).equals(told.get(machine.id()))) {
+                    changes.put(machine.id(), state.isBusy());
                 }
             }
         }
@@ -238,7 +237,7 @@ public final class ProviderLine {
         if (refused != null) {
             machines.orders.refused(orderSize);
             if (orderSize == 1) {
-                backoff.failed("requesting nodes failed: " + MachineTracker.shortened(refused), now);
+                backoff.failed("requesting nodes failed: " + ProviderText.shortened(refused), now);
             }
         }
         if (!call.remove().isEmpty() || call.cancelTo().isPresent()) {
@@ -256,9 +255,9 @@ public final class ProviderLine {
         note(Method.LIST, true, answer, now);
         note(Method.CANCEL, call.cancelTo().isPresent() || machines.orders.toCancel() == 0, answer, now);
         boolean rollsOut = listing != null && !listing.rollout().isEmpty();
-        boolean awaitsRemoval = machines.entries().stream().anyMatch(entry -> entry.isToRemove() || entry.isStuck());
+        boolean awaitsRemoval = machines.all().stream().anyMatch(machine -> machine.isToRemove() || machine.isStuck());
         note(Method.REMOVE, !call.remove().isEmpty() || !awaitsRemoval || rollsOut, answer, now);
-        note(Method.PROTECT, !call.protect().isEmpty() || machines.entries().isEmpty(), answer, now);
+        note(Method.PROTECT, !call.protect().isEmpty() || machines.all().isEmpty(), answer, now);
     }
 
     /** @param isSettled whether the method was called, or need not be any more */
@@ -270,7 +269,8 @@ public final class ProviderLine {
             long longest = method == Method.LIST ? LONGEST_LIST_PAUSE_MICROS : LONGEST_PAUSE_MICROS;
             failing.put(
                     method,
-                    new Failing(MachineTracker.shortened(cause), times, now + Times.pause(times, REPEAT_MICROS, longest)));
+                    new Failing(
+                            ProviderText.shortened(cause), times, now + Times.pause(times, REPEAT_MICROS, longest)));
         } else if (isSettled) {
             failing.remove(method);
         }

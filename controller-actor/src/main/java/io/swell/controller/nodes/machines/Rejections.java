@@ -1,7 +1,6 @@
 package io.swell.controller.nodes.machines;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.shared.id.ProcessId;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,9 +36,9 @@ public final class Rejections {
 
     private final Map<String, Rejection> byVersion = new HashMap<>();
 
-    void observe(Collection<Entry> nodes, long now) {
+    void observe(Collection<TrackedMachine> nodes, long now) {
         boolean isAtZero = true;
-        for (Entry node : nodes) {
+        for (TrackedMachine node : nodes) {
             HostState host = node.host();
             if (host != null) {
                 isAtZero = false;
@@ -52,7 +51,7 @@ public final class Rejections {
         }
     }
 
-    private void note(String version, Entry node, HostState host, long now) {
+    private void note(String version, TrackedMachine node, HostState host, long now) {
         Rejection rejection = byVersion.computeIfAbsent(version, first -> new Rejection(now));
         rejection.seenMicros = now;
         if (node.sinceMicros() > rejection.sinceMicros

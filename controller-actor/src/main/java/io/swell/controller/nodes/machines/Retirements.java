@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.HostKind;
 import io.swell.controller.fleet.hosts.Phase;
-import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.RetireReason.Trait;
 import io.swell.controller.nodes.machines.StayReason.Cause;
 import io.swell.shared.id.ProcessId;
@@ -148,8 +147,8 @@ public final class Retirements {
         return host.doubts().values().stream()
                 .filter(doubt -> doubt.isNodesFault() && pool.mayEmpty(host))
                 .findFirst()
-                .map(doubt ->
-                        "replicas of " + doubt.deployment() + " fail only here: " + MachineTracker.shortened(doubt.cause()));
+                .map(doubt -> "replicas of " + doubt.deployment() + " fail only here: "
+                        + ProviderText.shortened(doubt.cause()));
     }
 
     private boolean outlastsItsCause(Mark mark, HostState host) {
@@ -177,9 +176,9 @@ public final class Retirements {
 
     /** Returns why the node cannot be drained; empty if it is. */
     public Optional<StayReason> drain(String id) {
-        Entry entry = pool.machines.find(id);
+        TrackedMachine machine = pool.machines.find(id);
         Optional<StayReason> obstacle =
-                entry == null ? Optional.of(new StayReason(Cause.UNLISTED)) : whyCannotRetire(entry);
+                machine == null ? Optional.of(new StayReason(Cause.UNLISTED)) : whyCannotRetire(machine);
         if (obstacle.isEmpty()) {
             drained.add(id);
         }
@@ -187,19 +186,21 @@ public final class Retirements {
     }
 
     public Optional<String> cancelDrain(String id) {
-        Entry entry = pool.machines.find(id);
-        if (entry != null && entry.isGoing()) {
+        TrackedMachine machine = pool.machines.find(id);
+        if (machine != null && machine.isGoing()) {
             return Optional.of("node " + id + " is being removed already");
         }
-        return drained.remove(id) ? Optional.empty() : Optional.of("node " + MachineTracker.shortened(id) + " is not drained");
+        return drained.remove(id)
+                ? Optional.empty()
+                : Optional.of("node " + ProviderText.shortened(id) + " is not drained");
     }
 
-    public static Optional<StayReason> whyCannotRetire(Entry entry) {
-        HostState host = entry.host();
+    public static Optional<StayReason> whyCannotRetire(TrackedMachine machine) {
+        HostState host = machine.host();
         if (host == null) {
-            return entry.isSpared() ? Optional.of(new StayReason(Cause.MAY_BE_STRANGER)) : Optional.empty();
+            return machine.isSpared() ? Optional.of(new StayReason(Cause.MAY_BE_STRANGER)) : Optional.empty();
         }
-        if (entry.isShared()) {
+        if (machine.isShared()) {
             return Optional.of(new StayReason(Cause.SHARED_ID));
         }
         return host.kind() == HostKind.PLAIN ? Optional.empty() : Optional.of(new StayReason(Cause.MAY_RUN_CONTROLLER));
@@ -217,7 +218,7 @@ public final class Retirements {
 
     public Optional<RetireReason> reasonOf(String id) {
         return Optional.ofNullable(pool.machines.find(id))
-                .map(Entry::host)
+                .map(TrackedMachine::host)
                 .map(this::of)
                 .map(mark -> mark.reason);
     }

@@ -3,7 +3,6 @@ package io.swell.controller.nodes.machines;
 import io.swell.controller.fleet.FleetSnapshot.Demand;
 import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
-import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.id.DeploymentId;
 import java.util.HashSet;
@@ -57,12 +56,12 @@ public final class Roll {
     void begin(NodePoolConfig config, MachineTracker machines) {
         Map<String, Double> declared = config.resources().amounts();
         boolean takesAll = isDue || !version.equals(config.version());
-        for (Entry entry : machines.entries()) {
-            HostState host = entry.host();
+        for (TrackedMachine machine : machines.all()) {
+            HostState host = machine.host();
             boolean hasNewSize =
                     host != null && host.resources().amounts().entrySet().containsAll(declared.entrySet());
-            if (!entry.isEnding() && (takesAll || !hasNewSize)) {
-                outdated.add(entry.id());
+            if (!machine.isEnding() && (takesAll || !hasNewSize)) {
+                outdated.add(machine.id());
             }
         }
         version = config.version();
@@ -112,7 +111,7 @@ public final class Roll {
             for (Demand demand : wereRunning) {
                 if (host.rejects(demand.code()) && renewed.stream().noneMatch(other -> runs(other, demand))) {
                     stop("replicas of " + demand.deployment() + " fail on the new node "
-                            + host.node().id() + ": " + MachineTracker.shortened(host.whyRejects(demand.code())));
+                            + host.node().id() + ": " + ProviderText.shortened(host.whyRejects(demand.code())));
                 }
             }
         }

@@ -8,12 +8,12 @@ import io.swell.controller.fleet.FleetSnapshot.Held;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.Phase;
-import io.swell.controller.nodes.machines.MachineTracker;
-import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.Pool;
+import io.swell.controller.nodes.machines.ProviderText;
 import io.swell.controller.nodes.machines.RetireReason.Trait;
 import io.swell.controller.nodes.machines.StayReason;
 import io.swell.controller.nodes.machines.StayReason.Cause;
+import io.swell.controller.nodes.machines.TrackedMachine;
 import io.swell.controller.nodes.planning.Room.Need;
 import io.swell.controller.nodes.planning.Room.Shape;
 import io.swell.controller.nodes.planning.Room.Shapes;
@@ -201,7 +201,7 @@ public final class Layout {
     }
 
     private static boolean mayReopen(Room room) {
-        Entry machine = room.machine();
+        TrackedMachine machine = room.machine();
         boolean isGoing = room.pool != null && room.pool.isGoing(room.member());
         return (room.mark == null || room.has(Trait.ONLY_SAVES))
                 && (isGoing
@@ -323,7 +323,7 @@ public final class Layout {
 
     /** Whether the reason to close the node is gone, or a replica waits for a replacement that has no room or does not start. */
     private boolean staysAfterAll(Room room) {
-        Entry machine = room.machine();
+        TrackedMachine machine = room.machine();
         return (machine != null && machine.isRecalled())
                 || (room.pool != null && (!room.pool.isOwn() || room.pool.retirements.isReleased(room.member())))
                 || room.member().replicas().stream()
@@ -406,7 +406,7 @@ public final class Layout {
                     .ifPresent(room -> useless.put(
                             room.process(),
                             "replicas of " + missing.purpose.subject() + " do not start here: "
-                                    + MachineTracker.shortened(room.member().whyRejects(missing.code))));
+                                    + ProviderText.shortened(room.member().whyRejects(missing.code))));
         }
     }
 

@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Phase;
-import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.RetireReason.Trait;
 import io.swell.controller.nodes.machines.StayReason;
 import io.swell.controller.nodes.machines.StayReason.Cause;
+import io.swell.controller.nodes.machines.TrackedMachine;
 import io.swell.controller.nodes.planning.Layout.Growth;
 import io.swell.controller.nodes.planning.Relocation.Proposal;
 import io.swell.shared.id.DeploymentId;
@@ -143,7 +143,7 @@ public final class Removals {
     }
 
     private void reopen(Room room) {
-        Entry machine = room.machine();
+        TrackedMachine machine = room.machine();
         if (machine != null && machine.isUnwanted()) {
             machine.recall();
         } else {
@@ -155,7 +155,7 @@ public final class Removals {
     private void finish(Pool pool) {
         servingAboveMinimum.put(pool, pool.servingAboveMinimum());
         for (Room room : layout.roomsOf(pool).toList()) {
-            Entry machine = room.machine();
+            TrackedMachine machine = room.machine();
             if (pool.isForeign(room.member())) {
                 closeIfOpen(room);
             } else if (machine != null && machine.isRecalled()) {
@@ -167,7 +167,7 @@ public final class Removals {
     }
 
     /** The node takes requests immediately, and replicas once no call to the provider can end it. */
-    private void bringBack(Room room, Entry machine) {
+    private void bringBack(Room room, TrackedMachine machine) {
         boolean isSafe = !machine.termination().mayTakeEffect(now);
         if (room.member().phase() == Phase.SEALED) {
             commands.add(new NodeCommand.Seal(room.process(), true, isSafe));
@@ -210,7 +210,7 @@ public final class Removals {
 
     /** A sealed node takes requests while its removal does not go on, and while the pool has too few others. */
     private void renewSeal(Room room, Pool pool) {
-        Entry machine = room.machine();
+        TrackedMachine machine = room.machine();
         if (machine == null) {
             // Without a listing, nothing would remove it or recall it.
             if (pool.line.isDown(now) && room.member().node().canReopen()) {

@@ -13,12 +13,12 @@ import io.swell.controller.fleet.hosts.HostRank.Tenure;
 import io.swell.controller.fleet.hosts.Neighbours;
 import io.swell.controller.fleet.hosts.NodeFilter;
 import io.swell.controller.fleet.hosts.Packing;
-import io.swell.controller.nodes.machines.MachineTracker.Entry;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.RetireReason.Trait;
 import io.swell.controller.nodes.machines.Retirements.Mark;
 import io.swell.controller.nodes.machines.StayReason;
 import io.swell.controller.nodes.machines.StayReason.Cause;
+import io.swell.controller.nodes.machines.TrackedMachine;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import java.util.ArrayList;
@@ -308,7 +308,7 @@ public final class Room implements NodeFilter.Node<Room.Need> {
 
     /** Null unless it is a listed machine that has joined. */
     @Nullable
-    Entry machine() {
+    TrackedMachine machine() {
         return pool == null || host == null ? null : pool.machineOf(host);
     }
 

@@ -89,7 +89,7 @@ final class ModelCloud {
         pool.line.suspend(permit.doubt(), permit.mayGrow(), now);
         pool.observe(members, now);
         pool.judge(since -> 0, true, List.of(), now);
-        pool.machines.takeEnded().forEach(ended -> controller.down(ended.address(), Cause.UNLISTED));
+        pool.machines.exits.takeEnded().forEach(ended -> controller.down(ended.address(), Cause.UNLISTED));
         int lacking = needed - members.size();
         int more = Math.max(0, Math.min(lacking - pool.coming(), pool.headroom(now)));
         pool.lost.terminateNext(lacking > 0 && pool.coming() + more > 0, lacking > pool.coming() + more, now);
