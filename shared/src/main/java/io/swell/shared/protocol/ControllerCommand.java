@@ -26,8 +26,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Everything a {@code ControllerActor} accepts. */
+/**
+ * Everything a {@code ControllerActor} accepts, and the parts of these messages. The messages must stay nested here: other nodes and
+ * users' programs know them by their class names.
+ */
 public sealed interface ControllerCommand {
+
+    // From the pusher of each process
 
     /** The load of one process. Answered with an acknowledgement or a request for a snapshot. */
     record PushMetrics(
@@ -45,6 +50,8 @@ public sealed interface ControllerCommand {
 
     /** The process leaves the cluster: its handles and their load have ended. */
     record SayGoodbye(ProcessId process, long sequence) implements ControllerCommand, WireMessage {}
+
+    // From replica hosts
 
     /**
      * A host refuses to be introduced, because it knows a higher term. A controller that is the only one gets this if all
@@ -250,26 +257,7 @@ public sealed interface ControllerCommand {
      */
     record HandlersChecked(ProcessId process, Map<String, String> problems) implements ControllerCommand, WireMessage {}
 
-    /**
-     * Results of the calls of one process since the trial of a new configuration began.
-     *
-     * @param directory of the process
-     * @param version of the change that is tried; counts begin at 0 with each
-     * @param tried calls that went to replicas of the new configuration
-     * @param others calls that went to other replicas
-     */
-    record CanaryCounts(
-            ActorRef<DirectoryCommand> directory, DeploymentId deployment, long version, Calls tried, Calls others) {}
-
-    /** Calls that have ended; one whose caller cancelled it is not among them. */
-    record Calls(long ended, long failed) {
-
-        public static final Calls NONE = new Calls(0, 0);
-
-        public Calls plus(Calls more) {
-            return new Calls(ended + more.ended, failed + more.failed);
-        }
-    }
+    // Questions
 
     /**
      * Requests one page of the status, after {@code from}.
@@ -297,6 +285,8 @@ public sealed interface ControllerCommand {
      * @param after address of the last host of the previous answer; empty for the first
      */
     record GetHosts(String after, ActorRef<HostsAnswer> replyTo) implements ControllerCommand, WireMessage {}
+
+    // Operators' commands
 
     /**
      * Pauses autoscaling of a deployment. Answered with {@link OrderAnswer}, as are the two below.
@@ -403,6 +393,34 @@ public sealed interface ControllerCommand {
             public boolean isOfPool() {
                 return this == ROLL || this == CANCEL_ROLL;
             }
+        }
+    }
+
+    // From the controller itself
+
+    /** Messages that the controller sends to itself. They never leave the JVM. */
+    non-sealed interface Local extends ControllerCommand {}
+
+    // Parts of a report's Readings
+
+    /**
+     * Results of the calls of one process since the trial of a new configuration began.
+     *
+     * @param directory of the process
+     * @param version of the change that is tried; counts begin at 0 with each
+     * @param tried calls that went to replicas of the new configuration
+     * @param others calls that went to other replicas
+     */
+    record CanaryCounts(
+            ActorRef<DirectoryCommand> directory, DeploymentId deployment, long version, Calls tried, Calls others) {}
+
+    /** Calls that have ended; one whose caller cancelled it is not among them. */
+    record Calls(long ended, long failed) {
+
+        public static final Calls NONE = new Calls(0, 0);
+
+        public Calls plus(Calls more) {
+            return new Calls(ended + more.ended, failed + more.failed);
         }
     }
 
@@ -660,7 +678,4 @@ public sealed interface ControllerCommand {
             return new BacklogReading(problem, Integer.MAX_VALUE, 0, BacklogCommand.NO_SIZE, List.of(), "");
         }
     }
-
-    /** Messages that the controller sends to itself. They never leave the JVM. */
-    non-sealed interface Local extends ControllerCommand {}
 }
