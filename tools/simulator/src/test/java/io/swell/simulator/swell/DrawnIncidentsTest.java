@@ -1,6 +1,7 @@
 package io.swell.simulator.swell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.swell.simulator.swell.Story.Age;
 import io.swell.simulator.swell.Story.Code;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.assertj.core.api.SoftAssertions;
@@ -43,11 +43,8 @@ class DrawnIncidentsTest {
     /** A story of a day takes ten times as long as one of a minute, so only the profile {@code release} plays all of them. */
     private static final int DAYS_FOR_ONE_PLAYED = Boolean.getBoolean("tests.release") ? 1 : 5;
 
-    /** A known fault, and its tolerance for late calls. The pool of 12 is 70 % full. Its waits neither fill the slots nor count as late. */
-    private static final Map<Story, Double> LATER_BY = Map.of(Story.ofService(57, Age.MINUTE), 0.03);
-
-    /** A tolerance for failed calls. The calm day has let one replica seem to serve more calls than its quota allows. */
-    private static final Map<Story, Double> MORE_FAILED_BY = Map.of(Story.ofService(53, Age.DAY), 0.02);
+    /** Has a known fault. A test of its own asserts its failed calls, so that a cure shows too. */
+    private static final Story UNSEEN_QUOTA = Story.ofService(53, Age.DAY);
 
     private static PrintWriter transcript;
 
@@ -84,12 +81,19 @@ class DrawnIncidentsTest {
         assertThat(day.lateShare(0)).isLessThan(0.01);
     }
 
+    /** The calm day has let one replica seem to serve more calls than its quota allows. */
+    @Test
+    void knownFaultAQuotaFailsMoreCallsThanWithFiveSlots() {
+        assertThat(new PlayedStory(UNSEEN_QUOTA, "auto").failedShare(0)).isCloseTo(0.036, within(0.001));
+        assertThat(new PlayedStory(UNSEEN_QUOTA, "5").failedShare(0)).isCloseTo(0.022, within(0.001));
+    }
+
     private static void expectNoWorseThanFiveSlots(Story story, PlayedStory auto, SoftAssertions expect) {
         if (auto.failedShare(0) >= TOLERANCE || !isFlawlessLater(story, auto)) {
             PlayedStory five = play(story, "5");
-            expect.assertThat(auto.failedShare(0))
-                    .as("failed")
-                    .isLessThan(five.failedShare(0) + MORE_FAILED_BY.getOrDefault(story, TOLERANCE));
+            if (!story.equals(UNSEEN_QUOTA)) {
+                expect.assertThat(auto.failedShare(0)).as("failed").isLessThan(five.failedShare(0) + TOLERANCE);
+            }
             expectRecovery(story, auto, five, expect);
         }
     }
@@ -169,9 +173,7 @@ class DrawnIncidentsTest {
         expect.assertThat(played.failedShare(later))
                 .as("failed later")
                 .isLessThan(control.failedShare(later) + TOLERANCE);
-        expect.assertThat(played.lateShare(later))
-                .as("late later")
-                .isLessThan(control.lateShare(later) + LATER_BY.getOrDefault(story, TOLERANCE));
+        expect.assertThat(played.lateShare(later)).as("late later").isLessThan(control.lateShare(later) + TOLERANCE);
     }
 
     private static PlayedStory play(Story story, String slots) {

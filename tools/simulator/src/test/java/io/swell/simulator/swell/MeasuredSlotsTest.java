@@ -2,7 +2,6 @@ package io.swell.simulator.swell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.swell.shared.config.DeploymentConfig;
@@ -198,9 +197,6 @@ class MeasuredSlotsTest {
         OnNodes sharing = onNodes(slots, rising, pool);
 
         assertThat(sharing.calls().violationRate()).isLessThan(exact.calls().violationRate() + 0.02);
-        assumeTrue(
-                !slots.equals("auto") || sharing.mostNodes() <= exact.mostNodes() + 2,
-                "known fault: an unrecognised connection pool buys " + sharing.mostNodes() + " nodes");
         assertThat(sharing.mostNodes()).isBetween(3, exact.mostNodes() + 2);
     }
 
@@ -208,26 +204,20 @@ class MeasuredSlotsTest {
     void replicasWithAConnectionPoolAreNotRemovedAgainAndAgain() {
         Backend pool = new Backend(10, Double.POSITIVE_INFINITY, Backend.Scope.REPLICA);
 
-        meetsTheGoalOrHasTheKnownFault(onNodes("auto", open(30_000, at -> 25, 0.002, at -> 1), pool));
+        OnNodes run = onNodes("auto", open(30_000, at -> 25, 0.002, at -> 1), pool);
+
+        assertThat(run.calls().violationRate()).isLessThan(0.01);
     }
 
+    /** The goal is below 1 %. Waits in an unrecognised pool are not counted while slots are free, so the first seconds decide. */
     @ParameterizedTest
-    @ValueSource(doubles = {7, 9})
-    void aPoolThatIsOnlyNearlyFullMakesFewCallsLate(double rate) {
+    @CsvSource({"7, 0.0176", "9, 0.0123"})
+    void knownFaultAPoolThatIsOnlyNearlyFullMissesTheGoal(double rate, double late) {
         Backend pool = new Backend(10, Double.POSITIVE_INFINITY, Backend.Scope.REPLICA);
 
-        meetsTheGoalOrHasTheKnownFault(onNodes("auto", open(7_200, at -> rate, 0.002, at -> 1), pool));
-    }
+        OnNodes run = onNodes("auto", open(7_200, at -> rate, 0.002, at -> 1), pool);
 
-    /**
-     * Waits in an unrecognised pool are not counted while slots are free, so whether the goal is met depends on the first seconds. A miss
-     * within what docs/scaling/adaptive.md admits is reported as skipped, and a worse one fails.
-     */
-    private static void meetsTheGoalOrHasTheKnownFault(OnNodes run) {
-        double late = run.calls().violationRate();
-        assertThat(late).isLessThan(0.03);
-        assumeTrue(
-                late < 0.01, "known fault: %.2f %% are late in an unrecognised connection pool".formatted(100 * late));
+        assertThat(run.calls().violationRate()).isCloseTo(late, within(0.001));
     }
 
     @Test
