@@ -223,8 +223,8 @@ class CommandProviderTest {
                 esac
                 """);
         assertThat(aws.toFile().setExecutable(true)).isTrue();
-        return running(
-                "PATH=$PWD:$PATH exec bash '" + Path.of("../../deploy/ec2-group").toAbsolutePath() + "' workers \"$@\"");
+        return running("PATH=$PWD:$PATH exec bash '"
+                + Path.of("../../deploy/ec2-group").toAbsolutePath() + "' workers \"$@\"");
     }
 
     private ProcessHandle handleIn(String file) throws IOException {
