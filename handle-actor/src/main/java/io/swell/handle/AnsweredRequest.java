@@ -1,5 +1,6 @@
 package io.swell.handle;
 
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.trace.CallContext;
@@ -14,6 +15,7 @@ import io.swell.shared.trace.CallContext;
  * @param isLate whether it waited longer than the deployment's {@code slo.wait}
  * @param isUnexplained whether it is not late, but would be if its time beyond the usual one were a wait
  */
+@InternalApi
 public record AnsweredRequest(
         DeploymentId deployment,
         boolean isDeployed,

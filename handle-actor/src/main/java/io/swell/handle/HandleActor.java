@@ -20,6 +20,7 @@ import io.swell.handle.routing.ReplicaReplies;
 import io.swell.handle.routing.RequestDispatcher;
 import io.swell.handle.routing.RunningReplicas;
 import io.swell.handle.routing.WaitingMemory;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.load.LoadMeter;
@@ -58,6 +59,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If it ends, its callers receive a failure and its slots are released; answers of replicas are ignored then.
  */
+@InternalApi
 public final class HandleActor extends AbstractBehavior<HandleCommand> {
 
     /** A slot may be free for this handle, which is first in the queue of its process. */

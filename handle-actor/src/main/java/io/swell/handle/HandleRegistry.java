@@ -2,6 +2,7 @@ package io.swell.handle;
 
 import akka.actor.typed.ActorRef;
 import io.swell.handle.statistics.CallEvent;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.load.LoadMeter;
@@ -9,6 +10,7 @@ import io.swell.shared.measure.RouteTimes;
 import io.swell.shared.protocol.HandleCommand;
 
 /** A handle's way to the {@code MetricsPusherActor} of its JVM, and to that JVM's metrics. */
+@InternalApi
 public interface HandleRegistry {
 
     /** Adds a handle; its meter counts until its actor ends. */

@@ -12,6 +12,7 @@ import akka.dispatch.ExecutorServiceConfigurator;
 import akka.dispatch.ExecutorServiceFactory;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.swell.shared.annotation.InternalApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * the actor, lets the same thread complete the futures of the calls that were answered. That saves waking another thread for each
  * call, its most expensive step. Code that a caller has chained to its future still blocks neither the handle nor other callers.
  */
+@InternalApi
 public final class HandleThreads {
 
     /** If this dispatcher is configured, it takes the place of the default one, which is then too small for code that may block. */

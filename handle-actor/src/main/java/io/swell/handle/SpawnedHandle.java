@@ -6,6 +6,7 @@ import akka.actor.typed.PreRestart;
 import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.StatusReply;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.trace.ParentRequest;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The actor behind an {@link ActorHandle}. It calls through a {@link DeploymentHandle} of its own, so that interceptors, traces and checks
  * are those of any call. That handle's {@link HandleActor} is no child: it must outlive this actor to cancel the open calls.
  */
+@InternalApi
 public final class SpawnedHandle<Req, Res> {
 
     private final DeploymentHandle<Req, Res> handle;

@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import io.swell.handle.routing.Nanos;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.TraceLimit;
 import io.swell.shared.protocol.RequestOutcome;
@@ -33,6 +34,7 @@ import java.util.function.Supplier;
  * The actor that takes the place of a group router. It passes each message on to a {@link HandleActor} of its own. That is no child: like
  * a group router's, the messages must still arrive if this actor stops right after them.
  */
+@InternalApi
 public final class SpawnedRouter {
 
     private static final Tracing TRACING = Tracing.ofProcess();

@@ -1,5 +1,6 @@
 package io.swell.handle;
 
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
@@ -13,6 +14,7 @@ import java.io.NotSerializableException;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a stream's failure into the exception that its call would have thrown, and tells interceptors how the stream ended. */
+@InternalApi
 public final class StreamFormat<T> implements StreamReader.Format<T> {
 
     /** What differs between the streams of handlers and those of services. */

@@ -1,6 +1,7 @@
 package io.swell.controller.autoscaling;
 
 import io.swell.controller.autoscaling.adaptive.Facts;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.text.ShortText;
 import java.io.Serial;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The policy that decides for one deployment. A custom policy is timed, and its exceptions leave the target as it is: this
  * class is the only one that calls it.
  */
+@InternalApi
 public final class PolicyInUse {
 
     /** Longer messages of custom policies are cut: they are in the log, and in answers that must fit Artery's frame. */

@@ -1,5 +1,6 @@
 package io.swell.controller.autoscaling;
 
+import io.swell.shared.annotation.InternalApi;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
@@ -8,6 +9,7 @@ import java.util.function.LongSupplier;
  *
  * @param nanoTime monotonic clock, which is read before and after each call of a custom policy
  */
+@InternalApi
 public record PolicyLimit(long nanos, LongSupplier nanoTime) {
 
     /** No limit, for virtual time. */

@@ -1,6 +1,9 @@
 package io.swell.controller.autoscaling;
 
+import io.swell.shared.annotation.InternalApi;
+
 /** What a policy that plans ahead tells pools and operators, beside its number of replicas. */
+@InternalApi
 public interface PolicyOutlook {
 
     /** That of a policy that does not plan ahead. */

@@ -1,5 +1,6 @@
 package io.swell.controller.autoscaling;
 
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.protocol.JobAges;
 import java.util.Optional;
 
@@ -10,6 +11,7 @@ import java.util.Optional;
  * @param partitions 0 for none
  * @param ages empty unless a reader measures them, which those of version 0.7 do not
  */
+@InternalApi
 public record QueueFacts(Kind kind, boolean isRead, int partitions, Optional<JobAges> ages) {
 
     public enum Kind {

@@ -3,7 +3,7 @@
  * io.swell.controller.autoscaling.AutoscalingPolicy} first. What becomes of a policy's
  * answer is decided in {@code io.swell.controller.decision}. Pure: no Akka, no clock, no log.
  *
- * <p>Only the types that docs/reference/api.md lists are API; the others are internal.
+ * <p>Public types with {@code @InternalApi} are internal; the others are API.
  */
 @NullMarked
 package io.swell.controller.autoscaling;

@@ -5,6 +5,7 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import io.swell.controller.LocalController;
 import io.swell.handle.reports.ControllerAbsence;
+import io.swell.shared.annotation.InternalApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
  * Runs the code that reports a server's load and publishes Swell's number once, before requests come. A first run loads classes, which
  * can take a minute on a thread that shares half a CPU with the 200 threads of an overloaded server.
  */
+@InternalApi
 public final class FirstRuns implements Extension {
 
     private static final ExtensionId<FirstRuns> ID = new ExtensionId<>() {

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import io.swell.handle.HandleThreads;
 import io.swell.node.providers.ProcessPools;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.config.SwellSettings;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The rules for a node without which its program can serve, so that the node may start later and with fewer threads. */
+@InternalApi
 public final class GuestNode {
 
     private static final String HOST = "akka.remote.artery.canonical.hostname";

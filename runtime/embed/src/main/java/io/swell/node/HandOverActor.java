@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import io.swell.node.health.NodeHealth;
+import io.swell.shared.annotation.InternalApi;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A server's node does not wait while something else sizes its pool, such as an HPA. Its successor may then run without Swell.
  */
+@InternalApi
 public final class HandOverActor extends AbstractBehavior<HandOverActor.Command> {
 
     /**

@@ -16,6 +16,7 @@ import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import com.typesafe.config.Config;
 import io.swell.node.checks.ScalaBuilds;
 import io.swell.node.checks.Toolkit;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.InvalidConfiguration;
@@ -26,6 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Lets a node form a cluster of its own where that is safe, and warns if it stays outside of any cluster. */
+@InternalApi
 public final class Joining {
 
     private static final Logger LOG = LoggerFactory.getLogger(Joining.class);

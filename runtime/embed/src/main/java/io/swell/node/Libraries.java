@@ -9,6 +9,7 @@ import akka.serialization.Serializers;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.swell.node.checks.ScalaBuilds;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.jackson.JacksonParts;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  *
  * <p>{@code swell doctor} calls this class in the jars of a service, which may have another version of Swell. So it must keep its name.
  */
+@InternalApi
 public final class Libraries {
 
     private Libraries() {}

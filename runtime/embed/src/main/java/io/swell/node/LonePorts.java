@@ -3,6 +3,7 @@ package io.swell.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.swell.node.remoting.ClusterPort;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.ManagementSettings;
@@ -15,6 +16,7 @@ import org.slf4j.LoggerFactory;
  * Lets a program that is a cluster of its own run twice on one machine, by giving up default ports. A port that the user has set is
  * never changed. A node on a free cluster port uses no state folder, so two copies do not share one.
  */
+@InternalApi
 public final class LonePorts {
 
     private static final Logger LOG = LoggerFactory.getLogger(LonePorts.class);

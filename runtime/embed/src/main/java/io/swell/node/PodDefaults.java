@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.swell.node.membership.Ipv6;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.ServerDeployments;
 import io.swell.shared.input.BadInput;
 import java.net.InetAddress;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The defaults with which the identical pods of a Deployment form a cluster, from nothing but their label selector. */
+@InternalApi
 public final class PodDefaults {
 
     private static final String SELECTOR = "swell.kubernetes.pods";

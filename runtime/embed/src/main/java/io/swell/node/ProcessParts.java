@@ -49,6 +49,7 @@ import io.swell.server.ServerLoad;
 import io.swell.service.client.KnownServices;
 import io.swell.service.outside.OutsideCalls;
 import io.swell.service.running.ServiceHandlers;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
@@ -84,6 +85,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and connects the actors of one process, once per actor system. Its roles decide which there are. */
+@InternalApi
 public final class ProcessParts implements HandleRegistry {
 
     public static final String REPLICA_ROLE = "replica";

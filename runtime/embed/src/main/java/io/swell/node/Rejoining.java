@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import io.swell.node.membership.SwellDowningProvider;
 import io.swell.node.shutdown.SystemEnd;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.lasting.LastingNode;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
  * Gives a node that the cluster has removed a new actor system, in its running JVM. The JVM exits instead if the program may have
  * something in the old system, which would silently stop, or if that system does not end. Thread-safe.
  */
+@InternalApi
 public final class Rejoining {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rejoining.class);

@@ -5,9 +5,11 @@ import akka.actor.CoordinatedShutdown.Reason;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
+import io.swell.shared.annotation.InternalApi;
 import java.util.List;
 
 /** Takes the exit after a removal away from Akka, whose settings are fixed before {@link Rejoining} knows whether it is needed. */
+@InternalApi
 public final class RemovalExit {
 
     private static final String SHUTDOWN = "akka.coordinated-shutdown";

@@ -2,12 +2,14 @@ package io.swell.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.ServerDeployments;
 
 /**
  * What differs in the artifact {@code swell-web-spring-boot-starter}, which has these same classes with a relocated Jackson. That
  * Jackson would ignore the annotations and modules of the application's values, so the artifact refuses all that sends values.
  */
+@InternalApi
 public final class WebStarter {
 
     private static final boolean IS_PRESENT = WebStarter.class.getResource("/META-INF/swell/web-starter") != null;

@@ -2,7 +2,7 @@
  * Starts and connects the controller, handles and replicas of a process. Read {@link io.swell.node.ProcessParts} first,
  * then {@link io.swell.node.NodeMain}.
  *
- * <p>Only the types that docs/reference/api.md lists are API; the others are internal.
+ * <p>Public types with {@code @InternalApi} are internal; the others are API.
  */
 @NullMarked
 package io.swell.node;

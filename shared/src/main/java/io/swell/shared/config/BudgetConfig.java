@@ -2,6 +2,7 @@ package io.swell.shared.config;
 
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Origins;
 import io.swell.shared.config.hocon.Require;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
  * @param resources most resources of all their replicas, by name; none if replicas are counted
  * @param members in order of name
  */
+@InternalApi
 public record BudgetConfig(String name, OptionalInt totalReplicas, ResourceAmounts resources, List<Member> members) {
 
     /**

@@ -1,6 +1,7 @@
 package io.swell.shared.config;
 
 import com.typesafe.config.Config;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param joinsItself whether a node that has no others to join forms a cluster of its own
  * @param stateFolder folder in which a node that may host the controller saves the controller's state; empty for none
  */
+@InternalApi
 public record ClusterSettings(int size, boolean joinsItself, Optional<Path> stateFolder, Removal removal) {
 
     /**

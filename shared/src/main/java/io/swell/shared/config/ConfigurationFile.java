@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.ConfigurationLimits;
 import io.swell.shared.config.hocon.HoconFiles;
@@ -31,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>System properties override the file, as in {@code -Dswell.deployments.summarizer.replicas=3}. Substitutions may
  * use environment variables. Nothing is fetched from a URL.
  */
+@InternalApi
 public final class ConfigurationFile {
 
     /** Top-level sections of libraries on the class path, such as {@code swell} and {@code akka}. */

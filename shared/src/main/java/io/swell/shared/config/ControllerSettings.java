@@ -1,5 +1,6 @@
 package io.swell.shared.config;
 
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param dispatcher configuration path of the dispatcher the controller runs on
  * @param startOneFirst whether a version that has never run starts one replica before the others
  */
+@InternalApi
 public record ControllerSettings(
         Duration controlLoopInterval,
         Duration evaluationInterval,

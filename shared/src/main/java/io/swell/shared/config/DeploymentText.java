@@ -20,6 +20,7 @@ import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.hocon.ConfigurationLimits;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.DurationText;
@@ -42,6 +43,7 @@ import java.util.function.Function;
  * read it over the same defaults, independently of their files and system properties, and so get the same configuration. It is JSON
  * and not HOCON, because HOCON can include files of the reader.
  */
+@InternalApi(except = DeploymentText.Difference.class)
 public final class DeploymentText {
 
     /** Writes each component of a record under its name with hyphens, unless an annotation there says otherwise. */

@@ -1,5 +1,6 @@
 package io.swell.shared.config;
 
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param deathGrace how long answers of a replica that has ended may still arrive
  * @param reorderUnderOverload whether calls with too little time left wait behind the others once such calls have timed out
  */
+@InternalApi
 public record HandleSettings(
         Duration requestTimeout,
         Duration refusalBackoffMin,

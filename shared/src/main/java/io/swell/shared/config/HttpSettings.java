@@ -2,6 +2,7 @@ package io.swell.shared.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValue;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
@@ -25,6 +26,7 @@ import java.util.regex.Pattern;
  * @param maxConnections empty if it follows from the heap
  * @param passedHeaders in lower case
  */
+@InternalApi
 public record HttpSettings(
         boolean enabled,
         String host,

@@ -1,5 +1,6 @@
 package io.swell.shared.config;
 
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
@@ -18,6 +19,7 @@ import java.util.regex.Pattern;
  * @param tokenFile file with the accepted tokens; empty if none is needed
  * @param isKnownToBeOpen whether other machines may connect without a token, key {@code i-know-this-is-open}
  */
+@InternalApi
 public record ManagementSettings(
         boolean enabled,
         String host,

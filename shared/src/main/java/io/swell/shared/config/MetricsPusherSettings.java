@@ -1,5 +1,6 @@
 package io.swell.shared.config;
 
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param urgentGrowthFactor a report is urgent if a deployment's load has grown by this factor since the last one
  * @param maxPartBytes a larger report is split
  */
+@InternalApi
 public record MetricsPusherSettings(
         Duration interval, Duration ackTimeout, Duration urgentInterval, double urgentGrowthFactor, int maxPartBytes) {
 

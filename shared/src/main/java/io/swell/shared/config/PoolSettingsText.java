@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValueFactory;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.DeploymentText.Difference;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.input.DurationText;
@@ -19,6 +20,7 @@ import java.util.Set;
  * The settings of a pool that may change while the cluster runs, as a line of JSON. The provider and its settings are never among
  * them: they name classes and programs that the controller runs, so only the nodes' files may set them.
  */
+@InternalApi
 public final class PoolSettingsText {
 
     private static final String DEFAULTS = "swell.node-pool-defaults";

@@ -1,5 +1,6 @@
 package io.swell.shared.config;
 
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param flushInterval between two writes: a killed process loses as much
  * @param maxBytes most bytes of the file and its older half together
  */
+@InternalApi
 public record RecorderSettings(Optional<Path> file, Duration interval, Duration flushInterval, long maxBytes) {
 
     /** Each half must hold the largest possible block. */

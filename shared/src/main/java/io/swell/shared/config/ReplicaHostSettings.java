@@ -1,5 +1,6 @@
 package io.swell.shared.config;
 
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
@@ -23,6 +24,7 @@ import java.util.function.Supplier;
  * @param servesCallers whether calls enter the cluster through this process
  * @param maxWarmUp after which code counts as warm in any case; 0 if it does from the start
  */
+@InternalApi
 public record ReplicaHostSettings(
         ResourceAmounts resources,
         Duration reportInterval,

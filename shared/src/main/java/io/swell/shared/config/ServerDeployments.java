@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The defaults and rules of a deployment with {@code server = true}, and what follows from it for nodes and pools. */
+@InternalApi
 public final class ServerDeployments {
 
     public static final String NOT_ZERO = "a server needs a node to notice a request";

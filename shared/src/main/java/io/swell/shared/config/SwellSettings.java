@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.hocon.ConfigSection;
 import io.swell.shared.config.hocon.ConfigurationLimits;
 import io.swell.shared.config.hocon.Require;
@@ -30,6 +31,7 @@ import java.util.stream.Collectors;
  * @param budgets in order of name
  * @param nodePools in order of name
  */
+@InternalApi
 public record SwellSettings(
         ControllerSettings controller,
         MetricsPusherSettings metricsPusher,

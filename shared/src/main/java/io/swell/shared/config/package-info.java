@@ -2,7 +2,7 @@
  * Configuration as records that are always valid, and a reader for HOCON that reports all problems at once. No Akka.
  * Read {@link io.swell.shared.config.DeploymentConfig} first.
  *
- * <p>Only the types that docs/reference/api.md lists are API; the others are internal.
+ * <p>Public types with {@code @InternalApi} are internal; the others are API.
  */
 @NullMarked
 package io.swell.shared.config;

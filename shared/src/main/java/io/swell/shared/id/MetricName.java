@@ -1,8 +1,10 @@
 package io.swell.shared.id;
 
+import io.swell.shared.annotation.InternalApi;
 import java.util.regex.Pattern;
 
 /** The rule for names of metrics that user code records. */
+@InternalApi
 public final class MetricName {
 
     private static final Pattern LEGAL = Pattern.compile("[a-z0-9-]{1,63}");

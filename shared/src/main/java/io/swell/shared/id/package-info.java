@@ -2,7 +2,7 @@
  * Ids of deployments, handles, replicas and processes, as checked values. No Akka. Read {@link
  * io.swell.shared.id.DeploymentId} first.
  *
- * <p>Only the types that docs/reference/api.md lists are API; the others are internal.
+ * <p>Public types with {@code @InternalApi} are internal; the others are API.
  */
 @NullMarked
 package io.swell.shared.id;

@@ -1,5 +1,6 @@
 package io.swell.shared.protocol;
 
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.protocol.BacklogCommand.ReadBacklog;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param standBy those that it must not read
  * @param goals {@code slo.wait} in milliseconds, of those among them that have one; empty from version 0.8
  */
+@InternalApi
 public record BacklogChanges(
         Map<String, ReadBacklog> read,
         Map<String, Long> begun,

@@ -1,8 +1,10 @@
 package io.swell.shared.protocol;
 
+import io.swell.shared.annotation.InternalApi;
 import java.util.Optional;
 
 /** Everything a {@code BacklogActor} accepts. The controller's commands reach its JVM as {@link BacklogChanges}. */
+@InternalApi
 public sealed interface BacklogCommand {
 
     /** In place of a size that is not known, or not to be changed. */

@@ -1,6 +1,7 @@
 package io.swell.shared.protocol;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
 import io.swell.shared.protocol.ControllerCommand.ListenerState;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param listener empty for other workers
  * @param jobs empty from version 0.8
  */
+@InternalApi
 public record BacklogOffer(
         DeploymentId deployment,
         boolean scaleTarget,

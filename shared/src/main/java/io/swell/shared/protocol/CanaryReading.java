@@ -1,5 +1,6 @@
 package io.swell.shared.protocol;
 
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.protocol.ControllerCommand.CanaryCounts;
 
 /**
@@ -7,4 +8,5 @@ import io.swell.shared.protocol.ControllerCommand.CanaryCounts;
  *
  * @param command the {@link DirectoryCommand.TryReplicas#fingerprint} of the command that it follows, which need not be repeated
  */
+@InternalApi
 public record CanaryReading(CanaryCounts counts, int command) {}

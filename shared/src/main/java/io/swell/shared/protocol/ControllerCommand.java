@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.MetricName;
 import io.swell.shared.id.ProcessId;
@@ -30,6 +31,20 @@ import java.util.OptionalInt;
  * Everything a {@code ControllerActor} accepts, and the parts of these messages. The messages must stay nested here: other nodes and
  * users' programs know them by their class names.
  */
+@InternalApi(
+        except = {
+            ControllerCommand.ChangeDeployment.class,
+            ControllerCommand.ChangePool.class,
+            ControllerCommand.GetConfiguration.class,
+            ControllerCommand.GetDeployment.class,
+            ControllerCommand.GetHosts.class,
+            ControllerCommand.GetStatus.class,
+            ControllerCommand.OrderNodes.class,
+            ControllerCommand.PauseScaling.class,
+            ControllerCommand.ResumeScaling.class,
+            ControllerCommand.ScaleByHand.class,
+            ControllerCommand.SetReportInterval.class
+        })
 public sealed interface ControllerCommand {
 
     // From the pusher of each process

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Everything a process's replica directory accepts. */
+@InternalApi(except = DirectoryCommand.Availability.class)
 public sealed interface DirectoryCommand {
 
     /**

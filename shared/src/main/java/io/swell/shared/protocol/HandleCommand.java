@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.service.Thrown;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Everything a {@code HandleActor} accepts. */
+@InternalApi(except = {HandleCommand.Call.class, HandleCommand.Cancel.class, HandleCommand.Ticket.class})
 public sealed interface HandleCommand {
 
     /**

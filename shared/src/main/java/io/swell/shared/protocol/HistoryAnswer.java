@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.protocol.history.DeploymentHistory;
 import io.swell.shared.protocol.history.ReplayHistory;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.List;
  * @param last whether there are no others; otherwise another query is needed for those after the last one found
  * @param replays only for {@link HistoryCommand.GetHistory#forReplay}
  */
+@InternalApi
 public record HistoryAnswer(
         long knownMillis,
         long sinceMillis,

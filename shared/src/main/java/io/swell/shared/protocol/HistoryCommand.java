@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.ServiceTimes;
 import io.swell.shared.protocol.history.DeploymentHistory;
@@ -13,6 +14,7 @@ import io.swell.shared.protocol.history.ReplayHistory;
 import java.util.List;
 
 /** Everything a {@code HistoryActor} accepts. */
+@InternalApi
 public sealed interface HistoryCommand {
 
     /** Name of the actor, a system actor of every process that may host the controller. */

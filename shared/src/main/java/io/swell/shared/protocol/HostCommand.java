@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.BatchConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Everything a {@code ReplicaHostActor} accepts. All orders are idempotent: repeating one changes nothing. */
+@InternalApi
 public sealed interface HostCommand {
 
     /**

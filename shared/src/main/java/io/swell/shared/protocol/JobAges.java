@@ -1,6 +1,7 @@
 package io.swell.shared.protocol;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import io.swell.shared.annotation.InternalApi;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param mayDrop whether the queue may have a limit at which it drops jobs
  * @param unmeasured why the count of late jobs may be too low
  */
+@InternalApi
 public record JobAges(
         long oldestSeconds,
         boolean mayBeOlder,

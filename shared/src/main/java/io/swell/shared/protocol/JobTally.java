@@ -1,5 +1,7 @@
 package io.swell.shared.protocol;
 
+import io.swell.shared.annotation.InternalApi;
+
 /**
  * What replicas know of their jobs' waits, and the queue's counts do not show. It is of one process, or the sum of several. Each change is
  * reported, so nothing in it counts the jobs that begin early.
@@ -10,6 +12,7 @@ package io.swell.shared.protocol;
  * @param disorder why jobs may not begin in the order of their arrival; empty if they do
  * @param unseen why jobs may wait without being counted; empty if none does
  */
+@InternalApi
 public record JobTally(
         long held, Timestamps timestamps, long late, long longestSeconds, String disorder, String unseen) {
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.protocol.service.Declinable;
 import io.swell.shared.protocol.service.JsonDescription;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param readsBytes whether the answer may have {@link SplitJson}
  * @param upload takes the place of the request; null for none
  */
+@InternalApi(except = JsonCall.Reply.class)
 public record JsonCall(
         String request,
         @JsonInclude(Include.NON_DEFAULT) boolean isStrict,

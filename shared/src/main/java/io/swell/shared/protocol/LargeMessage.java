@@ -1,9 +1,11 @@
 package io.swell.shared.protocol;
 
 import akka.actor.typed.ActorRef;
+import io.swell.shared.annotation.InternalApi;
 import java.util.List;
 
 /** A message too large for an ordinary frame, and the actor it is for. See {@link io.swell.shared.transport.PayloadChannel}. */
+@InternalApi
 public sealed interface LargeMessage extends WireMessage {
 
     record Request(ReplicaCommand.Execute execute, ActorRef<ReplicaCommand> replica) implements LargeMessage {

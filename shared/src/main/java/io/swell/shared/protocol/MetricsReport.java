@@ -1,6 +1,7 @@
 package io.swell.shared.protocol;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.columns.PackedLoad;
 
@@ -23,6 +24,7 @@ import io.swell.shared.protocol.columns.PackedLoad;
  * @param urgent whether it was sent before the interval was over
  * @param firstName number of the first name in {@code names}
  */
+@InternalApi
 public record MetricsReport(
         ProcessId process,
         long sequence,

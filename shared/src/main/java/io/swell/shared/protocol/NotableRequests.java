@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.annotation.InternalApi;
 import java.util.List;
 
 /**
@@ -15,6 +16,7 @@ import java.util.List;
  * @param waits of the last hour, oldest first; without steps in which no request ended
  * @param counts of the last minutes, without zeros
  */
+@InternalApi
 public record NotableRequests(
         List<Notable> slowest,
         List<Notable> failed,

@@ -1,5 +1,6 @@
 package io.swell.shared.protocol;
 
+import io.swell.shared.annotation.InternalApi;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -7,6 +8,7 @@ import java.util.List;
  * Requests for one replica, or responses for one handle, that {@link PackedCallSerializer} writes into one frame. It takes further ones
  * for as long as it waits in Akka's outbound queue. Thread-safe.
  */
+@InternalApi
 public final class PackedCalls {
 
     /** What the receiver gets of a frame with several messages. A single message arrives as itself. */

@@ -2,10 +2,12 @@ package io.swell.shared.protocol;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swell.shared.annotation.InternalApi;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Everything a {@code MetricsPusherActor} accepts. */
+@InternalApi
 public sealed interface PusherCommand {
 
     /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.load.EdgeUse;
 import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.Unexplained;
@@ -22,6 +23,7 @@ import java.util.List;
  * @param pools the latest reading of each deployment, if it is new
  * @param edges those that have had calls since the last report
  */
+@InternalApi
 public record Readings(
         List<BacklogOffer> offers,
         List<ServerUse> servers,

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Everything a {@code ReplicaActor} accepts. */
+@InternalApi
 public sealed interface ReplicaCommand {
 
     /**

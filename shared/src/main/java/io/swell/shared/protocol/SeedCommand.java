@@ -1,6 +1,7 @@
 package io.swell.shared.protocol;
 
 import akka.actor.typed.ActorRef;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.ProcessId;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.Optional;
  *
  * <p>{@code founded} is the time at which the cluster was formed, in milliseconds since 1970, or -1 if it is not known yet.
  */
+@InternalApi
 public sealed interface SeedCommand {
 
     /**

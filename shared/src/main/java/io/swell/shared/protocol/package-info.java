@@ -5,7 +5,7 @@
  * <p>Nodes of different versions exchange them: names of classes and fields must stay. {@code WireRoundTripTest} has a sample of
  * each. Requests and responses of user code are serialized by their sender, so that errors appear at the caller.
  *
- * <p>Only the types that docs/reference/api.md lists are API; the others are internal.
+ * <p>Public types with {@code @InternalApi} are internal; the others are API.
  */
 @NullMarked
 package io.swell.shared.protocol;

@@ -1,5 +1,6 @@
 package io.swell.controller.autoscaling.metric;
 
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
@@ -12,6 +13,7 @@ import java.util.function.Consumer;
  * Metrics that user code in replicas recorded, from the latest messages of all hosts. Totals are computed when a policy
  * asks for them. Hosts send them apart from their reports, which would otherwise repeat them all the time.
  */
+@InternalApi
 public final class CustomMetrics {
 
     private final Map<ProcessId, HostShare> hosts = new HashMap<>();
