@@ -24,13 +24,27 @@ public sealed interface NodeCommand {
     /** For the fleet: the room of a closed host is needed after all. */
     public record Open(ProcessId host) implements NodeCommand {}
 
-    /**
-     * For the host, which confirms that it is empty. Repeated in each plan, which renews its lease.
-     *
-     * @param staysReady whether the node takes requests for now
-     * @param reopens whether it also takes replicas again
-     */
-    public record Seal(ProcessId host, boolean staysReady, boolean reopens) implements NodeCommand {}
+    /** For the host, which confirms that it is empty. Repeated in each plan, which renews its lease. */
+    public record Seal(ProcessId host, Takes takes) implements NodeCommand {
+
+        /** What the node takes for now. */
+        public enum Takes {
+            /** It fails its readiness probe, so that it can be removed. */
+            NOTHING,
+            /** It serves callers, but refuses replicas. */
+            REQUESTS,
+            /** The seal is lifted. */
+            REQUESTS_AND_REPLICAS
+        }
+
+        public boolean staysReady() {
+            return takes != Takes.NOTHING;
+        }
+
+        public boolean reopens() {
+            return takes == Takes.REQUESTS_AND_REPLICAS;
+        }
+    }
 
     /**
      * For the provider of a pool: these calls in this order, and then a listing. Each must get one {@link ProviderAnswer}; the pool

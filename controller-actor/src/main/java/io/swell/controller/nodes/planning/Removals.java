@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.machines.NodeCommand;
+import io.swell.controller.nodes.machines.NodeCommand.Seal.Takes;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.RetireReason.Trait;
 import io.swell.controller.nodes.machines.StayReason;
@@ -170,7 +171,7 @@ public final class Removals {
     private void bringBack(Room room, TrackedMachine machine) {
         boolean isSafe = !machine.termination().mayTakeEffect(now);
         if (room.member().phase() == Phase.SEALED) {
-            commands.add(new NodeCommand.Seal(room.process(), true, isSafe));
+            commands.add(new NodeCommand.Seal(room.process(), isSafe ? Takes.REQUESTS_AND_REPLICAS : Takes.REQUESTS));
         } else if (isSafe) {
             machine.keep();
             commands.add(new NodeCommand.Open(room.process()));
@@ -198,13 +199,13 @@ public final class Removals {
 
     private void seal(HostState host, Pool pool) {
         if (pool.isGoing(host)) {
-            commands.add(new NodeCommand.Seal(host.process(), false, false));
+            commands.add(new NodeCommand.Seal(host.process(), Takes.NOTHING));
         } else if (!pool.isOwn() || !pool.isMatched(host)) {
             commands.add(new NodeCommand.Open(host.process())); // nothing would remove it
         } else if (servingAboveMinimum.getOrDefault(pool, 0) > 0) {
             servingAboveMinimum.merge(pool, -1, Integer::sum);
             pool.machines.dismiss(host.node().id());
-            commands.add(new NodeCommand.Seal(host.process(), false, false));
+            commands.add(new NodeCommand.Seal(host.process(), Takes.NOTHING));
         }
     }
 
@@ -214,7 +215,7 @@ public final class Removals {
         if (machine == null) {
             // Without a listing, nothing would remove it or recall it.
             if (pool.line.isDown(now) && room.member().node().canReopen()) {
-                commands.add(new NodeCommand.Seal(room.process(), true, true));
+                commands.add(new NodeCommand.Seal(room.process(), Takes.REQUESTS_AND_REPLICAS));
             }
             return;
         }
@@ -231,7 +232,7 @@ public final class Removals {
 
             machine.termination().setPaused(serves);
         }
-        commands.add(new NodeCommand.Seal(room.process(), serves, false));
+        commands.add(new NodeCommand.Seal(room.process(), serves ? Takes.REQUESTS : Takes.NOTHING));
     }
 
     private void closeIfOpen(Room room) {
