@@ -15,6 +15,7 @@ import io.swell.node.ProcessParts;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.management.ControllerClient;
 import io.swell.node.services.HttpEndpoint;
+import io.swell.node.shutdown.Prospects.Host;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.host.OwnWork;
 import io.swell.replica.host.ReplicaHostActor;
@@ -33,11 +34,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The steps in which a process stops its replicas, its HTTP port and its handles. {@link ShutdownPhases} says when each is taken. */
+/**
+ * The steps in which a process stops its replicas, its HTTP port and its handles. {@link ShutdownPhases} says when each is taken, {@link
+ * LeavingState} how far the process has come, and {@link Prospects} which waits are of use.
+ */
 public final class Leaving {
 
     public record Parts(
@@ -46,6 +51,18 @@ public final class Leaving {
             Optional<ActorRef<HostCommand>> host,
             Optional<ActorRef<LoadRecorderActor.Command>> recorder,
             Supplier<Optional<HttpEndpoint>> http) {}
+
+    /** A step that the first request starts, and that later ones join. Guarded by the lock of {@link Leaving}. */
+    private static final class Once {
+        private @Nullable CompletionStage<Done> result;
+
+        CompletionStage<Done> startOrJoin(Supplier<CompletionStage<Done>> step) {
+            if (result == null) {
+                result = step.get();
+            }
+            return result;
+        }
+    }
 
     private static final Duration ASK_LIMIT = Duration.ofSeconds(1);
     private static final CompletionStage<Done> DONE = CompletableFuture.completedFuture(Done.getInstance());
@@ -69,10 +86,15 @@ public final class Leaving {
     private final Optional<ActorRef<HandOverActor.Command>> handOver;
     private final Duration leavingLimit;
     private final Duration jobLimit;
-    private volatile boolean isClosing;
-    private @Nullable CompletionStage<Done> handedOver;
-    private @Nullable CompletionStage<Done> left;
-    private @Nullable CompletionStage<Done> ownWorkEnded;
+    private final Host host;
+    private final AtomicReference<LeavingState> state = new AtomicReference<>(LeavingState.OPEN);
+
+    // These two steps may begin in any state, and run beside the others.
+    private final Once movingCallers = new Once();
+    private final Once endingOwnWork = new Once();
+
+    /** The result of the last steps, once the state says that they have begun. */
+    private CompletionStage<Done> lastSteps = DONE;
 
     public Leaving(ActorSystem<?> system, SwellSettings settings, LeavingTime time, Parts parts) {
         this.system = system;
@@ -80,17 +102,25 @@ public final class Leaving {
         this.parts = parts;
         this.leavingLimit = time.forReplicas();
         this.jobLimit = time.forJobs();
+        this.host = hostOf(parts, settings);
         this.transit = new TransitCalls(
                 system,
                 parts.pusher(),
                 age -> parts.http().get().map(it -> it.openFor(age)).orElse(0));
         parts.host()
-                .filter(ref -> isInPool())
+                .filter(ref -> host == Host.IN_POOL)
                 .ifPresent(ref -> transit.reportTo(ref, settings.replicaHost(), jobLimit));
-        this.handOver = isInPool() && settings.replicaHost().servesCallers()
+        this.handOver = host == Host.IN_POOL && settings.replicaHost().servesCallers()
                 ? Optional.of(system.systemActorOf(
                         HandOverActor.create(settings.replicaHost().pool()), "swell-hand-over", Props.empty()))
                 : Optional.empty();
+    }
+
+    private static Host hostOf(Parts parts, SwellSettings settings) {
+        if (parts.host().isEmpty()) {
+            return Host.NONE;
+        }
+        return settings.replicaHost().pool().isEmpty() ? Host.OUTSIDE_POOLS : Host.IN_POOL;
     }
 
     /**
@@ -146,26 +176,28 @@ public final class Leaving {
 
     /** The program and the system's shutdown may both ask for it. */
     synchronized CompletionStage<Done> leaveOnce(Duration limit) {
-        if (left == null) {
-            left = leave(limit);
+        if (!state.get().hasBegunLastSteps()) {
+            lastSteps = leave(limit);
+            state.set(LeavingState.ENDING);
         }
-        return left;
+        return lastSteps;
     }
 
     /** Ends what still runs once the node is out of the cluster, where no call can finish. */
-    synchronized CompletionStage<Done> close() {
-        if (left == null) {
-            left = handOverMessages(Duration.ZERO, Duration.ZERO)
+    synchronized CompletionStage<Done> abort() {
+        if (!state.get().hasBegunLastSteps()) {
+            lastSteps = handOverMessages(Duration.ZERO, Duration.ZERO)
                     .thenCompose(done -> makeWay())
                     .handle((done, failure) -> Done.getInstance())
                     .thenCompose(done -> sayGoodbye());
+            state.updateAndGet(LeavingState::afterAbort);
         }
-        return left;
+        return lastSteps;
     }
 
     /** Whether the program has had its handles closed. */
     boolean isClosing() {
-        return isClosing;
+        return state.get().isClosing();
     }
 
     /** Makes the node unready, and lets its workers take no more jobs. Returns a countdown of the configured time. */
@@ -181,16 +213,14 @@ public final class Leaving {
                 Collections.max(List.of(limit.minusNanos(System.nanoTime() - beganNanos), shorter(limit, ASK_LIMIT)));
     }
 
-    /** A pool may launch a successor. The jobs of workers finish in a drain, for which {@link #close} has no time. */
+    /** A pool may launch a successor. The jobs of workers finish in a drain, for which {@link #abort} has no time. */
     boolean canKeepReplicas() {
-        return parts.host().isPresent()
-                && !isInPool()
-                && QueueWorkers.get(system).isEmpty();
+        return host == Host.OUTSIDE_POOLS && QueueWorkers.get(system).isEmpty();
     }
 
     /** Has the replicas replaced, and closes the HTTP port. The handles stay open, unless no other node could answer them. */
     CompletionStage<Done> handOverReplicas(Supplier<Duration> rest) {
-        if (isClosing || !(isInPool() || othersRunReplicas())) {
+        if (isClosing() || !prospects().expectsSuccessor()) {
             return leave();
         }
         return closePort(leavingLimit, rest)
@@ -201,10 +231,9 @@ public final class Leaving {
 
     /** Waits for the calls and streams that are open now. The handles take further calls. */
     CompletionStage<Done> finishOpenCalls(Supplier<Duration> rest) {
-        return isClosing
+        return isClosing()
                 ? leaveOnce(rest.get())
-                : transit.awaitOpen(
-                        rest.get(), isInPool() || parts.http().get().isPresent() ? jobLimit : Duration.ZERO);
+                : transit.awaitOpen(rest.get(), prospects().awaitsStreams() ? jobLimit : Duration.ZERO);
     }
 
     /** The same for a node that keeps its replicas. The calls get as long as a drain would give them. */
@@ -216,43 +245,47 @@ public final class Leaving {
 
     /** The first step of leaving, for a program that stops its own server before it stops Swell. Does nothing outside pools. */
     public CompletionStage<Done> beginLeaving() {
-        return isInPool()
-                ? beginLeaving(leavingLimit).thenCombine(finishOwnWork(leavingLimit), (done, also) -> done)
+        return host == Host.IN_POOL
+                ? moveCallers(leavingLimit).thenCombine(finishOwnWork(leavingLimit), (done, also) -> done)
                 : DONE;
     }
 
     /** On a node of a pool, the program's own work has as long as the jobs of replicas, counted from the first call. */
     private synchronized CompletionStage<Done> finishOwnWork(Duration limit) {
-        if (ownWorkEnded == null) {
-            ownWorkEnded = (isInPool()
-                            ? OwnWork.get(system).finish()
-                            : FormerJobs.get(system).finished())
-                    .thenApply(ended -> Done.getInstance());
-        }
-        return ownWorkEnded
+        return endingOwnWork
+                .startOrJoin(this::startEndingOwnWork)
                 .toCompletableFuture()
                 .completeOnTimeout(Done.getInstance(), shorter(limit, jobLimit).toMillis(), TimeUnit.MILLISECONDS);
     }
 
+    private CompletionStage<Done> startEndingOwnWork() {
+        CompletionStage<?> ended = host == Host.IN_POOL
+                ? OwnWork.get(system).finish()
+                : FormerJobs.get(system).finished();
+        return ended.thenApply(any -> Done.getInstance());
+    }
+
     /** Has the replicas replaced from now on, and completes when callers have another node. */
-    private synchronized CompletionStage<Done> beginLeaving(Duration limit) {
-        if (handedOver == null) {
-            NodeHealth.get(system).leaves();
-            QueueWorkers.get(system).leave();
-            parts.host().ifPresent(ref -> ref.tell(new ReplicaHostActor.Leave(limit, system.ignoreRef())));
-            Duration patience = shorter(limit, settings.replicaHost().replacementTimeout());
-            handedOver = handOver.map(ref -> AskPattern.<HandOverActor.Command, Done>ask(
-                            ref,
-                            replyTo -> new HandOverActor.Begin(patience, isGuestInPool(patience), replyTo),
-                            patience.plus(ASK_LIMIT),
-                            system.scheduler()))
-                    .orElse(DONE)
-                    .exceptionally(failure -> Done.getInstance());
-        }
-        return handedOver
+    private synchronized CompletionStage<Done> moveCallers(Duration limit) {
+        return movingCallers
+                .startOrJoin(() -> startMovingCallers(limit))
                 .toCompletableFuture()
                 .copy()
                 .completeOnTimeout(Done.getInstance(), limit.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private CompletionStage<Done> startMovingCallers(Duration limit) {
+        NodeHealth.get(system).leaves();
+        QueueWorkers.get(system).leave();
+        parts.host().ifPresent(ref -> ref.tell(new ReplicaHostActor.Leave(limit, system.ignoreRef())));
+        Duration patience = shorter(limit, settings.replicaHost().replacementTimeout());
+        return handOver.map(ref -> AskPattern.<HandOverActor.Command, Done>ask(
+                        ref,
+                        replyTo -> new HandOverActor.Begin(patience, isGuestInPool(patience), replyTo),
+                        patience.plus(ASK_LIMIT),
+                        system.scheduler()))
+                .orElse(DONE)
+                .exceptionally(failure -> Done.getInstance());
     }
 
     /** Whether this node runs a server in a pool that Swell does not size. */
@@ -279,7 +312,7 @@ public final class Leaving {
      * </ol>
      */
     public CompletionStage<Done> leave(Duration limit) {
-        isClosing = true;
+        state.updateAndGet(LeavingState::afterLeave);
         Supplier<Duration> rest = begin(limit);
         return closePort(limit, rest)
                 .thenCombine(finishOwnWork(limit), (done, also) -> done)
@@ -290,7 +323,7 @@ public final class Leaving {
                 .thenCompose(handles ->
                         finish(handles.refs(), parts.http().get().isEmpty() && handOver.isEmpty() ? limit : rest.get()))
                 .handle((done, failure) -> Done.getInstance())
-                .thenCompose(done -> (isInPool() || parts.http().get().isPresent()) && othersRunReplicas()
+                .thenCompose(done -> prospects().awaitsStreamsAfterDrain()
                         ? transit.awaitOpen(shorter(rest.get(), jobLimit), jobLimit)
                         : DONE)
                 .thenCompose(done -> finishRecording())
@@ -300,7 +333,7 @@ public final class Leaving {
 
     /** Half of the time is left for the replicas' drain, which would cut a long mailbox off. */
     private Duration patience(Duration rest) {
-        return parts.host().isPresent() || othersRunReplicas() ? rest.dividedBy(2) : Duration.ZERO;
+        return prospects().hasReplicaHosts() ? rest.dividedBy(2) : Duration.ZERO;
     }
 
     private CompletionStage<Done> sayGoodbye() {
@@ -309,12 +342,11 @@ public final class Leaving {
     }
 
     private CompletionStage<Done> closePort(Duration limit, Supplier<Duration> rest) {
-        if (!isInPool() && (parts.http().get().isEmpty() || !othersRunReplicas())) {
-            // No other replica could answer the calls that the port has accepted, so they go first.
+        if (!prospects().handsOverBeforePortCloses()) {
             return drainHttp(shorter(limit.dividedBy(4), settings.replicaHost().replacementTimeout()));
         }
         CompletableFuture<Done> closed = new CompletableFuture<>();
-        beginLeaving(limit).thenRun(() -> {
+        moveCallers(limit).thenRun(() -> {
             drainHttp(rest.get()).thenAccept(closed::complete);
             leaveHost(rest.get()).thenRun(() -> {
                 if (!othersRunReplicas()) {
@@ -340,8 +372,8 @@ public final class Leaving {
         return Collections.min(List.of(one, other));
     }
 
-    private boolean isInPool() {
-        return parts.host().isPresent() && !settings.replicaHost().pool().isEmpty();
+    private Prospects prospects() {
+        return new Prospects(host, parts.http().get().isPresent(), othersRunReplicas());
     }
 
     private CompletionStage<?> finish(List<ActorRef<HandleCommand>> handles, Duration limit) {

@@ -42,6 +42,16 @@ import java.util.function.Supplier;
  */
 public final class ShutdownPhases {
 
+    /** What the phases after {@code service-requests-done} have to do. That phase decides it. */
+    private enum Remaining {
+        /** The handles close in that phase, or the node was removed. */
+        NOTHING,
+        /** The program's actors may still call. */
+        HANDLES,
+        /** The whole cluster stops, and the replicas serve until the other nodes exit. */
+        HANDLES_AND_REPLICAS
+    }
+
     /** Nodes that are stopped together hear of each other within this time. If one does not, it hands its replicas to the others. */
     private static final Duration TOGETHER = Duration.ofSeconds(1);
 
@@ -51,8 +61,7 @@ public final class ShutdownPhases {
     private final CoordinatedShutdown shutdown;
     private final ClusterFormation.Started membership;
     private final Leaving leaving;
-    private volatile boolean closesLast;
-    private volatile boolean keepsReplicas;
+    private volatile Remaining remaining = Remaining.NOTHING;
 
     public ShutdownPhases(ActorSystem<?> system, Leaving leaving) {
         this.system = system;
@@ -72,14 +81,16 @@ public final class ShutdownPhases {
         addBounded(
                 exiting,
                 "swell-serve-others",
-                () -> keepsReplicas ? awaitOthers(timeoutOf(system, exiting), others -> !others.areUp()) : DONE);
+                () -> remaining == Remaining.HANDLES_AND_REPLICAS
+                        ? awaitOthers(timeoutOf(system, exiting), others -> !others.areUp())
+                        : DONE);
         shutdown.addTask(exiting, "swell-last-controller", () -> stopLastController(timeoutOf(system, exiting)));
         // The stop of a replica may take longer than one of these phases.
         for (String phase : List.of(
                 CoordinatedShutdown.PhaseClusterExitingDone(),
                 CoordinatedShutdown.PhaseClusterShutdown(),
                 CoordinatedShutdown.PhaseBeforeActorSystemTerminate())) {
-            addBounded(phase, "swell-close", () -> closesLast ? leaving.close() : DONE);
+            addBounded(phase, "swell-close", () -> closesLast() ? leaving.abort() : DONE);
         }
     }
 
@@ -102,15 +113,21 @@ public final class ShutdownPhases {
             return leaving.leave(Leaving.IF_REMOVED);
         }
         Supplier<Duration> rest = leaving.begin();
-        closesLast = Rejoining.get(system).programUsesSystem() && !leaving.isClosing();
-        return (closesLast && leaving.canKeepReplicas()
+        if (Rejoining.get(system).programUsesSystem() && !leaving.isClosing()) {
+            remaining = Remaining.HANDLES;
+        }
+        return (closesLast() && leaving.canKeepReplicas()
                         ? awaitOthers(TOGETHER, OtherNodes::allStop)
                         : completedFuture(false))
                 .thenCompose(allStop -> allStop ? keepReplicas(rest) : handOverReplicas(rest));
     }
 
+    private boolean closesLast() {
+        return remaining != Remaining.NOTHING;
+    }
+
     private CompletionStage<Done> keepReplicas(Supplier<Duration> rest) {
-        keepsReplicas = true;
+        remaining = Remaining.HANDLES_AND_REPLICAS;
         return leaving.finishOpenCallsInPlace()
                 .thenCompose(done -> leaving.handOverMessages(Duration.ZERO, rest.get()))
                 .thenCompose(done -> announce(Stop.CALLS_ENDED))
@@ -129,7 +146,7 @@ public final class ShutdownPhases {
     /** Once no node runs replicas, calls would only wait for their timeouts. */
     private CompletionStage<Done> finishCalls(Supplier<Duration> rest) {
         CompletableFuture<Done> finished =
-                (closesLast ? leaving.finishOpenCalls(rest) : leaving.leaveOnce(rest.get())).toCompletableFuture();
+                (closesLast() ? leaving.finishOpenCalls(rest) : leaving.leaveOnce(rest.get())).toCompletableFuture();
         awaitOthers(rest.get(), others -> !others.runReplicas()).thenAccept(noneRuns -> {
             if (noneRuns && !finished.isDone()) {
                 leaving.refuseCalls();
