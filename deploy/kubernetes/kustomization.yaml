@@ -1,4 +1,4 @@
-# A Swell cluster: kubectl apply -k deploy/kubernetes. What to prepare and to change: docs/operate/helm.md.
+# A Swell cluster: kubectl apply -k deploy/kubernetes. What to prepare and to change: docs/start/on-kubernetes.md#kubernetes-in-production.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: swell

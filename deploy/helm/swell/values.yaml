@@ -1,4 +1,4 @@
-# docs/operate/helm.md explains these values; values.schema.json refuses others.
+# docs/start/on-kubernetes.md#kubernetes-in-production explains these values; values.schema.json refuses others.
 
 # Any image whose program starts Swell and has swell-kubernetes, such as registry.example/shop:1.4. Required.
 image: ""

@@ -1,4 +1,4 @@
-# The example of docs/operate/helm.md.
+# The example of docs/start/on-kubernetes.md#kubernetes-in-production.
 image: registry.example/swell:0.9.0-SNAPSHOT
 args: [node, --config, /etc/swell/application.conf]
 longestJobSeconds: 300

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 /**
  * Tells whether reports are missing because a process is silent, or because the controller itself is late. A process without a report
  * for too long counts as missing; after a pause of the controller, or with a full mailbox, reports are older than they seem. See
- * docs/adr/0012-missing-reporters-damp.md.
+ * docs/development/adr/0012-missing-reporters-damp.md.
  */
 final class SilenceWatch {
 

@@ -145,7 +145,7 @@ public final class Costs implements Bench {
     public BenchReport run(BenchMain.Call call) {
         Path data = call.file("--data")
                 .orElseThrow(() ->
-                        new BenchFailure("--data must name the folder of the loads; see docs/pools/cost.md#the-loads"));
+                        new BenchFailure("--data must name the folder of the loads; see docs/reference/performance.md#the-loads"));
         int days = call.number("--days", 1);
         BenchFailure.unless(days >= 1, "--days must be at least 1, was: " + days);
         int callers = call.number("--callers", ClusterSimulation.USUAL_CALLERS);

@@ -3,7 +3,7 @@ package io.swell.controller.autoscaling;
 /**
  * Tells a policy how many processes report their load, and how many are missing. Missing reports can prevent a change of the target
  * but never cause one: when replicas are to be added, processes without a report are assumed to have no requests; when replicas are to
- * be removed, to be fully loaded. See docs/adr/0012-missing-reporters-damp.md.
+ * be removed, to be fully loaded. See docs/development/adr/0012-missing-reporters-damp.md.
  *
  * @param known processes that report or should
  * @param fresh processes that report

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only the answer to an operator's command waits for its write. If no majority takes a write, it is in the local
  * copy at once and gossip spreads it. A text that cannot be read, such as that of a later version, is ignored and may be
- * replaced. See docs/adr/0007-what-survives-a-handover.md.
+ * replaced. See docs/development/adr/0007-what-survives-a-handover.md.
  */
 public final class SavedTexts {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The tables of docs/scaling/policies.md show what each policy decides. */
+/** The tables of docs/scaling/autoscaling.md#the-policies-of-ray-serve-knative-and-kubernetes show what each policy decides. */
 class DocumentedTimelineTest {
 
     private static final Path PAGE = Path.of("..", "docs", "scaling", "policies.md");

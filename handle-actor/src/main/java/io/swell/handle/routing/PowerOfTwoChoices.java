@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses a replica for a request: draws replicas at random until two with a free slot are found; if there are few, it
  * checks all. The one with fewer reserved slots gets the request, unless its node is busy and {@link Destination} knows an idler one
- * (docs/adr/0040-routing-by-two-choices.md).
+ * (docs/development/adr/0040-routing-by-two-choices.md).
  */
 final class PowerOfTwoChoices {
 

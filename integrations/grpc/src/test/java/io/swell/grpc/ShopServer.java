@@ -7,7 +7,7 @@ import io.swell.Swell;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** The example of docs/integrate/grpc.md. */
+/** The example of docs/integrate/web.md#scale-a-grpc-server. */
 final class ShopServer {
 
     private ShopServer() {}

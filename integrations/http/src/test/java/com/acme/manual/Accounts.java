@@ -3,7 +3,7 @@ package com.acme.manual;
 import io.swell.replica.RequestContext;
 import jakarta.validation.constraints.Email;
 
-/** The service of docs/calls/json.md and docs/calls/http-access.md. */
+/** The service of docs/calls/http.md#json-of-your-classes and docs/calls/http.md#control-who-may-call-over-http. */
 public interface Accounts {
 
     public static class Account {

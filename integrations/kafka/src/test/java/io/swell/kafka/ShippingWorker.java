@@ -6,7 +6,7 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** The program of docs/workers/kafka.md. */
+/** The program of docs/workers/queues.md#a-worker-on-kafka. */
 public class ShippingWorker {
 
     public static void main(String[] args) {

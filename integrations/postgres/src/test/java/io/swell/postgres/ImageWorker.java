@@ -4,7 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.swell.Swell;
 import io.swell.worker.QueueWorker;
 
-/** The program of docs/workers/postgres.md. */
+/** The program of docs/workers/queues.md#a-worker-on-postgresql. */
 public class ImageWorker {
 
     public static void main(String[] args) {

@@ -5,7 +5,7 @@ import io.swell.worker.QueueWorker;
 import redis.clients.jedis.JedisPooled;
 import redis.clients.jedis.resps.StreamEntry;
 
-/** The program of docs/workers/redis.md. */
+/** The program of docs/workers/queues.md#a-worker-on-redis. */
 public class MailWorker {
 
     public static void main(String[] args) {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that the classes follow the dependency rules of docs/ARCHITECTURE.md. */
+/** Checks that the classes follow the dependency rules of docs/development/architecture.md. */
 class ArchitectureTest {
 
     private static final JavaClasses ALL = PurePackages.classesOf("io.swell")

@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import io.swell.testsupport.PurePackages;
 import org.junit.jupiter.api.Test;
 
-/** Checks the rules that docs/ARCHITECTURE.md gives for the simulator. */
+/** Checks the rules that docs/development/architecture.md gives for the simulator. */
 class SimulatorRulesTest {
 
     private static final JavaClasses SIMULATOR = PurePackages.classesOf("io.swell.simulator");

@@ -4,7 +4,7 @@ import io.swell.controller.autoscaling.AutoscalingContext;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.autoscaling.metric.MetricOverReplicas;
 
-/** The policy of docs/scaling/custom-policies.md: one replica for every hundred open sessions. */
+/** The policy of docs/scaling/autoscaling.md#a-custom-policy: one replica for every hundred open sessions. */
 public final class BySessions implements AutoscalingPolicy {
 
     @Override

@@ -6,7 +6,7 @@ import io.swell.controller.autoscaling.AutoscalingContext;
 import io.swell.testkit.TestDeployment;
 import org.junit.jupiter.api.Test;
 
-/** Quoted in docs/services/testing.md. */
+/** Quoted in docs/services/services.md#testing. */
 class BySessionsTest {
 
     @Test

@@ -1,6 +1,6 @@
 package com.acme.manual;
 
-/** The service of docs/services/services.md and docs/services/testing.md. */
+/** The service of docs/services/services.md and docs/services/services.md#testing. */
 public interface Inventory {
 
     Stock stock(String item) throws UnknownItem;

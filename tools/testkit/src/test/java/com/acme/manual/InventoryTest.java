@@ -8,7 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.testkit.SwellTestKit;
 import org.junit.jupiter.api.Test;
 
-/** Quoted in docs/services/testing.md. */
+/** Quoted in docs/services/services.md#testing. */
 class InventoryTest {
 
     @Test

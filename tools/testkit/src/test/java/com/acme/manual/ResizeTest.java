@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Quoted in docs/services/testing.md. */
+/** Quoted in docs/services/services.md#testing. */
 class ResizeTest {
 
     static void resize(String file) {

@@ -8,7 +8,7 @@ import javax.xml.transform.TransformerException;
 import javax.xml.transform.stream.StreamResult;
 import javax.xml.transform.stream.StreamSource;
 
-/** Quoted in docs/pools/warm-up.md. */
+/** Quoted in docs/pools/nodes.md#warm-up-a-new-node. */
 public final class WarmRenderer {
 
     private static final AtomicBoolean IS_WARM = new AtomicBoolean();

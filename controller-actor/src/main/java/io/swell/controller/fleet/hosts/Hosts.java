@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All replica hosts that have reported, and whether others are still expected: a new controller must not count their
- * replicas as missing. See docs/adr/0007-what-survives-a-handover.md.
+ * replicas as missing. See docs/development/adr/0007-what-survives-a-handover.md.
  */
 public final class Hosts {
 

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The HTTP server of a node for operators: live page, commands, metrics and probes. It limits connections, the size of requests, and
  * the time until the first request of a connection. It answers until the node has left the cluster; running requests then have two
- * more seconds. See docs/adr/0070-management-at-any-node-on-loopback.md.
+ * more seconds. See docs/development/adr/0070-management-at-any-node-on-loopback.md.
  */
 public final class ManagementEndpoint {
 
