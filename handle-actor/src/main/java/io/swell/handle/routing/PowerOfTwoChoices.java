@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  * Chooses a replica for a request: draws replicas at random until two with a free slot are found; if there are few, it
  * checks all. The one with fewer reserved slots gets the request, unless its node is busy and {@link Destination} knows an idler one
  * (docs/development/adr/0040-routing-by-two-choices.md).
+ *
+ * <p>Nodes run different numbers of replicas, so an even spread over replicas would leave full nodes beside idle ones.
+ * Each successful answer reports its node's load: the open calls of all deployments, weighted by their CPU use, plus
+ * the JVM's other CPU use. A JVM that gets less than one answer from a node in 10 s gains little from that.
  */
 final class PowerOfTwoChoices {
 

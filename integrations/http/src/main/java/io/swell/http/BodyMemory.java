@@ -12,6 +12,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * free, so half-received bodies never block each other for good (the banker's algorithm). Requests begin in the order of their
  * arrival, and only when the announced rest of those under way fits beside them: otherwise many halves would fill the memory.
  * Bodies of unknown size announce nothing, so all of them share the free memory in which one could grow to the largest size.
+ *
+ * <p>G1 allocates an array of half a region or more as a humongous object. With a heap of up to 2 GiB a region has 1
+ * MiB, so that applies to every body from 512 KiB.
  */
 final class BodyMemory {
 

@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
 /**
  * Something that your program runs, such as a thread pool, and whose size Swell decides. Its methods are called in one process at a
  * time, and may block.
+ *
+ * <p>After a fail-over, the new controller starts from the saved size or the present size, whichever is larger.
  */
 public interface ScaleTarget {
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** A queue in memory, quoted in docs/services/services.md#testing and docs/workers/workers.md#a-worker-on-another-queue. */
+/** A queue in memory, for docs/services/services.md#testing and docs/workers/workers.md#a-worker-on-another-queue. */
 class ListQueue implements JobQueue<String> {
 
     final BlockingQueue<String> waiting = new LinkedBlockingQueue<>();

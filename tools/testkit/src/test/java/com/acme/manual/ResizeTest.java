@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Quoted in docs/services/services.md#testing. */
+/** The example of docs/services/services.md#test-a-worker. */
 class ResizeTest {
 
     static void resize(String file) {

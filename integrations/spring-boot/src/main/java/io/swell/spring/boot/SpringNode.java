@@ -53,6 +53,10 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * with the context's lifecycle. Without a {@link NodeNeed}, it starts only if the application asks for it or for a client. A node
  * that only serves is just {@linkplain PreparedNode prepared}, and starts in the background once the servers listen,
  * during a {@link ReadinessDelay}.
+ *
+ * <p>An idle node's memory is mostly for classes, and its CPU time for reports, gossip and heartbeats to up to nine
+ * pods. It needs Akka HTTP from the start, to join its cluster, but loads most of the controller's classes only when it
+ * takes over. The two pods that would take over keep a copy of the history, which they could not fetch after a crash.
  */
 final class SpringNode
         implements SmartLifecycle, DisposableBean, ServerLoads, ApplicationListener<ApplicationContextEvent> {

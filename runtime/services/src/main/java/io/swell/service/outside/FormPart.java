@@ -12,7 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** One part of a form, and what its headers mean. Each method throws {@link BadBody} if the meaning is unclear. */
+/**
+ * One part of a form, and what its headers mean. Each method throws {@link BadBody} if the meaning is unclear.
+ *
+ * <p>Text is decoded by the charset of its part, by the field {@code _charset_}, by the charset of the form, or else as
+ * UTF-8. A file name is decoded by the form's charset, or else as Latin-1. A media type with a wildcard is passed on as
+ * it is.
+ */
 final class FormPart {
 
     private static final Pattern FOLD = Pattern.compile("\r?\n(?=[ \t])");

@@ -43,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  * Reads the queue length of one worker or scale target, if the controller chooses this process for that. In the process that the
  * controller names, it reads every second, counts the waiting jobs as queued requests, and times them or resizes the scale target.
  * It reaches the controller through the JVM's pusher, and ends with that.
+ *
+ * <p>Another process takes over if this one leaves, is silent for 5 s, or fails to read for 30 s.
  */
 final class BacklogActor extends AbstractBehavior<BacklogCommand> {
 
