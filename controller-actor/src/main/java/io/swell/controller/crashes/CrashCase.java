@@ -118,7 +118,7 @@ final class CrashCase {
         return residents.stream().anyMatch(each -> each.sinceMicros() >= latestMicros);
     }
 
-    /** Whether it only counts losses, and the next one would be too late to be in a row with them. */
+    /** Whether it only counts losses, and the latest is 15 minutes ago, so that the next would not be in a row. */
     boolean hasLapsed(long now) {
         return suspects.isEmpty() && now - latestMicros >= 15 * MINUTE;
     }
@@ -188,6 +188,10 @@ final class CrashCase {
         return isAtStart || !evidence().isEmpty();
     }
 
+    /**
+     * A group is cleared once it has run for this time: 30 s after its starts, or otherwise three times as long as its
+     * node had lasted, from five minutes to an hour.
+     */
     private long probationMicros() {
         return isAtStart ? 30 * SECOND : Math.max(5 * MINUTE, Math.min(HOUR, 3 * survivedMicros));
     }
@@ -202,7 +206,10 @@ final class CrashCase {
                 .count();
     }
 
-    /** Each further loss makes the pause longer. */
+    /**
+     * Each further loss makes the pause longer. With evidence it begins at 15 minutes, and grows fourfold up to a day.
+     * Without evidence it begins at 15 s, and grows eightfold up to an hour.
+     */
     private long heldUntilMicros() {
         long beyond = soleLosses() - STRIKES_TO_BLAME;
         if (beyond < 0 || !mayDelay()) {

@@ -57,6 +57,10 @@ final class CaseBook {
         };
     }
 
+    /**
+     * A finding is withdrawn before its day is over if its main route's rate has been served in time, or if the
+     * database has borne that load.
+     */
     private boolean isRefuted(Peak peak, Optional<PoolCure> ofPools) {
         return peak.demand().filter(pools::hasServed).isPresent()
                 || (peak.remedy().part() == Part.DATABASE

@@ -144,7 +144,10 @@ record PoolCure(
         return Math.min(situation.nodes(), (int) Math.ceil(need(pool) / pool.size() / PLANNED_USE)) - nodesAfter(pool);
     }
 
-    /** The database gets no more connections than it has, if those suffice. */
+    /**
+     * For n busy ones on a node, n + 3 √n, and at least n / 0.7. The database gets no more connections than it has, if
+     * those suffice.
+     */
     private int sizeFor(PoolLoad pool, int nodes) {
         double each = need(pool) / nodes;
         int withReserve = (int) Math.ceil(Math.max(each + 3 * Math.sqrt(each), each / PLANNED_USE));

@@ -161,7 +161,10 @@ final class RecentPools {
                         .isPresent();
     }
 
-    /** A long hold is accounted for in the step in which it ends, and until then its request is open. A leaked connection has neither. */
+    /**
+     * Whether a quarter of the pool is unexplained throughout. A long hold is accounted for in the step in which it
+     * ends, and until then its request is open. A leaked connection has neither.
+     */
     boolean leaks(PoolLoad pool) {
         return pool.busy() - mostHolders(pool) >= pool.total() / 4
                 && steps.stream()

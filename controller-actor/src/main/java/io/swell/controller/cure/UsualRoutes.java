@@ -11,6 +11,8 @@ import java.util.TreeMap;
 /**
  * The usual times of a server's busiest routes. A node that starts while a partner is slow takes that time as usual, and finds nothing
  * unexplained. Its requests are judged here, by what the nodes before it have learned.
+ *
+ * <p>What only this comparison finds is in the status, but not in the node's metrics.
  */
 final class UsualRoutes {
 

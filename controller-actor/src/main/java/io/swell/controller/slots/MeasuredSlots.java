@@ -131,6 +131,7 @@ final class MeasuredSlots {
         return trial != null;
     }
 
+    /** No answer for three times the usual time of a call, and at least 1.5 s, since quick calls may just pause. */
     private boolean areCallsOverdue() {
         return silentSeconds > Math.max(1.5, UsualTime.OVERDUE * usual.unhinderedSeconds());
     }
@@ -289,7 +290,10 @@ final class MeasuredSlots {
         }
     }
 
-    /** The slots are full, and the queue does not go away by itself. */
+    /**
+     * The slots are full, and the queue does not go away by itself. A trial has up to four times the slots, or twice as
+     * many if calls are slow or a ceiling is known. Where contention is suspected, it has down to half of them.
+     */
     private void chooseTrial(int replicas, double slowdown, Slowdown suspected, double drainSeconds) {
         double concurrency = window.atOnce() / replicas;
         boolean hasCeiling = ceiling() != Ceiling.NONE;

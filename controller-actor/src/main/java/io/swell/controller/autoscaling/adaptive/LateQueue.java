@@ -3,6 +3,7 @@ package io.swell.controller.autoscaling.adaptive;
 /** Detects full replicas by their queue, since the measured cost of a call may be too low. They are full if requests stay late and the queue hardly shrinks. */
 final class LateQueue {
 
+    /** A queue must stay late for so long, 5 s, or for 15 s if it began in a pause. */
     private static final double PROOF_SECONDS = AdaptiveSizing.MOMENT_SECONDS / 2;
 
     private double lateSeconds;

@@ -17,6 +17,7 @@ final class Prefetch {
     /** Work at which the prefetch is lowered, in seconds. */
     private static final double TOO_MUCH = 10;
 
+    /** A factor. So a prefetch of 1 rises only if jobs take less than about 125 ms. */
     private static final int SMALLEST_RISE = 8;
 
     /** The mean is that of about so many messages, so that a rare long job is remembered. */

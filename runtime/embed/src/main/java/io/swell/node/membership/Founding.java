@@ -183,7 +183,15 @@ final class Founding {
                 : against.keySet();
     }
 
-    /** The nodes that have not answered and may be in a cluster: by address, or as {@code pool/id} if only a provider knows them. */
+    /**
+     * The nodes that have not answered and may be in a cluster: by address, or as {@code pool/id} if only a provider
+     * knows them.
+     *
+     * <p>A machine of a pool counts while its provider lists it as running, even if this node has lost its disk. A node
+     * that has announced its clean stop counts only while it accepts connections. A node with singletons or shards, or
+     * a controller node of a cluster with pools, counts until it is proved to have ended. Any other controller node or
+     * node with replicas counts until it refuses connections. A caller never counts.
+     */
     Map<String, Profile> mayRun() {
         Map<String, Profile> nodes = new TreeMap<>();
         Set<String> answering =

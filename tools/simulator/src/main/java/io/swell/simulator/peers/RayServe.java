@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * wanted = sum of averages / target
  * next   = ceil(running + (wanted - running)), one less if ceil(wanted) &lt; running and that is still running
  * </pre>
+ *
+ * <p>The Ray Serve of May 2026 samples only every 6 s by default. This emulation samples as earlier releases did.
  */
 final class RayServe implements Scaler {
 

@@ -3,7 +3,11 @@ package io.swell.simulator.trace;
 import io.swell.shared.load.WaitHistogram;
 import java.util.random.RandomGenerator;
 
-/** How service times vary around their mean, from a histogram; exponentially if it is empty. */
+/**
+ * How service times vary around their mean, from a histogram; exponentially if it is empty.
+ *
+ * <p>A recording in format 1 has no histogram.
+ */
 public final class ServiceShape {
 
     /** Sums of the weights up to and including each bucket. */
