@@ -18,6 +18,9 @@
     <file>
       <source>../../NOTICE</source>
     </file>
+    <file>
+      <source>../../SECURITY.md</source>
+    </file>
   </files>
   <!-- The manual, and the files that its pages tell operators to use, at the paths of the sources, so that links work. -->
   <fileSets>
