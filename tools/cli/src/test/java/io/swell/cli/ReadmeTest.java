@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Program, configuration and output are taken from the README; only the ports differ. */
+/** A quick check of the README's actor, with other ports. {@code .ci/readme} runs all its examples from installed artifacts. */
 class ReadmeTest {
 
     @Test
-    void theActorGetsItsReplyThroughAHandle(@TempDir Path folder) throws IOException, InterruptedException {
+    void theActorGetsItsReplyThroughARouter(@TempDir Path folder) throws IOException, InterruptedException {
         Path program = Files.writeString(folder.resolve("Hello.java"), found("```java\n(.*?)```"));
         Files.writeString(folder.resolve("application.conf"), found("```hocon\n(.*?)```"));
 
@@ -26,14 +26,15 @@ class ReadmeTest {
                 .classPath(folder + File.pathSeparator + ForkedJvmCommand.testsClassPath())
                 .jvmFlags("-Dakka.remote.artery.canonical.port=0", "-Dswell.management.port=0")
                 .start("hello")) {
-            String promised = found("# prints \"(.*?)\"");
+            String promised = found("\n(Words: .*?)\n");
 
             assertThat(node.awaitLine("Words:", Duration.ofMinutes(2))).isEqualTo(promised);
         }
     }
 
     private static String found(String pattern) throws IOException {
-        Matcher first = Pattern.compile(pattern, Pattern.DOTALL).matcher(Files.readString(Path.of("..", "..", "README.md")));
+        String readme = Files.readString(Path.of("..", "..", "README.md"));
+        Matcher first = Pattern.compile(pattern, Pattern.DOTALL).matcher(readme);
         assertThat(first.find()).as(pattern).isTrue();
         return first.group(1);
     }
