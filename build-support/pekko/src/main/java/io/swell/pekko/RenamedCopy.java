@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -24,7 +25,10 @@ public final class RenamedCopy {
     private static final Set<String> LEFT_OUT = Set.of("target", "node_modules", ".git", "swell-state");
 
     /** Licences, reasons and measurements, which would be untrue with other names. */
-    private static final Pattern AS_THEY_ARE = Pattern.compile("NOTICE|docs/(adr/.*|.*/(pekko|performance)\\.md)");
+    private static final Pattern AS_THEY_ARE = Pattern.compile("NOTICE|docs/.*/(adr/.*|performance\\.md)");
+
+    /** The section of the manual that compares the two libraries, up to the next one of its level. It stays too. */
+    private static final Pattern COMPARISON = Pattern.compile("(?ms)^## Swell for Pekko$.*?(?=^## |\\z)");
 
     /** Modules that the copy lacks: this one, and one that needs a command which Pekko 1.x does not have. */
     private static final List<String> NOT_PORTED = List.of("build-support/pekko", "integrations/sharding");
@@ -77,11 +81,21 @@ public final class RenamedCopy {
             } else if (NOT_PORTED.stream().noneMatch(module -> name.startsWith(module + "/"))) {
                 contents.put(
                         rules.apply(name),
-                        rules.apply(content).replaceAll("<module>(" + String.join("|", NOT_PORTED) + ")</module>", ""));
+                        renamed(content, rules)
+                                .replaceAll("<module>(" + String.join("|", NOT_PORTED) + ")</module>", ""));
             }
         }
         added.forEach((name, content) -> contents.merge(name, content, String::concat));
         return contents;
+    }
+
+    private static String renamed(String content, RenameRules rules) {
+        Matcher kept = COMPARISON.matcher(content);
+        return kept.find()
+                ? rules.apply(content.substring(0, kept.start()))
+                        + kept.group()
+                        + rules.apply(content.substring(kept.end()))
+                : rules.apply(content);
     }
 
     /** One character for each byte, so that any file is written as it was read. */

@@ -54,6 +54,18 @@ class RenamedCopyTest {
     }
 
     @Test
+    void keepsTheSectionThatComparesBothLibraries() throws IOException {
+        String section = "## Swell for Pekko\n### Names\nThis manual uses Akka's names.\n";
+        write(project, "page.md", "Akka\n" + section + "## Limits\nAkka\n");
+        write(project, "docs/development/adr/1.txt", "Akka");
+
+        RenamedCopy.update(project, copy);
+
+        assertThat(copy.resolve("page.md")).hasContent("Pekko\n" + section + "## Limits\nPekko\n");
+        assertThat(copy.resolve("docs/development/adr/1.txt")).hasContent("Akka");
+    }
+
+    @Test
     void appendsWhatOnlyPekkoNeeds() throws IOException {
         write(project, "a/node.conf", "akka.a = 1\n");
         write(project, "build-support/pekko/added/a/node.conf", "pekko.b = 2\n");
