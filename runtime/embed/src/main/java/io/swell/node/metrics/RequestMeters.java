@@ -59,7 +59,8 @@ final class RequestMeters {
                     .register(registry);
             this.waits = buckets.timer(
                             "swell.request.wait",
-                            "How long requests waited for a slot and for a CPU, or until they were given up.",
+                            "How long requests waited for a slot, a CPU, connections and the garbage collector,"
+                                    + " or until they were given up.",
                             deployment)
                     .register(registry);
             this.durations = buckets.timer(
