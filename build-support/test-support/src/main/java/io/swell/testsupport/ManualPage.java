@@ -41,9 +41,21 @@ public record ManualPage(String name) {
                 .group(1);
     }
 
-    /** Runs a program with the page's first configuration, on free ports. */
-    public ForkedJvm start(Path folder, Class<?> program, String... arguments) throws IOException {
-        Path config = Files.writeString(folder.resolve("application.conf"), block("hocon", ""));
+    /** The first configuration that declares this deployment. */
+    public String configuration(String deployment) throws IOException {
+        Pattern declares = Pattern.compile("(?m)^swell\\.deployments\\." + Pattern.quote(deployment) + "[ .]");
+        return Pattern.compile("(?s)```hocon\n(.*?)```")
+                .matcher(text())
+                .results()
+                .map(block -> block.group(1))
+                .filter(declares.asPredicate())
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(name + " has no configuration of " + deployment));
+    }
+
+    /** Runs a program with the {@link #configuration} of its deployment, on free ports. */
+    public ForkedJvm start(Path folder, String deployment, Class<?> program, String... arguments) throws IOException {
+        Path config = Files.writeString(folder.resolve("application.conf"), configuration(deployment));
         return ForkedJvm.of(program, arguments)
                 .jvmFlags(
                         "-Dconfig.file=" + config, "-Dakka.remote.artery.canonical.port=0", "-Dswell.management.port=0")

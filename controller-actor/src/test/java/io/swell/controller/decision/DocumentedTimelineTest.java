@@ -14,15 +14,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The tables of docs/scaling/autoscaling.md#the-policies-of-ray-serve-knative-and-kubernetes show what each policy decides. */
+/** The tables of docs/scaling/autoscaling.md show what each policy decides. */
 class DocumentedTimelineTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "scaling", "policies.md");
+    private static final Path PAGE = Path.of("..", "docs", "scaling", "autoscaling.md");
 
     @Test
     void ongoingRequestsDecidesAtEachLine() throws IOException {
         DecisionDryRun dryRun = dryRun(Declared.deployment().bounds(0, 50).delayToZero(60), "ongoing-requests");
-        for (String row : rows("## `ongoing-requests`", 7)) {
+        for (String row : rows("ongoing-requests", 7)) {
             Decision answer = decide(dryRun, second(row), load(row));
             double desired = Math.round(answer.desired() * 100) / 100.0;
             assertThat("| %d | %s | %s | %d | %s |"
@@ -38,7 +38,7 @@ class DocumentedTimelineTest {
         DecisionDryRun dryRun = dryRun(Declared.deployment().bounds(1, 50).slo(0.5, 0.01), policy);
         int next = 0;
         String load = "0";
-        for (String row : rows("## `" + policy + "`", least)) {
+        for (String row : rows(policy, least)) {
             for (; next < second(row); next++) {
                 decide(dryRun, next, load);
             }
@@ -59,12 +59,12 @@ class DocumentedTimelineTest {
                 Timeline.ID, declared.policy(policy).config(), Declared.SLOTS, AutoscalingPolicy.named(policy));
     }
 
-    /** Lines of the table below a heading. */
-    private static List<String> rows(String heading, int least) throws IOException {
+    /** Lines of the table below the heading of a policy. */
+    private static List<String> rows(String policy, int least) throws IOException {
         List<String> rows = Files.readAllLines(PAGE).stream()
-                .dropWhile(line -> !line.equals(heading))
+                .dropWhile(line -> !line.matches("#+ `" + policy + "`"))
                 .skip(1)
-                .takeWhile(line -> !line.startsWith("## "))
+                .takeWhile(line -> !line.matches("##+ .*"))
                 .filter(line -> line.matches("\\| \\d+ \\| \\d.*"))
                 .toList();
         assertThat(rows).hasSizeGreaterThanOrEqualTo(least);

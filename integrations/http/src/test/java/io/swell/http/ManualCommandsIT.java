@@ -53,11 +53,10 @@ class ManualCommandsIT {
                 swell.deployments { accounts.http = true, shop.http = true }
                 """
                         .formatted(tokens);
-        for (String page : List.of("http.md", "http-files.md")) {
-            config += new ManualPage(page).block("hocon", "");
-        }
-        String ofModel = "swell.http.enabled = true\n\nswell.deployments.classifier";
-        config += new ManualPage("http-files.md").block("hocon", ofModel);
+        ManualPage files = new ManualPage("http-files.md");
+        config += new ManualPage("http.md").configuration("orders")
+                + files.configuration("images")
+                + files.configuration("classifier");
         swell = Swell.node(TestNode.config(config))
                 .service("orders", Store.Orders.class, replica -> new Store.TwoOrders())
                 .service("images", Cropper.Images.class, replica -> Cropper::crop)
@@ -73,7 +72,7 @@ class ManualCommandsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"http", "http-files", "json", "http-access"})
+    @ValueSource(strings = {"http", "http-files"})
     void eachCommandPrintsWhatItsPageShows(String page) throws Exception {
         String text = new ManualPage(page + ".md").text();
         List<MatchResult> commands = COMMAND.matcher(text).results().toList();

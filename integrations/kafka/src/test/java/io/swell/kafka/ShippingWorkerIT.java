@@ -12,13 +12,13 @@ class ShippingWorkerIT {
 
     @Test
     void theManualsProgramRunsAJob(@TempDir Path folder) throws Exception {
-        ManualPage page = new ManualPage("kafka.md");
+        ManualPage page = new ManualPage("queues.md");
 
         try (Topic.Cluster kafka = Topic.Cluster.start(Files.createDirectory(folder.resolve("broker")))) {
             new Topic(kafka, "parcels").create(1).add(0, "parcel-17");
 
-            try (ForkedJvm worker =
-                    page.start(folder, ShippingWorker.class, kafka.broker().address())) {
+            try (ForkedJvm worker = page.start(
+                    folder, "shipping", ShippingWorker.class, kafka.broker().address())) {
                 worker.awaitLine(page.block("", "shipped").strip(), Duration.ofMinutes(2));
             }
         }

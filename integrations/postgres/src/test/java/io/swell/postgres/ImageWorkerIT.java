@@ -11,10 +11,10 @@ class ImageWorkerIT extends WithPostgres {
 
     @Test
     void theManualsProgramRunsTheJobThatTheManualAdds(@TempDir Path folder) throws Exception {
-        ManualPage page = new ManualPage("postgres.md");
+        ManualPage page = new ManualPage("queues.md");
         sql(page.block("sql", "CREATE TABLE") + page.block("sql", "INSERT"));
 
-        try (ForkedJvm worker = page.start(folder, ImageWorker.class, server.url())) {
+        try (ForkedJvm worker = page.start(folder, "resize", ImageWorker.class, server.url())) {
             worker.awaitLine(page.block("", "job 1").strip(), Duration.ofMinutes(2));
         }
     }

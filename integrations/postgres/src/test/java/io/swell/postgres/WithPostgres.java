@@ -74,7 +74,7 @@ abstract class WithPostgres {
 
     /** The block of SQL in the manual that begins so. */
     static String documented(String beginning) throws Exception {
-        return new ManualPage("postgres.md").block("sql", beginning).replace("images", "jobs");
+        return new ManualPage("queues.md").block("sql", beginning).replace("images", "jobs");
     }
 
     <T extends AutoCloseable> T closing(T resource) {

@@ -17,12 +17,12 @@ class MailWorkerIT {
 
     @Test
     void theManualsProgramRunsAJob(@TempDir Path folder) throws Exception {
-        ManualPage page = new ManualPage("redis.md");
+        ManualPage page = new ManualPage("queues.md");
         RedisServer server = new RedisServer();
         String url = "redis://127.0.0.1:" + server.port();
 
         try (JedisPooled redis = new JedisPooled(url);
-                ForkedJvm worker = page.start(folder, MailWorker.class, url)) {
+                ForkedJvm worker = page.start(folder, "mail", MailWorker.class, url)) {
             redis.xadd("mails", StreamEntryID.NEW_ENTRY, Map.of("to", "info@example.com"));
 
             worker.awaitLine(page.block("", "sent a mail").strip(), Duration.ofMinutes(2));

@@ -26,6 +26,7 @@ class ManualTest {
 
     private static final Path ROOT = Path.of("..", "..");
     private static final Path DOCS = ROOT.resolve("docs");
+    private static final Path DEVELOPMENT = DOCS.resolve("development");
     private static final Pattern CODE = Pattern.compile("```.*?```", Pattern.DOTALL);
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)#?([^)\\s]*)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
@@ -59,7 +60,7 @@ class ManualTest {
 
     @Test
     void everyLinkLeadsToAFileAndAHeading() throws IOException {
-        List<Path> pages = pages(ROOT, DOCS.resolve("adr"), ROOT.resolve("bench"));
+        List<Path> pages = pages(ROOT, DEVELOPMENT, DEVELOPMENT.resolve("adr"), ROOT.resolve("bench"));
         pages.addAll(manual());
         try (Stream<Path> examples = Files.list(ROOT.resolve("examples"))) {
             pages.addAll(pages(examples.filter(Files::isDirectory).toArray(Path[]::new)));
@@ -84,7 +85,7 @@ class ManualTest {
 
         assertThat(prose(index))
                 .contains(manual().stream()
-                        .filter(page -> !page.equals(index) && !page.endsWith("upgrading-older.md"))
+                        .filter(page -> !page.equals(index))
                         .map(page -> "](" + DOCS.relativize(page) + ")")
                         .toList());
     }
@@ -180,11 +181,11 @@ class ManualTest {
         return sources;
     }
 
-    /** The pages in all folders of the manual, without the records of decisions. */
+    /** The pages in all folders of the manual, without those for contributors. */
     private static List<Path> manual() throws IOException {
         try (Stream<Path> files = Files.walk(DOCS)) {
             return files.filter(file -> file.toString().endsWith(".md"))
-                    .filter(file -> !file.startsWith(DOCS.resolve("adr")))
+                    .filter(file -> !file.startsWith(DEVELOPMENT))
                     .toList();
         }
     }

@@ -13,11 +13,10 @@ import io.swell.replica.Batcher;
 import io.swell.replica.Emitter;
 import io.swell.replica.ReplicaContext;
 import io.swell.service.Expected;
+import io.swell.testsupport.ManualPage;
 import io.swell.value.ValueModule;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -82,21 +81,16 @@ class ServiceGuidesIT {
 
     private static List<String> blocks(String page, String language) throws IOException {
         return Pattern.compile("(?ms)^```(\\w*)\n(.*?)\n```$")
-                .matcher(Files.readString(Path.of("../../docs/services", page + ".md")))
+                .matcher(new ManualPage(page + ".md").text())
                 .results()
                 .filter(block -> block.group(1).equals(language))
                 .map(block -> block.group(2))
                 .toList();
     }
 
-    /** The first configuration on the page. */
-    private static Config configOf(String page) throws IOException {
-        return configOf(page, 0);
-    }
-
-    private static Config configOf(String page, int index) throws IOException {
+    private static Config configOf(String page, String deployment) throws IOException {
         return IN_A_TEST.withFallback(
-                ConfigFactory.parseString(blocks(page, "hocon").get(index)));
+                ConfigFactory.parseString(new ManualPage(page + ".md").configuration(deployment)));
     }
 
     private void assertOutputIsOn(String page) throws IOException {
@@ -137,7 +131,7 @@ class ServiceGuidesIT {
 
     @Test
     void values() throws IOException {
-        Config config = configOf("values");
+        Config config = configOf("values", "words");
 
         try (SwellTestKit kit =
                 SwellTestKit.start(config, node -> node.service("words", Words.class, replica -> new SimpleWords()))) {
@@ -175,7 +169,7 @@ class ServiceGuidesIT {
 
     @Test
     void aTypeOfALibraryIsRefusedAtTheStart() throws IOException {
-        Config config = configOf("values", 1);
+        Config config = configOf("values", "directory");
 
         assertThatThrownBy(() -> SwellTestKit.start(
                         config, node -> node.service("directory", Directory.class, replica -> X500Principal::new)))
@@ -188,8 +182,8 @@ class ServiceGuidesIT {
     @Test
     @SuppressWarnings({"unchecked", "rawtypes"})
     void valueModules() throws IOException {
-        Config config =
-                ConfigFactory.parseString("swell.deployments.payments {}").withFallback(configOf("values", 1));
+        Config config = ConfigFactory.parseString("swell.deployments.payments {}")
+                .withFallback(configOf("values", "directory"));
         ValueModule principals =
                 types -> types.convert(X500Principal.class, String.class, X500Principal::getName, X500Principal::new);
         ValueModule pages = types -> types.convert(
@@ -221,7 +215,7 @@ class ServiceGuidesIT {
 
     @Test
     void localCalls() throws IOException {
-        Config config = configOf("values", 2);
+        Config config = configOf("values", "notes");
 
         try (Swell swell = Swell.node(config)
                 .service("notes", Notes.class, replica -> note -> note.id = 7)
@@ -252,7 +246,7 @@ class ServiceGuidesIT {
 
     @Test
     void streams() throws IOException {
-        Config config = configOf("streams");
+        Config config = configOf("streams", "writer");
         Writer model = count -> Emitter.stream(out -> {
             for (int i = 0; i < count; i++) {
                 out.emit("token " + i);
@@ -284,7 +278,7 @@ class ServiceGuidesIT {
 
     @Test
     void exceptions() throws IOException {
-        Config config = configOf("exceptions");
+        Config config = configOf("services", "orders");
         Orders store = (day, number) -> {
             if (LocalDate.parse(day).getYear() < 2020) {
                 throw new SQLException("the archive is offline");
@@ -305,7 +299,7 @@ class ServiceGuidesIT {
             }
         }
 
-        assertOutputIsOn("exceptions");
+        assertOutputIsOn("services");
     }
 
     public interface Greeter {
@@ -314,7 +308,7 @@ class ServiceGuidesIT {
 
     @Test
     void interceptors() throws IOException {
-        Config config = configOf("interceptors");
+        Config config = configOf("services", "greeter");
 
         try (Swell swell = Swell.node(config)
                 .interceptCalls(call -> {
@@ -330,7 +324,7 @@ class ServiceGuidesIT {
             System.out.println(swell.client("greeter", Greeter.class).greet("Hello"));
         }
 
-        assertOutputIsOn("interceptors");
+        assertOutputIsOn("services");
     }
 
     public interface Embedder {
@@ -359,7 +353,7 @@ class ServiceGuidesIT {
     private static Config withFullBatches() throws IOException {
         return ConfigFactory.parseString(
                         "swell.deployments.embedder { batch.max-wait = 1h, autoscaling.max-replicas = 1 }")
-                .withFallback(configOf("batches"));
+                .withFallback(configOf("streams", "embedder"));
     }
 
     @Test
@@ -377,7 +371,7 @@ class ServiceGuidesIT {
             calls.forEach(CompletableFuture::join);
         }
 
-        assertOutputIsOn("batches");
+        assertOutputIsOn("streams");
     }
 
     public record Text(String language, String words) {}

@@ -235,7 +235,7 @@ class ManualExamplesTest {
         try (Stream<Path> pages = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(Stream.of(ROOT.resolve("README.md")), pages.sorted())
                     .filter(page -> page.toString().endsWith(".md"))
-                    .filter(page -> !page.startsWith(ROOT.resolve("docs/adr")))
+                    .filter(page -> !page.startsWith(ROOT.resolve("docs/development")))
                     .toList();
         }
     }
