@@ -27,7 +27,8 @@ final class HandleLog {
 
     static void lostWithReplica(HandleId handle, ReplicaId replica, int requests) {
         LOG.warn(
-                "Replica ended while it had requests. They fail unless they are idempotent; see docs/calls/calls.md#retries-and-hedging. handle={} replica={} requests={}",
+                "Replica ended while it had requests. They fail unless they are idempotent;"
+                        + " see docs/calls/calls.md#retries-and-hedging. handle={} replica={} requests={}",
                 handle,
                 replica,
                 requests);

@@ -144,8 +144,8 @@ public final class Costs implements Bench {
     @Override
     public BenchReport run(BenchMain.Call call) {
         Path data = call.file("--data")
-                .orElseThrow(() ->
-                        new BenchFailure("--data must name the folder of the loads; see docs/reference/performance.md#the-loads"));
+                .orElseThrow(() -> new BenchFailure(
+                        "--data must name the folder of the loads; see docs/reference/performance.md#cost"));
         int days = call.number("--days", 1);
         BenchFailure.unless(days >= 1, "--days must be at least 1, was: " + days);
         int callers = call.number("--callers", ClusterSimulation.USUAL_CALLERS);

@@ -1,4 +1,7 @@
-/** Internal. The node provider {@code kubernetes}, and the discovery of pods. See docs/start/on-kubernetes.md#kubernetes-in-production. */
+/**
+ * Internal. The node provider {@code kubernetes}, and the discovery of pods. See
+ * docs/start/on-kubernetes.md#kubernetes-in-production.
+ */
 @NullMarked
 package io.swell.kubernetes;
 

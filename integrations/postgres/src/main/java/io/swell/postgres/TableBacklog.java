@@ -94,7 +94,9 @@ final class TableBacklog {
         } while (last > 0 && rows < MOST_GIVEN_UP);
         if (rows > 0) {
             LOG.warn(
-                    "Jobs have no attempt left and are dead. Read their column error; docs/workers/queues.md#a-worker-on-postgresql says how to run them again. table={} jobs={}",
+                    "Jobs have no attempt left and are dead. Read their column error;"
+                            + " docs/workers/queues.md#run-dead-jobs-again says how to run them again."
+                            + " table={} jobs={}",
                     table.name(),
                     rows);
         }

@@ -4,7 +4,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 
 /**
- * A replica as one calling process sees it, for moving calls from busy nodes to idler ones (docs/development/adr/0040-routing-by-two-choices.md).
+ * A replica as one calling process sees it, for moving calls from busy nodes to idler ones
+ * (docs/development/adr/0040-routing-by-two-choices.md).
  *
  * <p>A node may be idle because its replica fails quickly, or waits for a lock or a connection. So a call moves only to a replica that has
  * lately done about as well as the first choice. Thread-safe in the way of {@link NodeLoads}.

@@ -18,7 +18,8 @@ public final class Toolkit {
     /** Begins the other's settings and addresses. */
     static final String OTHER_PREFIX = OTHER.toLowerCase(Locale.ROOT);
 
-    static final String NO_MIX = "nodes with Akka and with Pekko cannot form one cluster (docs/start/project.md#swell-for-pekko)";
+    static final String NO_MIX =
+            "nodes with Akka and with Pekko cannot form one cluster (docs/start/project.md#swell-for-pekko)";
     private static final String SEEDS = "akka.cluster.seed-nodes";
 
     /** A node that ignored one of these would run, but outside of its cluster or without TLS. */

@@ -87,7 +87,8 @@ public record NodeSetup(Config config, Optional<String> system) {
         Config artery = config.getConfig("akka.remote.artery");
         if (!artery.getStringList("large-message-destinations").contains(PayloadChannel.PATH)) {
             findings.add("requests and responses above " + artery.getString("advanced.maximum-frame-size")
-                    + " delay other messages: add the settings of docs/calls/actors.md#your-own-actor-system-or-cluster");
+                    + " delay other messages: add the settings of"
+                    + " docs/calls/actors.md#your-own-actor-system-or-cluster");
         }
         findings.addAll(poolFindings());
         httpFinding().ifPresent(findings::add);

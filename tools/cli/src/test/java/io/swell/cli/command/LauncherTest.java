@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LauncherTest {
 
-    private static final Path SCRIPT = Path.of("..", "..", "swell").toAbsolutePath().normalize();
+    private static final Path SCRIPT =
+            Path.of("..", "..", "swell").toAbsolutePath().normalize();
 
     @TempDir
     private Path folder;
@@ -165,7 +166,8 @@ class LauncherTest {
 
         assertThat(ended.out()).isEqualTo(root + "/cli/target/app/current/*\n");
         assertThat(builds()).isEqualTo(2);
-        assertThat(root.resolve("tools/cli/target/app/current/akka-actor-1.jar")).exists();
+        assertThat(root.resolve("tools/cli/target/app/current/akka-actor-1.jar"))
+                .exists();
     }
 
     @Test
