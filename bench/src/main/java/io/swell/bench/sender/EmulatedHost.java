@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand;
@@ -55,6 +56,7 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
     private static final Duration SOON = Duration.ofMillis(20);
     private static final Duration REPEAT = Duration.ofSeconds(1);
 
+    private final TimerScheduler<HostCommand> timers;
     private final ProcessId process;
     private final ActorRef<ControllerCommand> controller;
     private final ActorRef<ReplicaCommand> replica;
@@ -72,17 +74,20 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
             ActorRef<ReplicaCommand> replica,
             Traffic traffic,
             Optional<EmulatedNode> node) {
-        return Behaviors.setup(context -> new EmulatedHost(context, process, controller, replica, traffic, node));
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new EmulatedHost(context, timers, process, controller, replica, traffic, node)));
     }
 
     private EmulatedHost(
             ActorContext<HostCommand> context,
+            TimerScheduler<HostCommand> timers,
             ProcessId process,
             ActorRef<ControllerCommand> controller,
             ActorRef<ReplicaCommand> replica,
             Traffic traffic,
             Optional<EmulatedNode> node) {
         super(context);
+        this.timers = timers;
         this.node = node;
         this.process = process;
         this.controller = controller;
@@ -102,8 +107,8 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
                 .onMessage(StopReplica.class, order -> changed(order.replica(), this::remove))
                 .onMessage(ReportReceived.class, this::onReportReceived)
                 .onMessage(IntroduceController.class, introduction -> tellEverything())
-                .onMessage(Introduced.class, introduced -> tellEverything())
-                .onMessage(Due.class, due -> due == Due.SOON ? onSoon() : onAgain())
+                .onMessage(Introduced.class, introduced -> onNewController())
+                .onMessage(Due.class, due -> onDue())
                 .build();
     }
 
@@ -156,6 +161,11 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
         return this;
     }
 
+    private Behavior<HostCommand> onNewController() {
+        unheard.awaitNoAnswer();
+        return tellEverything();
+    }
+
     private Behavior<HostCommand> tellEverything() {
         unheard.tellEverything();
         reportSoon();
@@ -175,24 +185,16 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
             traffic.hostsKnown.increment();
         }
         unheard.heard(receipt.sequence());
-        if (receipt.sequence() == HostReport.EVERYTHING) {
+        if (receipt.sequence() == HostReport.EVERYTHING || unheard.hasUnsent()) {
             reportSoon();
         }
         return this;
     }
 
-    private Behavior<HostCommand> onSoon() {
+    private Behavior<HostCommand> onDue() {
         soon = false;
         if (unheard.isPending()) {
             report();
-            getContext().scheduleOnce(REPEAT, getContext().getSelf(), Due.AGAIN);
-        }
-        return this;
-    }
-
-    private Behavior<HostCommand> onAgain() {
-        if (unheard.isPending()) {
-            reportSoon();
         }
         return this;
     }
@@ -213,12 +215,14 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
                 told.stream().filter(id -> !replicas.containsKey(id)).toList(),
                 getContext().getSelf(),
                 node.map(EmulatedNode::toReport));
+        timers.startSingleTimer(
+                Due.AGAIN, REPEAT.multipliedBy(unheard.sent(report.replicas().size())));
         HostReportParts.split(report).forEach(controller::tell);
     }
 
     /** Sends a report after {@link #SOON}, so that many orders at once lead to one report. */
     private void reportSoon() {
-        if (!soon) {
+        if (!soon && !unheard.awaitsAnswer()) {
             soon = true;
             getContext().scheduleOnce(SOON, getContext().getSelf(), Due.SOON);
         }

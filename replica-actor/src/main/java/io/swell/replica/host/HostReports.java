@@ -7,6 +7,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.HostCommand;
+import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
@@ -39,6 +40,7 @@ final class HostReports {
     private long handlersSequence;
 
     private boolean isSendDue;
+    private Term introduced = Term.NONE;
 
     HostReports(
             ProcessId process,
@@ -80,8 +82,12 @@ final class HostReports {
         }
     }
 
-    /** A new controller has no report. */
-    void tellEverything() {
+    /** A controller has no report. It repeats its introduction until it has read one. */
+    void tellEverything(Term term) {
+        if (!term.equals(introduced)) {
+            introduced = term;
+            unheard.awaitNoAnswer();
+        }
         unheard.tellEverything();
         sendSoon();
     }
@@ -92,13 +98,13 @@ final class HostReports {
         if (!unheard.isPending()) {
             timers.cancel(Due.REPEAT);
         }
-        if (sequence == HostReport.EVERYTHING) {
+        if (sequence == HostReport.EVERYTHING || unheard.hasUnsent()) {
             sendSoon();
         }
     }
 
     private void sendSoon() {
-        if (!isSendDue) {
+        if (!isSendDue && !unheard.awaitsAnswer()) {
             isSendDue = true;
             host.tell(Due.SEND);
         }
@@ -110,18 +116,19 @@ final class HostReports {
         timers.cancel(Due.REPEAT);
         if (unheard.isPending()) {
             link.controller().ifPresent(controller -> {
-                timers.startSingleTimer(Due.REPEAT, settings.reportInterval());
-                next().forEach(controller::tell);
+                HostReport report = next();
+                int intervals = unheard.sent(report.replicas().size());
+                timers.startSingleTimer(Due.REPEAT, settings.reportInterval().multipliedBy(intervals));
+                HostReportParts.split(report).forEach(controller::tell);
             });
         }
     }
 
-    /** The messages to send now. */
-    private List<HostReport> next() {
+    private HostReport next() {
         long base = unheard.base();
         boolean everything = base == HostReport.EVERYTHING;
         List<ReplicaId> changed = everything ? List.of() : unheard.sinceBase();
-        return HostReportParts.split(new HostReport(
+        return new HostReport(
                 process,
                 base,
                 unheard.send(),
@@ -133,6 +140,6 @@ final class HostReports {
                 inventory.absent(changed),
                 host,
                 Optional.of(node.get()),
-                base < handlersSequence ? Optional.of(handlers) : Optional.empty()));
+                base < handlersSequence ? Optional.of(handlers) : Optional.empty());
     }
 }

@@ -76,7 +76,7 @@ final class PoolMember {
     }
 
     HostNode toReport() {
-        boolean withoutDeadline = inventory.all().stream().anyMatch(HostedEntry::drainsWithoutDeadline);
+        boolean withoutDeadline = inventory.anyDrainsWithoutDeadline();
         if (!hasPool()) {
             return new HostNode("", "", false, withoutDeadline, 0, settings.zone(), settings.servesCallers());
         }

@@ -253,7 +253,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     private Behavior<HostCommand> onIntroduce(IntroduceController order) {
         log.controllerIntroduced(order.term());
         link.introduce(order.controller());
-        reports.tellEverything();
+        reports.tellEverything(order.term());
         gauges.tellEverything();
         return this;
     }
@@ -316,7 +316,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             boolean hasTime = order.withoutDeadline() || (order.awaitsCalls() && !entry.hasFlaw());
             if (!hasTime || departure.hasBegun()) {
                 drain(entry);
-            } else if (entry.drainWithoutDeadline()) {
+            } else if (inventory.drainWithoutDeadline(entry)) {
                 entry.ref()
                         .tell(
                                 order.withoutDeadline()

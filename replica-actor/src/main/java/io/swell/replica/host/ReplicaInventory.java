@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +26,9 @@ final class ReplicaInventory {
     private final Map<ActorRef<?>, HostedEntry> byRef = new HashMap<>();
     private final Map<DeploymentId, List<HostedEntry>> byDeployment = new HashMap<>();
     private final Set<ReplicaId> stopped = new LinkedHashSet<>();
+
+    /** Each report asks for these, so they are not searched among thousands. Some may have got a deadline since. */
+    private final Set<HostedEntry> withoutDeadline = new HashSet<>();
 
     void add(HostedEntry entry) {
         entries.put(entry.replica(), entry);
@@ -75,6 +79,16 @@ final class ReplicaInventory {
                 .orElse(Duration.ZERO);
     }
 
+    /** As {@link HostedEntry#drainWithoutDeadline}. */
+    boolean drainWithoutDeadline(HostedEntry entry) {
+        withoutDeadline.add(entry);
+        return entry.drainWithoutDeadline();
+    }
+
+    boolean anyDrainsWithoutDeadline() {
+        return withoutDeadline.stream().anyMatch(HostedEntry::drainsWithoutDeadline);
+    }
+
     boolean hasLiving() {
         return entries.values().stream().anyMatch(HostedEntry::isLiving);
     }
@@ -98,6 +112,7 @@ final class ReplicaInventory {
     void forget(HostedEntry entry) {
         entries.remove(entry.replica());
         byRef.remove(entry.ref());
+        withoutDeadline.remove(entry);
         byDeployment.computeIfPresent(entry.replica().deployment(), (deployment, its) -> {
             its.remove(entry);
             return its.isEmpty() ? null : its;

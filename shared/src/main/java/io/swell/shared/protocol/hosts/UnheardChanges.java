@@ -18,6 +18,11 @@ public final class UnheardChanges {
     /** Most changes that are tracked: with more, the host sends an inventory. */
     static final int MOST = 4_096;
 
+    /** A report with more replicas takes the controller milliseconds to read. */
+    static final int LARGE = 100;
+
+    private static final int LONGEST_PATIENCE = 4;
+
     /** Sequence of each replica's last change, oldest first. */
     private final Map<ReplicaId, Long> changes = new LinkedHashMap<>();
 
@@ -26,6 +31,11 @@ public final class UnheardChanges {
     private long heard = HostReport.EVERYTHING;
     /** Sequence after which all changes are tracked. */
     private long forgotten = HostReport.EVERYTHING;
+
+    /** Sequence of the large report that is not acknowledged; {@link HostReport#EVERYTHING} for none. */
+    private long awaited = HostReport.EVERYTHING;
+
+    private int patience = 1;
 
     /** The host itself changed. */
     public void changed() {
@@ -51,6 +61,11 @@ public final class UnheardChanges {
         heard = HostReport.EVERYTHING;
     }
 
+    /** No answer to the last report will come, as when another controller has taken over. */
+    public void awaitNoAnswer() {
+        awaited = HostReport.EVERYTHING;
+    }
+
     /**
      * The present controller acknowledged the report of this sequence. Acknowledgements may arrive in any order.
      *
@@ -59,7 +74,11 @@ public final class UnheardChanges {
     public void heard(long reportSequence) {
         if (reportSequence == HostReport.EVERYTHING) {
             tellEverything();
+            awaitNoAnswer();
             return;
+        }
+        if (reportSequence >= awaited) {
+            awaitNoAnswer();
         }
         heard = Math.max(heard, reportSequence);
         forgotten = Math.max(forgotten, heard);
@@ -83,6 +102,27 @@ public final class UnheardChanges {
     public long send() {
         sent = true;
         return sequence;
+    }
+
+    /** The report of {@link #send} had so many replicas. Returns after how many intervals it is to be repeated. */
+    public int sent(int replicas) {
+        boolean isLarge = replicas > LARGE;
+        patience = isLarge && awaitsAnswer() ? Math.min(LONGEST_PATIENCE, 2 * patience) : 1;
+        awaited = isLarge ? sequence : HostReport.EVERYTHING;
+        return patience;
+    }
+
+    /**
+     * Whether further changes wait until the last report is acknowledged or repeated. Each report has all changes that are not
+     * acknowledged, so a controller that is behind would otherwise read each of them again for every later one.
+     */
+    public boolean awaitsAnswer() {
+        return awaited != HostReport.EVERYTHING;
+    }
+
+    /** Whether something has changed since the last report. */
+    public boolean hasUnsent() {
+        return !sent;
     }
 
     /** The base of the next report; {@link HostReport#EVERYTHING} for none. */

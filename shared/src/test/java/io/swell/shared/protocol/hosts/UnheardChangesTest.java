@@ -1,5 +1,6 @@
 package io.swell.shared.protocol.hosts;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.id.DeploymentId;
@@ -19,6 +20,34 @@ final class UnheardChangesTest {
         assertThat(unheard.isPending()).isTrue();
         assertThat(unheard.base()).isEqualTo(HostReport.EVERYTHING);
         assertThat(unheard.send()).isEqualTo(1);
+    }
+
+    @Test
+    void holdsBackChangesOnlyBehindALargeReport() {
+        unheard.send();
+        unheard.sent(UnheardChanges.LARGE);
+        assertThat(unheard.awaitsAnswer()).isFalse();
+
+        unheard.changed(A);
+        long large = unheard.send();
+        unheard.sent(UnheardChanges.LARGE + 1);
+        unheard.changed(B);
+        unheard.heard(large - 1);
+        assertThat(unheard.awaitsAnswer()).isTrue();
+
+        unheard.heard(large);
+        assertThat(unheard.awaitsAnswer()).isFalse();
+        assertThat(unheard.hasUnsent()).isTrue();
+    }
+
+    @Test
+    void repeatsALargeReportEverLessOftenUntilAnotherControllerBegins() {
+        unheard.send();
+
+        assertThat(IntStream.range(0, 4).map(repeat -> unheard.sent(4_000))).containsExactly(1, 2, 4, 4);
+
+        unheard.awaitNoAnswer();
+        assertThat(unheard.sent(4_000)).isOne();
     }
 
     @Test
