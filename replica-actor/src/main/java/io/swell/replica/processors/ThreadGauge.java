@@ -28,6 +28,9 @@ public final class ThreadGauge {
 
     private static final long UNKNOWN = -1;
 
+    private static final Path THIS_THREAD = Path.of("/proc/thread-self");
+    private static final boolean HAS_SCHEDSTAT = Files.isReadable(THIS_THREAD.resolve("schedstat"));
+
     /**
      * The threads during some time.
      *
@@ -130,8 +133,11 @@ public final class ThreadGauge {
 
     private static @Nullable Path ownSchedstat() {
         try {
-            Path file = Path.of("/proc/thread-self").toRealPath().resolve("schedstat");
-            return Files.isReadable(file) ? file : null;
+            return HAS_SCHEDSTAT
+                    ? THIS_THREAD
+                            .resolveSibling(Files.readSymbolicLink(THIS_THREAD))
+                            .resolve("schedstat")
+                    : null;
         } catch (IOException e) {
             return null;
         }

@@ -10,11 +10,13 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The threads of one pool, which wait a minute for further work. In a JVM that is <em>crowded</em> with pools, those that were used least
- * recently lose their idle threads. Otherwise a node that starts 10,000 deployments has 20,000 threads, and HotSpot can stand still for
- * minutes when those end together.
+ * The threads of one pool, which wait a minute for further work. In a JVM that is <em>crowded</em> with pools, only one thread of each waits
+ * so long, and the pools that were used least recently lose that one too. Otherwise a node that starts 10,000 deployments has 20,000
+ * threads, and HotSpot can stand still for minutes when those end together.
  *
  * <p>Threads never move to another pool, since they would take their thread-local values along.
  */
@@ -23,8 +25,11 @@ final class CachedThreads extends ThreadPoolExecutor {
     /** So many pools keep any number of threads, and make the JVM crowded. */
     private static final int FEW_POOLS = 100;
 
-    /** Further pools keep theirs while all together have at most so many. */
-    static final int MOST_THREADS = 300;
+    /** So many pools keep one thread. With Akka's threads and those that work, a node then stays below 500. */
+    static final int MOST_POOLS = 380;
+
+    /** In a crowded JVM, a pool's further threads wait so long. That bridges the gaps between the calls of a busy deployment. */
+    private static final long BRIEF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -43,7 +48,24 @@ final class CachedThreads extends ThreadPoolExecutor {
     private volatile long usedNanos;
 
     CachedThreads(ThreadFactory factory) {
-        super(0, Integer.MAX_VALUE, 0, TimeUnit.MINUTES, new SynchronousQueue<>(), factory);
+        super(0, Integer.MAX_VALUE, 0, TimeUnit.MINUTES, new HandOff(), factory);
+    }
+
+    /** Where idle threads wait for a task. */
+    @SuppressWarnings("serial")
+    private static final class HandOff extends SynchronousQueue<Runnable> {
+        private final AtomicInteger idle = new AtomicInteger();
+
+        @Override
+        public @Nullable Runnable poll(long timeout, TimeUnit unit) throws InterruptedException {
+            long nanos = unit.toNanos(timeout);
+            boolean isFurther = idle.getAndIncrement() > 0;
+            try {
+                return super.poll(isFurther && isCrowded ? Math.min(nanos, BRIEF_NANOS) : nanos, TimeUnit.NANOSECONDS);
+            } finally {
+                idle.decrementAndGet();
+            }
+        }
     }
 
     private static ScheduledThreadPoolExecutor starters() {
@@ -71,9 +93,7 @@ final class CachedThreads extends ThreadPoolExecutor {
     public void execute(Runnable task) {
         usedNanos = System.nanoTime();
         if (!isCrowded) {
-            if (!isKeeping) {
-                keepThreads();
-            }
+            keepThreads();
             super.execute(task);
         } else if (!getQueue().offer(task)) {
             STARTERS.execute(() -> start(task));
@@ -100,21 +120,16 @@ final class CachedThreads extends ThreadPoolExecutor {
     }
 
     private void keepThreads() {
+        if (isKeeping) {
+            return;
+        }
         synchronized (KEEPING) {
             keep(!isShutdown());
-            int threads = KEEPING.stream().mapToInt(CachedThreads::weight).sum();
-            while (KEEPING.size() > FEW_POOLS && threads > MOST_THREADS) {
-                CachedThreads oldest =
-                        Collections.min(KEEPING, (one, other) -> Long.signum(one.usedNanos - other.usedNanos));
-                threads -= oldest.weight();
-                oldest.keep(false);
+            if (KEEPING.size() > MOST_POOLS) {
+                Collections.min(KEEPING, (one, other) -> Long.signum(one.usedNanos - other.usedNanos))
+                        .keep(false);
             }
         }
-    }
-
-    /** A pool without threads counts too, so that the set stays small. */
-    private int weight() {
-        return Math.max(1, getPoolSize());
     }
 
     /** A shorter time also ends the threads that wait already. Those with a task are not interrupted. */
@@ -126,6 +141,15 @@ final class CachedThreads extends ThreadPoolExecutor {
         } else {
             KEEPING.remove(this);
         }
+        boolean wasCrowded = isCrowded;
         isCrowded = KEEPING.size() >= FEW_POOLS;
+        if (isCrowded && !wasCrowded) {
+            KEEPING.forEach(CachedThreads::waitAnew);
+        }
+    }
+
+    private void waitAnew() {
+        setKeepAliveTime(BRIEF_NANOS, TimeUnit.NANOSECONDS);
+        setKeepAliveTime(1, TimeUnit.MINUTES);
     }
 }

@@ -26,6 +26,9 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
     /** After this time, threads that still run the same tasks are believed to block. */
     private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    /** The same if a further thread must be started in a crowded JVM. That costs more than most calls, and a busy CPU delays any task for milliseconds. */
+    private static final long SCARCE_PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
     /** A task's share in the average is one in this many. */
     private static final int AVERAGED = 8;
 
@@ -102,7 +105,7 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
             return null;
         }
         boolean isScarce = threads.isScarceBeyond(busy);
-        if (busy == 0 || tasks * typicalNanos > busy * (isScarce ? PATIENCE_NANOS : WAKING_NANOS)) {
+        if (busy == 0 || tasks * typicalNanos > busy * (isScarce ? SCARCE_PATIENCE_NANOS : WAKING_NANOS)) {
             busy++;
             return worker;
         }
@@ -118,7 +121,7 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
     private boolean start(@Nullable Runnable missing) {
         try {
             if (missing == timer) {
-                CachedThreads.later(timer, PATIENCE_NANOS);
+                CachedThreads.later(timer, SCARCE_PATIENCE_NANOS);
             } else if (missing != null) {
                 threads.execute(missing);
             }
@@ -140,25 +143,27 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
             takenBeforeWatch = taken;
         }
         LockSupport.parkNanos(PATIENCE_NANOS);
-        if (needsWorkerAfterWatch()) {
+        if (needsWorkerAfter(PATIENCE_NANOS)) {
             work();
         }
     }
 
     private void startIfStillWaiting() {
-        if (needsWorkerAfterWatch()) {
+        if (needsWorkerAfter(SCARCE_PATIENCE_NANOS)) {
             start(worker);
         }
     }
 
-    private boolean needsWorkerAfterWatch() {
+    private boolean needsWorkerAfter(long watchedNanos) {
         synchronized (waiting) {
             isWatched = false;
-            if (waiting.isEmpty() && waitingUnlimited.isEmpty()) {
+            // A worker that has not begun yet lacks a CPU, and so would another. It looks at the queue when it takes its first task.
+            boolean isStarting = busy > runningLimited + runningUnlimited;
+            if (isStarting || (waiting.isEmpty() && waitingUnlimited.isEmpty())) {
                 return false;
             }
             if (taken == takenBeforeWatch) {
-                typicalNanos = Math.max(typicalNanos, PATIENCE_NANOS);
+                typicalNanos = Math.max(typicalNanos, watchedNanos);
             }
             busy++;
             return true;

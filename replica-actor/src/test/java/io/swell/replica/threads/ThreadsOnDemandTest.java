@@ -1,5 +1,8 @@
 package io.swell.replica.threads;
 
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.Callable;
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,7 +48,7 @@ final class ThreadsOnDemandTest {
     void idleThreadsEndWhenManyOtherPoolsWereUsedAndBusyOnesGoOn() throws Exception {
         Future<Boolean> busy = pool.submit(() -> release.await(1, TimeUnit.MINUTES));
         List<ThreadsOnDemand> others = Stream.generate(() -> new ThreadsOnDemand(1, Thread::new))
-                .limit(CachedThreads.MOST_THREADS + 1)
+                .limit(CachedThreads.MOST_POOLS + 1)
                 .toList();
         try {
             List<Thread> used = new ArrayList<>();
@@ -60,6 +63,37 @@ final class ThreadsOnDemandTest {
             assertThat(pool.submit(() -> "beside").get(30, TimeUnit.SECONDS)).isEqualTo("beside");
             release.countDown();
             assertThat(busy.get()).isTrue();
+        } finally {
+            others.forEach(ThreadsOnDemand::shutdown);
+        }
+    }
+
+    @Test
+    void amongManyPoolsEachKeepsAtMostOneIdleThread() throws Exception {
+        List<ThreadsOnDemand> others = Stream.generate(() -> new ThreadsOnDemand(1, Thread::new))
+                .limit(CachedThreads.MOST_POOLS / 2)
+                .toList();
+        try {
+            for (ThreadsOnDemand other : others) {
+                other.submit(() -> {}).get();
+            }
+            CyclicBarrier together = new CyclicBarrier(MOST);
+            Callable<Thread> meet = () -> {
+                together.await();
+                return Thread.currentThread();
+            };
+            List<Thread> used = new ArrayList<>();
+            for (Future<Thread> each : pool.invokeAll(Collections.nCopies(MOST, meet))) {
+                used.add(each.get());
+            }
+
+            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+            while (used.stream().filter(Thread::isAlive).count() > 1 && System.nanoTime() - deadline < 0) {
+                for (Thread each : used) {
+                    each.join(50);
+                }
+            }
+            assertThat(used.stream().filter(Thread::isAlive).count()).isLessThanOrEqualTo(1);
         } finally {
             others.forEach(ThreadsOnDemand::shutdown);
         }
