@@ -18,10 +18,13 @@ import java.util.stream.Stream;
 final class TenantCluster implements AutoCloseable {
 
     private static final Duration LONGEST_START = Duration.ofMinutes(10);
+    private static final Duration LONGEST_CALMING = Duration.ofMinutes(1);
+    private static final Duration CALM_STEP = Duration.ofSeconds(3);
+    private static final double CALM_CPUS = 0.5;
 
     private final List<ChildJvm> jvms = new ArrayList<>();
 
-    /** Returns when all replicas and handles run. */
+    /** Returns when all replicas and handles run, and the start uses no more CPU. */
     void start(int deployments, List<String> version) {
         List<String> options = new ArrayList<>(version);
         // The compiler's time is subtracted, so its threads must not end. Touching the heap is no part of a start.
@@ -47,6 +50,18 @@ final class TenantCluster implements AutoCloseable {
             Rig.sleep(Duration.ofMillis(500));
         }
         callers().ask("spawn");
+        awaitCalm();
+    }
+
+    /** Handles still watch their replicas after the first answer, and the compilers are behind. */
+    private void awaitCalm() {
+        long deadlineNanos = System.nanoTime() + LONGEST_CALMING.toNanos();
+        long used = Long.MAX_VALUE;
+        while (used > CALM_CPUS * CALM_STEP.toNanos() && System.nanoTime() - deadlineNanos < 0) {
+            long before = each("use", "cpuNanos").sum();
+            Rig.sleep(CALM_STEP);
+            used = each("use", "cpuNanos").sum() - before;
+        }
     }
 
     ChildJvm callers() {
