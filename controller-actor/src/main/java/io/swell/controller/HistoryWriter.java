@@ -1,5 +1,7 @@
 package io.swell.controller;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.eventstream.EventStream;
 import io.swell.controller.decision.Autoscaler;
@@ -22,9 +24,11 @@ import io.swell.controller.status.StatusBoard;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +93,7 @@ final class HistoryWriter {
     /** By ordinal; null where no deployment has it. */
     private @Nullable Published[] deployments = {};
 
+    private final Map<DeploymentId, Integer> ordinals = new HashMap<>();
     private List<DeploymentId> deployed = List.of();
     private long publishedMicros;
 
@@ -116,24 +121,49 @@ final class HistoryWriter {
         this.periods = new ArrivalPeriods(wallOffsetMicros, nowMicros);
     }
 
+    /** Walks through both sorted lists, so that only the differences are looked up. */
     @SuppressWarnings("ReferenceEquality") // specs has another list after a deployment was added or removed
     private void followDeployments(long nowMicros) {
-        if (specs.inOrder() == deployed) {
+        List<DeploymentId> before = deployed;
+        deployed = specs.inOrder();
+        if (deployed == before) {
             return;
         }
-        deployed = specs.inOrder();
-        List<DeploymentLoad> loads =
-                deployed.stream().map(autoscaler.load()::load).toList();
-        @Nullable Published[] known = deployments;
-        deployments = new Published
-                [loads.stream().mapToInt(load -> load.ordinal() + 1).max().orElse(0)];
-        for (DeploymentLoad load : loads) {
-            Published before = load.ordinal() < known.length ? known[load.ordinal()] : null;
-            deployments[load.ordinal()] = before != null && before.load.equals(load)
-                    ? before
-                    : new Published(load, autoscaler.of(load.id()), nowMicros);
+        boolean hasLost = before.isEmpty(); // the history may have those of an earlier controller
+        List<DeploymentId> added = new ArrayList<>();
+        int next = 0;
+        for (DeploymentId id : deployed) {
+            while (next < before.size()
+                    && before.get(next) != id
+                    && before.get(next).compareTo(id) <= 0) {
+                unfollow(before.get(next++));
+                hasLost = true;
+            }
+            if (next < before.size() && before.get(next) == id) {
+                next++;
+            } else {
+                added.add(id);
+            }
         }
-        system.eventStream().tell(new EventStream.Publish<>(new DeploymentsChanged(Set.copyOf(deployed))));
+        hasLost |= next < before.size();
+        before.subList(next, before.size()).forEach(this::unfollow);
+        added.forEach(id -> follow(id, nowMicros));
+        if (hasLost) {
+            system.eventStream().tell(new EventStream.Publish<>(new DeploymentsChanged(deployed)));
+        }
+    }
+
+    private void follow(DeploymentId id, long nowMicros) {
+        DeploymentLoad load = autoscaler.load().load(id);
+        if (load.ordinal() >= deployments.length) {
+            deployments = Arrays.copyOf(deployments, 2 * load.ordinal() + 1);
+        }
+        deployments[load.ordinal()] = new Published(load, autoscaler.of(id), nowMicros);
+        ordinals.put(id, load.ordinal());
+    }
+
+    private void unfollow(DeploymentId id) {
+        deployments[requireNonNull(ordinals.remove(id))] = null;
     }
 
     /** To be called after each turn. */
@@ -196,17 +226,17 @@ final class HistoryWriter {
     }
 
     /** A long call uses CPU without a load report. */
-    private void addMeasured(HostUse host, BitSet ordinals) {
+    private void addMeasured(HostUse host, BitSet due) {
         for (HostUse.Share share : host.deployments()) {
             DeploymentLoad load = autoscaler.load().find(share.deployment());
             if (load != null) {
-                ordinals.set(load.ordinal());
+                due.set(load.ordinal());
             }
         }
     }
 
-    private void forEach(BitSet ordinals, Consumer<Published> action) {
-        for (int i = ordinals.nextSetBit(0); i >= 0 && i < deployments.length; i = ordinals.nextSetBit(i + 1)) {
+    private void forEach(BitSet which, Consumer<Published> action) {
+        for (int i = which.nextSetBit(0); i >= 0 && i < deployments.length; i = which.nextSetBit(i + 1)) {
             Published each = deployments[i];
             if (each != null) {
                 action.accept(each);

@@ -56,7 +56,7 @@ public final class Autoscaler {
     private final PolicyStates policyStates = new PolicyStates();
     private final Set<DeploymentId> resized = new LinkedHashSet<>();
     private Set<DeploymentId> inUse = Set.of();
-    private long revision;
+    private Set<DeploymentId> reconfigured = new LinkedHashSet<>();
     private long wallOffsetMillis = UNKNOWN;
     private long distrustedBeforeMicros = Long.MIN_VALUE;
     private Coverage lastCoverage = Coverage.complete(0);
@@ -118,7 +118,7 @@ public final class Autoscaler {
     private void deploy(DeploymentId deployment, AutoscalingConfig config, SlotConfig size, long nowMicros) {
         Scaled scaled = deployments.deploy(deployment, config, size.first(), nowMicros);
         scaled.state.account().reconfigure(size);
-        revision++;
+        reconfigured.add(deployment);
         scaled.metrics = scaled.state.policy().isCustom() ? metrics.of(deployment) : RecordedMetrics.NONE;
         scaled.keeper = scaled.state.remembers() ? new PolicyStates.Keeper(scaled.state) : null;
         if (wallOffsetMillis != UNKNOWN) {
@@ -130,6 +130,7 @@ public final class Autoscaler {
     /** Removes a deployment. */
     public void withdraw(DeploymentId deployment) {
         chains.remove(deployment);
+        reconfigured.remove(deployment);
         Scaled gone = deployments.remove(deployment);
         if (gone != null && gone.keeper != null) {
             policyStates.forget(gone.keeper);
@@ -172,13 +173,18 @@ public final class Autoscaler {
     public void order(DeploymentId deployment, @Nullable ScalingOrder order, long nowMicros) {
         Scaled scaled = deployments.get(deployment);
         scaled.state.order(order, nowMicros);
-        revision++;
+        reconfigured.add(deployment);
         deployments.touch(scaled);
     }
 
-    /** Grows when a deployment is added, or gets another configuration or manual order. */
-    public long revision() {
-        return revision;
+    /** The deployments that were added, or got another configuration or manual order, since the last call. */
+    public Set<DeploymentId> takeReconfigured() {
+        if (reconfigured.isEmpty()) {
+            return Set.of();
+        }
+        Set<DeploymentId> taken = reconfigured;
+        reconfigured = new LinkedHashSet<>();
+        return taken;
     }
 
     /** States of policies that must be saved now; see {@link PolicyStates}. */

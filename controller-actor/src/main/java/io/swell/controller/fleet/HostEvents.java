@@ -114,8 +114,7 @@ final class HostEvents {
 
     void handlersChecked(ProcessId process, Map<String, String> problems) {
         Host host = hosts.find(process);
-        if (host != null) {
-            host.checked(problems);
+        if (host != null && host.checked(problems)) {
             deployments.values().stream()
                     .filter(each -> each.isDeployed()
                             && problems.containsKey(each.template().version()))

@@ -14,9 +14,9 @@ import io.swell.shared.protocol.HistoryCommand.GetHistory;
 import io.swell.shared.protocol.HistoryCommand.KeepCopy;
 import io.swell.shared.protocol.history.DeploymentHistory;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -29,8 +29,8 @@ public final class HistoryActor extends AbstractBehavior<HistoryCommand> {
     /** The history is lost only if these processes and the controller's are lost within seconds. */
     private static final int COPIES = 2;
 
-    /** Published by the controller when it starts, and when deployments were added or removed. */
-    public record DeploymentsChanged(Set<DeploymentId> deployed) implements HistoryCommand.Local {}
+    /** Published by the controller when it starts, and when deployments were removed. */
+    public record DeploymentsChanged(Collection<DeploymentId> deployed) implements HistoryCommand.Local {}
 
     private record Sampled(ClusterSample sample) implements HistoryCommand.Local {}
 
@@ -77,7 +77,7 @@ public final class HistoryActor extends AbstractBehavior<HistoryCommand> {
     }
 
     private Behavior<HistoryCommand> onDeploymentsChanged(DeploymentsChanged message) {
-        history.keepOnly(message.deployed());
+        history.keepOnly(new HashSet<>(message.deployed()));
         return this;
     }
 

@@ -14,7 +14,10 @@ import io.swell.controller.slots.UsualTime;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -117,7 +120,6 @@ final class CpuReservations {
     private final long beganMicros;
     private final Map<DeploymentId, Use> uses = new HashMap<>();
     private long observedMicros;
-    private long revision = -1;
     private double meanCpuOfAll;
 
     /** The step of an idle replica. Those of all deployments together reserve at most half a replica, or they would fill nodes that do nothing. */
@@ -132,22 +134,22 @@ final class CpuReservations {
     }
 
     /** To be called before replicas are placed. It works every few seconds, and in between for a new configuration or override. */
-    void update(long nowMicros) {
+    void update(List<DeploymentConfig> reconfigured, long nowMicros) {
         long passedMicros = nowMicros - observedMicros;
-        if (passedMicros < INTERVAL_MICROS && revision == autoscaler.revision()) {
+        if (passedMicros < INTERVAL_MICROS && reconfigured.isEmpty()) {
             return;
         }
-        revision = autoscaler.revision();
         idleStep =
                 STEPS * Math.getExponent(Math.min(IDLE_SHARE, 0.5 / specs.ids().size()));
         if (passedMicros < INTERVAL_MICROS && !uses.isEmpty()) {
-            reserveForChanges(nowMicros);
+            reserveForChanges(reconfigured, nowMicros);
             return;
         }
         observedMicros = nowMicros;
         double watched = Math.max(SHORTEST_MEAN_SECONDS, (double) (nowMicros - beganMicros) / Times.SECOND);
         double weight = -Math.expm1(-(double) passedMicros / Times.SECOND / Math.min(MEMORY_SECONDS, watched));
-        Map<DeploymentId, CallUse> measured = CallUse.of(fleet.uses().values());
+        Collection<HostUse> hosts = fleet.uses().values();
+        Map<DeploymentId, CallUse> measured = CallUse.of(hosts);
         Map<DeploymentId, Double> unassigned = fleet.unassignedCpu();
         uses.keySet().retainAll(specs.ids());
         meanCpuOfAll = uses.values().stream().mapToDouble(use -> use.meanCpu).sum();
@@ -168,6 +170,9 @@ final class CpuReservations {
             double worked = (double) Math.max(0, load.workedMicros() - use.workedMicros) / Times.SECOND;
             use.workedMicros = load.workedMicros();
             use.ends = load.ends();
+            if (!hosts.isEmpty() && !measured.containsKey(id) && wereOnlyUnderWay(use, load, rate)) {
+                ongoing = 0;
+            }
             observe(
                     config,
                     use,
@@ -186,6 +191,14 @@ final class CpuReservations {
         markSmallDeployments();
     }
 
+    /**
+     * Hosts list each deployment whose calls take notable time there. If they never have, and its calls are answered, the callers have
+     * waited for a start or the network. That needs no CPU, and moves for it would slow a busy cluster further.
+     */
+    private static boolean wereOnlyUnderWay(Use use, DeploymentLoad load, double rate) {
+        return use.measuredCalls == 0 && rate > 0 && load.queued() == 0;
+    }
+
     private Use useOf(DeploymentId id, long nowMicros) {
         return uses.computeIfAbsent(
                 id,
@@ -196,8 +209,8 @@ final class CpuReservations {
     }
 
     /** The others keep their interval, since the calls of one instant would look like a burst. */
-    private void reserveForChanges(long nowMicros) {
-        for (DeploymentConfig config : specs.all()) {
+    private void reserveForChanges(List<DeploymentConfig> reconfigured, long nowMicros) {
+        for (DeploymentConfig config : reconfigured) {
             Use use = useOf(config.id(), nowMicros);
             if (hasChanged(config, use)) {
                 fleet.reserve(config.id(), forTarget(config.id(), fleet.target(config.id())));

@@ -34,6 +34,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Connects the {@link NodePlanner} with the decisions and the fleet, for the controller and for simulations. In each turn, {@link
@@ -187,8 +188,11 @@ public final class NodeScaler {
      * caller carries out {@link NodeCommand.Seal} and {@link NodeCommand.Call}.
      */
     public List<NodeCommand> plan(long nowMicros) {
-        reservations.update(nowMicros);
-        servers.update(nowMicros);
+        List<DeploymentConfig> reconfigured = autoscaler.takeReconfigured().stream()
+                .flatMap(id -> Stream.ofNullable(specs.config(id)))
+                .toList();
+        reservations.update(reconfigured, nowMicros);
+        servers.update(reconfigured, nowMicros);
         planner.onlyRecommendFor(servers.recommending());
         planner.observeUndeclared(autoscaler.undeclaredServers().byNode(nowMicros));
 

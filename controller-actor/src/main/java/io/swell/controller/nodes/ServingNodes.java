@@ -37,7 +37,6 @@ final class ServingNodes {
 
     private List<DeploymentConfig> servers = List.of();
     private List<DeploymentConfig> recommending = List.of();
-    private long revision = -1;
 
     ServingNodes(Autoscaler autoscaler, ReplicaFleet fleet, DeployedSpecs specs, NodePlanner planner) {
         this.autoscaler = autoscaler;
@@ -47,10 +46,9 @@ final class ServingNodes {
     }
 
     /** Counts the nodes of the servers whose targets do not follow their load. */
-    void update(long nowMicros) {
-        if (revision != autoscaler.revision()
+    void update(List<DeploymentConfig> reconfigured, long nowMicros) {
+        if (reconfigured.stream().anyMatch(DeploymentConfig::isServer)
                 || servers.stream().anyMatch(server -> specs.config(server.id()) == null)) {
-            revision = autoscaler.revision();
             servers = specs.all().stream().filter(DeploymentConfig::isServer).toList();
         }
         recommending = servers.stream()

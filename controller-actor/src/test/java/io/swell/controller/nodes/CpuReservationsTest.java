@@ -34,6 +34,8 @@ class CpuReservationsTest {
     private PooledCluster cluster = new PooledCluster("");
     private String[] names = {};
     private long[] integrals = {};
+    private long[] answers = {};
+    private boolean areAnswered;
     private long sequence;
 
     private void start(int deployments, String hocon) {
@@ -47,6 +49,7 @@ class CpuReservationsTest {
 
     private void connect() {
         integrals = new long[names.length];
+        answers = new long[names.length];
         sequence = 0;
         for (String name : names) {
             cluster.autoscaler.order(new DeploymentId(name), null, cluster.now);
@@ -62,6 +65,9 @@ class CpuReservationsTest {
                 long[] counters = new long[LoadCounters.REPORTED];
                 counters[LoadCounters.RUNNING] = running.applyAsInt(i);
                 counters[LoadCounters.RUNNING_MICROS] = integrals[i];
+                counters[LoadCounters.ARRIVALS] = areAnswered ? answers[i] + counters[LoadCounters.RUNNING] : 0;
+                counters[LoadCounters.COMPLETIONS] = answers[i];
+                answers[i] += areAnswered ? counters[LoadCounters.RUNNING] : 0;
                 integrals[i] += counters[LoadCounters.RUNNING] * Times.SECOND;
                 columns.set(i, i, 1, new LoadSnapshot(counters));
             }
@@ -135,6 +141,20 @@ class CpuReservationsTest {
         play(6, deployment -> 0);
 
         assertThat(cluster.fleet.unplaced().isEmpty()).isEqualTo(cpu < 0.5);
+    }
+
+    @Test
+    void answeredCallsThatTookNoTimeAtTheirHostReserveNoCpu() {
+        start(100, "");
+        SimulatedHost host = cluster.addOutside("only", 1);
+        play(12, deployment -> 0);
+        cluster.fleet.hostUsed(host.process, new HostUse(1, 0.9, false, 0, 0, List.of()));
+
+        areAnswered = true;
+        play(12, deployment -> 1);
+
+        assertThat(cluster.fleet.unplaced()).isEmpty();
+        assertThat(leastFreeCpu()).isGreaterThan(0.5);
     }
 
     @ParameterizedTest

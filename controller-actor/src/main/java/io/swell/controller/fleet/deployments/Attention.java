@@ -32,6 +32,9 @@ public final class Attention {
     private Set<Question> questions = new LinkedHashSet<>();
     private Map<DeploymentId, List<Duration>> coldStarts = new HashMap<>();
 
+    /** Spares thousands of changes in one turn a visit to each of the unplaced. */
+    private boolean areUnplacedTouched;
+
     public void touch(DeploymentId deployment) {
         if (touched.add(deployment)) {
             order.add(deployment);
@@ -40,12 +43,16 @@ public final class Attention {
 
     /** A host has room again: deployments with replicas that fitted on no host must be planned. */
     public void touchUnplaced() {
-        unplaced.forEach(this::touch);
+        if (!areUnplacedTouched) {
+            unplaced.forEach(this::touch);
+            areUnplacedTouched = true;
+        }
     }
 
     void setUnplaced(DeploymentId deployment, boolean isUnplaced) {
         if (isUnplaced) {
             unplaced.add(deployment);
+            areUnplacedTouched = false;
         } else {
             unplaced.remove(deployment);
         }
@@ -109,6 +116,7 @@ public final class Attention {
         DeploymentId deployment = order.poll();
         if (deployment != null) {
             touched.remove(deployment);
+            areUnplacedTouched = false;
         }
         return deployment;
     }

@@ -33,6 +33,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
     private final Map<ReplicaId, Replica> replicas = new LinkedHashMap<>();
     private final Holdings holdings = new Holdings();
     private ResourceAmounts resources = ResourceAmounts.NONE;
+    private int scarceKinds;
     private boolean leaving;
     private HostNode node = HostNode.OUTSIDE;
     private @Nullable HostUse use;
@@ -77,6 +78,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
         if (isNews) {
             leaving = changes.leaving();
             resources = changes.resources();
+            scarceKinds = Packing.scarceKinds(resources);
         }
         recount();
         return isNews;
@@ -84,6 +86,11 @@ public final class Host implements NodeFilter.Node<HostNeed> {
 
     public ResourceAmounts resources() {
         return resources;
+    }
+
+    /** {@link Packing#scarceKinds} of its resources, which each placement asks of every host. */
+    public int scarceKinds() {
+        return scarceKinds;
     }
 
     public void setReachable(boolean isReachable) {
@@ -252,12 +259,14 @@ public final class Host implements NodeFilter.Node<HostNeed> {
         return unable;
     }
 
-    /** Takes in its problems by version; an empty one says that its replicas can start here. */
-    public void checked(Map<String, String> problems) {
+    /** Takes in its problems by version; an empty one says that its replicas can start here. Returns whether that is new. */
+    public boolean checked(Map<String, String> problems) {
         Map<String, String> known = new HashMap<>(unable);
         known.putAll(problems);
         known.values().removeIf(String::isEmpty);
+        boolean isNews = !known.equals(unable);
         unable = known.isEmpty() ? Map.of() : known;
+        return isNews;
     }
 
     public void add(Replica replica) {

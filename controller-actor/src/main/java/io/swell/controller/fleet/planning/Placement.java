@@ -25,6 +25,7 @@ final class Placement {
 
     private final Collection<Host> hosts;
     private final HostNeed need;
+    private final int scarceKinds;
     private final Map<ProcessId, Integer> replicas = new HashMap<>();
     private final Map<String, Integer> inZones = new HashMap<>();
     private final ToIntFunction<ProcessId> failuresOn;
@@ -33,6 +34,7 @@ final class Placement {
     Placement(Collection<Host> hosts, HostNeed need, Collection<Replica> placed, ToIntFunction<ProcessId> failuresOn) {
         this.hosts = hosts;
         this.need = need;
+        this.scarceKinds = Packing.scarceKinds(need.reserved());
         placed.forEach(replica -> count(replica.host()));
         this.failuresOn = failuresOn;
     }
@@ -49,7 +51,7 @@ final class Placement {
                 host.isUsedUp(),
                 Tenure.of(host.isRemovable(), host.isRemovable() && (host.serves() || host.isKept())),
                 !need.reserved().amounts().isEmpty(),
-                Packing.scarceKinds(host.resources()) - Packing.scarceKinds(need.reserved()),
+                host.scarceKinds() - scarceKinds,
                 inZones.getOrDefault(host.node().zone(), 0),
                 replicas.getOrDefault(host.id(), 0),
                 replicas.size() == 1 && replicas.containsKey(host.id()),
