@@ -14,6 +14,9 @@ final class ShortageLog {
 
     private static final long INTERVAL_MICROS = 10_000_000;
 
+    /** Of one check. The others are counted, since one lost node can leave thousands without capacity. */
+    private static final int MOST_NAMED = 10;
+
     private final ReplicaFleet fleet;
     private final Logger log;
     private final Set<DeploymentId> logged = new HashSet<>();
@@ -35,17 +38,23 @@ final class ShortageLog {
         Set<DeploymentId> now = new HashSet<>(fleet.unplaced());
         logged.retainAll(now);
         now.removeIf(fleet::awaitsNode);
+        int found = 0;
         for (DeploymentId deployment : now) {
             if (before.contains(deployment)
                     && fleet.canStart(deployment)
-                    && fleet.of(deployment).pending() > 0
-                    && logged.add(deployment)) {
-
+                    && fleet.pending(deployment) > 0
+                    && logged.add(deployment)
+                    && ++found <= MOST_NAMED) {
                 log.warn(
                         "No node has capacity for all replicas of a deployment: add nodes, raise a pool's max-nodes, or lower the resources that it lacks. deployment={} why={}",
                         deployment,
                         fleet.of(deployment).detail());
             }
+        }
+        if (found > MOST_NAMED) {
+            log.warn(
+                    "No node has capacity for all replicas of further deployments; swell status names them. deployments={}",
+                    found - MOST_NAMED);
         }
         before = now;
     }

@@ -64,6 +64,25 @@ class ShortageLogTest {
     }
 
     @Test
+    void namesTenDeploymentsAndCountsTheOthers() {
+        scaleTo(1);
+        for (int i = 0; i < 25; i++) {
+            DeploymentId other = new DeploymentId("other-" + i);
+            fleet.deploy(other, new ReplicaTemplate("1", new ResourceAmounts(Map.of("cpu", 1.0)), Duration.ZERO));
+            fleet.setTarget(other, 1);
+        }
+        fleet.plan(SECOND);
+
+        LoggingTestKit.warn("further deployments; swell status names them. deployments=15")
+                .expect(KIT.system(), () -> LoggingTestKit.warn("of a deployment: add nodes")
+                        .withOccurrences(10)
+                        .expect(KIT.system(), () -> {
+                            checkUntil(60);
+                            return null;
+                        }));
+    }
+
+    @Test
     void logsNothingIfAllReplicasHaveRoom() {
         scaleTo(1);
 
