@@ -220,6 +220,7 @@ public final class NodeMetrics implements Extension {
         return RemovedDeployments.get(system())
                 .among(counted, REMOVALS_LIMIT)
                 .thenAccept(removed -> count(() -> forget(removed)))
+                .thenRunAsync(() -> count(requests::complete), system().executionContext())
                 .thenCombine(refreshController(), (forgotten, done) -> done);
     }
 

@@ -34,7 +34,13 @@ final class RequestMeters {
 
     private static final List<Kind> FAILURES_OF_SERVERS = List.of(Kind.QUEUE_FULL, Kind.HANDLER_FAILED);
 
-    /** The metrics of one deployment. All that can happen to it is registered at once, so that the first failure shows as a rise. */
+    /**
+     * Further deployments get their counters of failures and events with the next refresh. Those take a millisecond to register, under a
+     * lock that all handles share.
+     */
+    static final int MOST_COMPLETED_AT_ONCE = 100;
+
+    /** The metrics of one deployment. All that can happen to it is registered beforehand, so that the first failure shows as a rise. */
     private final class Meters {
         final String deployment;
         final Map<Kind, Counter> failed = new ConcurrentHashMap<>();
@@ -45,6 +51,7 @@ final class RequestMeters {
         final Timer waits;
         final Timer durations;
         final AtomicBoolean isUsed = new AtomicBoolean();
+        volatile boolean isComplete;
 
         Meters(String deployment) {
             this.deployment = deployment;
@@ -69,12 +76,20 @@ final class RequestMeters {
                             deployment)
                     .register(registry);
 
+            if (byDeployment.size() < MOST_COMPLETED_AT_ONCE) {
+                complete();
+            }
+        }
+
+        Meters complete() {
             if (isServer.test(deployment)) {
                 FAILURES_OF_SERVERS.forEach(this::of);
             } else {
                 List.of(Kind.values()).forEach(this::of);
                 List.of(CallEvent.values()).forEach(this::of);
             }
+            isComplete = true;
+            return this;
         }
 
         Stream<Meter> all() {
@@ -139,6 +154,13 @@ final class RequestMeters {
         Meters meters = byDeployment.computeIfAbsent(deployment.name(), Meters::new);
         meters.isUsed.set(true); // a node that only runs replicas answers no caller
         meters.of(event).increment();
+    }
+
+    /** Registers the counters that are still missing. */
+    void complete() {
+        byDeployment.values().stream()
+                .filter(meters -> !meters.isComplete)
+                .forEach(each -> byDeployment.computeIfPresent(each.deployment, (name, meters) -> meters.complete()));
     }
 
     List<DeploymentId> deployments() {

@@ -46,6 +46,22 @@ class RequestMetersTest {
     }
 
     @Test
+    void ofManyDeploymentsTheLaterOnesGetTheirZeroCountersWithTheNextRefresh() {
+        for (int i = 0; i < RequestMeters.MOST_COMPLETED_AT_ONCE; i++) {
+            call("early-" + i);
+        }
+        call("late");
+        int whole = registry.find("swell.requests").tag("deployment", "early-0").counters().size();
+        assertThat(registry.get("swell.requests").tag("deployment", "late").counters()).hasSize(1);
+
+        meters.complete();
+
+        assertThat(registry.get("swell.requests").tag("deployment", "late").counters())
+                .hasSizeGreaterThan(1)
+                .hasSize(whole);
+    }
+
+    @Test
     void countsRetriesAndRefusalsByReason() {
         meters.happened(new DeploymentId("echo"), CallEvent.RETRY_UNREACHABLE);
 
