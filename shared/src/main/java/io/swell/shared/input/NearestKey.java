@@ -44,7 +44,26 @@ public final class NearestKey {
 
     /** The known name that differs in one or two letters; empty if none is so near. */
     public static Optional<String> near(String unknown, Collection<String> known) {
-        return to(unknown, known).filter(nearest -> distance(unknown, nearest) <= 2);
+        return to(
+                unknown,
+                known.stream().filter(key -> isWithin(2, unknown, 0, key, 0)).toList());
+    }
+
+    /** Whether the rests have at most this {@link #distance}. It gives up early, since there may be thousands of names. */
+    private static boolean isWithin(int edits, String one, int from, String other, int otherFrom) {
+        int i = from;
+        int j = otherFrom;
+        while (i < one.length() && j < other.length() && one.charAt(i) == other.charAt(j)) {
+            i++;
+            j++;
+        }
+        if (i == one.length() || j == other.length()) {
+            return one.length() - i + other.length() - j <= edits;
+        }
+        return edits > 0
+                && (isWithin(edits - 1, one, i + 1, other, j + 1)
+                        || isWithin(edits - 1, one, i + 1, other, j)
+                        || isWithin(edits - 1, one, i, other, j + 1));
     }
 
     /**

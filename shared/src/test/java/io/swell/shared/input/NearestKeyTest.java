@@ -54,6 +54,19 @@ final class NearestKeyTest {
     }
 
     @Test
+    void aNameIsNearIfItsDistanceIsAtMostTwo() {
+        List<String> words = List.of("", "a", "ab", "ba", "abc", "cab", "abcd", "badc", "bcde", "xxabcd", "axbxcx");
+
+        for (String one : words) {
+            for (String other : words) {
+                assertThat(NearestKey.near(one, List.of(other)).isPresent())
+                        .as("%s and %s", one, other)
+                        .isEqualTo(NearestKey.distance(one, other) <= 2);
+            }
+        }
+    }
+
+    @Test
     void findsNothingWithoutKeys() {
         assertThat(NearestKey.to("anything", List.of())).isEmpty();
     }
