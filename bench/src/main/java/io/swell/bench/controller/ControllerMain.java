@@ -81,6 +81,10 @@ public final class ControllerMain {
                 .on("members", ignored -> main.members())
                 .on("leave", ignored -> main.leave())
                 .on("scalings", ignored -> main.scalings.take())
+                .on("watchHeap", ignored -> {
+                    main.peakHeap.reset();
+                    return Map.of();
+                })
                 .on("peakHeap", ignored -> Map.of("heapBytes", main.peakHeap.take()))
                 .on("ages", ignored -> ages())
                 .on("arrivals", ignored -> Map.of("nanosByDeployment", TimedReports.take()))

@@ -1,6 +1,7 @@
 package io.swell.bench.controller;
 
 import com.sun.management.GarbageCollectionNotificationInfo;
+import io.swell.bench.jvm.ChildCommands;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.util.Objects;
@@ -32,8 +33,13 @@ final class PeakHeap {
         bytes.accumulateAndGet(used, Math::max);
     }
 
-    /** In bytes, since the last call. */
+    void reset() {
+        bytes.set(0);
+    }
+
+    /** In bytes, since the last reset. Without a collection in that time, it is the live heap now. */
     long take() {
-        return bytes.getAndSet(0);
+        long peak = bytes.get();
+        return peak > 0 ? peak : ChildCommands.liveHeap(1);
     }
 }

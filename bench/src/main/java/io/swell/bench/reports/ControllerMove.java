@@ -57,7 +57,7 @@ final class ControllerMove {
 
         long orders = site.sender.ask("traffic").get("orders").asLong();
         JsonNode sent = site.sender.ask("look");
-        successor.ask("peakHeap");
+        successor.ask("watchHeap");
         leftNanos = System.nanoTime();
         predecessor.ask("leave");
         Rig.await("the new controller", STEP, () -> successor.ask("began").has("nanoTime"));

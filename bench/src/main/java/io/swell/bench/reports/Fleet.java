@@ -212,7 +212,7 @@ public final class Fleet implements Bench {
     }
 
     private void pause(Rig rig, Recovery recovery) {
-        rig.controller.ask("peakHeap");
+        rig.controller.ask("watchHeap");
         long starts = replicaStarts(rig);
         Signals.whileStopped(rig.controller.pid(), () -> Rig.sleep(PAUSE));
         recovery.after("pause", System.nanoTime(), rig.controller).forEach(report::must);

@@ -17,7 +17,7 @@ record Recovery(ChildJvm sender, Measured steady, double usualHeapBytes) {
     private static final Duration WINDOW = Duration.ofSeconds(5);
     private static final int LIMIT_SECONDS = 60;
 
-    /** Waits until reports are on time, or the limit has clearly passed. The peak of the heap is that since it was last taken. */
+    /** Waits until reports are on time, or the limit has clearly passed. The peak of the heap is that since it is watched. */
     List<Must> after(String event, long sinceNanos, ChildJvm controller) {
         double seconds;
         do {
