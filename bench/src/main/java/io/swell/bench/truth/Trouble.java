@@ -70,7 +70,9 @@ enum Trouble {
     String cause(WayIn way) {
         return switch (this) {
             case HEALTHY, POLLS -> "";
-            case PARTNER, LOCK -> way.hasJobs() ? "limit" : "unknown";
+            case PARTNER -> way.hasJobs() ? "limit" : "unknown";
+            // Behind a lock, an actor answers one request after the other, like one that stashes.
+            case LOCK -> way == WayIn.ACTOR ? "actor" : PARTNER.cause(way);
             case THREADS -> way.isServer() ? "threads" : "limit";
             case CLIENT_POOL, CONNECTIONS -> "connections";
             case CPU -> "cpu";
