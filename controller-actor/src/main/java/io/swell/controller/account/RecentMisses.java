@@ -10,6 +10,7 @@ public final class RecentMisses {
 
     private static final int STEPS = 5;
     private static final long STEP_MICROS = 4_000_000;
+    private static final double NEARLY_ALL = 0.8;
 
     /**
      * The sums.
@@ -45,6 +46,7 @@ public final class RecentMisses {
     private final long[] late = new long[STEPS];
     private final long[] unexplained = new long[STEPS];
     private final long[] ofCallers = new long[STEPS];
+    private final long[] slow = new long[STEPS];
     private final long[] slowMicros = new long[STEPS];
     private final long[] workedMicros = new long[STEPS];
     private Optional<Unexplained> latest = Optional.empty();
@@ -71,6 +73,7 @@ public final class RecentMisses {
         }
         unexplained[at] += found.requests();
         ofCallers[at] += found.ofCallers();
+        slow[at] += found.requests() + found.late();
         slowMicros[at] += Math.round(1e6 * found.seconds() * (double) (found.requests() + found.late()));
     }
 
@@ -91,10 +94,15 @@ public final class RecentMisses {
                         allLate,
                         allUnexplained,
                         LongStream.of(ofCallers).sum(),
-                        2 * LongStream.of(slowMicros).sum()
-                                > LongStream.of(workedMicros).sum(),
+                        areSlowOnesInTheWay(),
                         2 * stepsWithMisses > STEPS,
                         latest.filter(any -> allUnexplained > 0)));
+    }
+
+    /** By their time, or their number: gRPC queues a call again for each of its steps, and that time counts as work. */
+    private boolean areSlowOnesInTheWay() {
+        return 2 * LongStream.of(slowMicros).sum() > LongStream.of(workedMicros).sum()
+                || (double) LongStream.of(slow).sum() > NEARLY_ALL * (double) LongStream.of(ended).sum();
     }
 
     /** Returns the index of the present step. */
@@ -106,6 +114,7 @@ public final class RecentMisses {
             late[next] = 0;
             unexplained[next] = 0;
             ofCallers[next] = 0;
+            slow[next] = 0;
             slowMicros[next] = 0;
             workedMicros[next] = 0;
         }

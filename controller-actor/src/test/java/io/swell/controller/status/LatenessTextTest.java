@@ -24,14 +24,15 @@ class LatenessTextTest {
     private long micros;
     private long ended;
     private long allLate;
+    private int busySlots = 80;
 
-    /** The numbers are of the 100 requests of each second, which keep 80 slots busy. */
+    /** The numbers are of the 100 requests of each second. */
     private Lateness play(int seconds, int late, int unexplained, int lateAndSlow) {
         for (int i = 0; i < seconds; i++) {
             micros += 1_000_000;
             ended += 100;
             allLate += late;
-            misses.watch(ended, allLate, 80 * micros, micros);
+            misses.watch(ended, allLate, busySlots * micros, micros);
             misses.take(new Unexplained(SHOP, unexplained, lateAndSlow, "pay", 1.2, 0.02), micros);
         }
         seen.misses = misses.counts(micros);
@@ -60,6 +61,15 @@ class LatenessTextTest {
     void slotsThatSlowRequestsHoldAreNotTheCause() {
         assertThat(play(20, 80, 0, 0).cause()).isEqualTo("limit");
         assertThat(play(20, 80, 0, 35).cause()).isEqualTo("unknown");
+    }
+
+    @Test
+    void threadsAreNotTheCauseIfNearlyAllRequestsAreSlowThoughTheirQueueCountsAsWork() {
+        seen.queuedAt = Part.THREADS;
+        busySlots = 400;
+
+        assertThat(play(20, 90, 0, 50).cause()).isEqualTo("threads");
+        assertThat(play(20, 90, 0, 90).cause()).isEqualTo("unknown");
     }
 
     @Test
