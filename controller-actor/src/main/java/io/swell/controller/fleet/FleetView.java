@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import java.util.stream.Collectors;
 import io.swell.controller.crashes.Restraint;
 import io.swell.controller.fleet.deployments.DeploymentState;
 import io.swell.controller.fleet.hosts.Host;
@@ -98,8 +99,9 @@ public record FleetView(
 
     /** The hosts of a server, which get requests with or without a replica. */
     static List<ProcessId> serving(DeploymentState server, Hosts hosts) {
+        Set<Host> own = server.allReplicas().stream().map(Replica::host).collect(Collectors.toSet());
         return hosts.all().stream()
-                .filter(host -> server.isDeployed() && host.mayServe(server.id(), server.code()))
+                .filter(host -> server.isDeployed() && host.mayServe(server.code(), own.contains(host)))
                 .map(Host::id)
                 .toList();
     }

@@ -245,13 +245,9 @@ public final class Host implements NodeFilter.Node<HostNeed> {
         handlers = registered;
     }
 
-    /** Whether it is open, can run this server, and is not reserved by another. */
-    public boolean mayServe(DeploymentId server, Code code) {
-        return takesReplicas()
-                && !rejects(code)
-                && (free(ResourceAmounts.SERVER) >= 1
-                        || replicas().stream()
-                                .anyMatch(replica -> replica.id().deployment().equals(server)));
+    /** Whether it is open, can run a server, and is not reserved by another. */
+    public boolean mayServe(Code server, boolean hasItsReplica) {
+        return takesReplicas() && !rejects(server) && (hasItsReplica || free(ResourceAmounts.SERVER) >= 1);
     }
 
     /** By version, why no replica of it can start here. */
