@@ -20,6 +20,9 @@ final class ControllerMove {
     /** Long enough for Distributed Data to copy the first controller's targets to the second node. */
     private static final Duration STANDS_BY = Duration.ofSeconds(5);
 
+    /** It copies the state of each policy by itself, a few hundred a second. */
+    private static final Duration FOR_EACH_POLICY = Duration.ofMillis(3);
+
     /** Time between requests for the totals, which take the controller's time too. */
     private static final Duration GLANCE = Duration.ofMillis(200);
 
@@ -37,6 +40,12 @@ final class ControllerMove {
                 "the second node to join",
                 () -> successor.ask("members").get("up").asInt() == 3);
         Rig.sleep(STANDS_BY);
+    }
+
+    /** Waits until the second node has the states of so many policies too. */
+    ControllerMove afterCopying(int policies) {
+        Rig.sleep(FOR_EACH_POLICY.multipliedBy(policies));
+        return this;
     }
 
     /**
