@@ -227,7 +227,8 @@ public final class Fleet implements Bench {
         ChildJvm controller = rig.controller;
         for (String name : List.of("controller-move", "second-controller-move")) {
             ControllerMove move = new ControllerMove(rig.site, configuration(plan), heapMebibytes(plan));
-            move.afterCopying(plan.deployments()).expect(0, plan.jvms() - replaced, true)
+            move.afterCopying(plan.deployments())
+                    .expect(0, plan.jvms() - replaced, true)
                     .expect(plan.jvms(), replaced, false)
                     .run(controller);
             controller.close();

@@ -102,7 +102,8 @@ public final class RecentMisses {
     /** By their time, or their number: gRPC queues a call again for each of its steps, and that time counts as work. */
     private boolean areSlowOnesInTheWay() {
         return 2 * LongStream.of(slowMicros).sum() > LongStream.of(workedMicros).sum()
-                || (double) LongStream.of(slow).sum() > NEARLY_ALL * (double) LongStream.of(ended).sum();
+                || (double) LongStream.of(slow).sum()
+                        > NEARLY_ALL * (double) LongStream.of(ended).sum();
     }
 
     /** Returns the index of the present step. */

@@ -1,6 +1,5 @@
 package io.swell.controller.fleet;
 
-import java.util.stream.Collectors;
 import io.swell.controller.crashes.Restraint;
 import io.swell.controller.fleet.deployments.DeploymentState;
 import io.swell.controller.fleet.hosts.Host;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * A snapshot of one deployment's replicas, for decisions and the status.

@@ -157,7 +157,8 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
     private boolean needsWorkerAfter(long watchedNanos) {
         synchronized (waiting) {
             isWatched = false;
-            // A worker that has not begun yet lacks a CPU, and so would another. It looks at the queue when it takes its first task.
+            // A worker that has not begun yet lacks a CPU, and so would another. It looks at the queue when it takes
+            // its first task.
             boolean isStarting = busy > runningLimited + runningUnlimited;
             if (isStarting || (waiting.isEmpty() && waitingUnlimited.isEmpty())) {
                 return false;

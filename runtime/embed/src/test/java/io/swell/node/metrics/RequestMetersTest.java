@@ -51,8 +51,12 @@ class RequestMetersTest {
             call("early-" + i);
         }
         call("late");
-        int whole = registry.find("swell.requests").tag("deployment", "early-0").counters().size();
-        assertThat(registry.get("swell.requests").tag("deployment", "late").counters()).hasSize(1);
+        int whole = registry.find("swell.requests")
+                .tag("deployment", "early-0")
+                .counters()
+                .size();
+        assertThat(registry.get("swell.requests").tag("deployment", "late").counters())
+                .hasSize(1);
 
         meters.complete();
 

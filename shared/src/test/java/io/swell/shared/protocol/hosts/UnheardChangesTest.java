@@ -1,11 +1,11 @@
 package io.swell.shared.protocol.hosts;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class UnheardChangesTest {
