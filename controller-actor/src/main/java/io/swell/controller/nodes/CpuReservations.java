@@ -1,5 +1,6 @@
 package io.swell.controller.nodes;
 
+import java.util.ArrayList;
 import io.swell.controller.account.ChainLoad;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
@@ -67,7 +68,15 @@ final class CpuReservations {
             double ongoing,
             double rate,
             CallUse measured,
-            double unassignedCpu) {}
+            double unassignedCpu) {
+
+        Interval withOngoingTimes(double factor) {
+            return new Interval(seconds, workedSeconds, factor * ongoing, rate, measured, unassignedCpu);
+        }
+    }
+
+    /** A deployment whose calls are answered without a queue, and which no host has ever listed among those that use most. */
+    private record Unlisted(DeploymentConfig config, Use use, Interval latest) {}
 
     /** What is known of one deployment. CPU is counted in processors. */
     private static final class Use {
@@ -151,6 +160,7 @@ final class CpuReservations {
         Collection<HostUse> hosts = fleet.uses().values();
         Map<DeploymentId, CallUse> measured = CallUse.of(hosts);
         Map<DeploymentId, Double> unassigned = fleet.unassignedCpu();
+        List<Unlisted> unlisted = new ArrayList<>();
         uses.keySet().retainAll(specs.ids());
         meanCpuOfAll = uses.values().stream().mapToDouble(use -> use.meanCpu).sum();
         for (DeploymentConfig config : specs.all()) {
@@ -170,33 +180,42 @@ final class CpuReservations {
             double worked = (double) Math.max(0, load.workedMicros() - use.workedMicros) / Times.SECOND;
             use.workedMicros = load.workedMicros();
             use.ends = load.ends();
-            if (!hosts.isEmpty() && !measured.containsKey(id) && wereOnlyUnderWay(use, load, rate)) {
-                ongoing = 0;
+            CallUse calls = measured.getOrDefault(id, CallUse.NONE);
+            boolean isUnlisted = !measured.containsKey(id) && use.measuredCalls == 0 && rate > 0 && load.queued() == 0;
+            Interval interval = new Interval(
+                    (double) passedMicros / Times.SECOND, worked, ongoing, rate, calls, unassigned.getOrDefault(id, 0.0));
+            if (isUnlisted && !hosts.isEmpty()) {
+                unlisted.add(new Unlisted(config, use, interval));
+            } else {
+                reserve(config, use, interval, weight);
             }
-            observe(
-                    config,
-                    use,
-                    new Interval(
-                            (double) passedMicros / Times.SECOND,
-                            worked,
-                            ongoing,
-                            rate,
-                            measured.getOrDefault(id, CallUse.NONE),
-                            unassigned.getOrDefault(id, 0.0)),
-                    weight);
-            use.latestDemand = Math.max(use.demandAtTarget, demand(config, use, ongoing, fleet.target(id)));
-            use.demandAtTarget = 0;
-            fleet.reserve(id, reservation(config, use, use.latestDemand, fleet.target(id)));
         }
+        reserveWithinHostsUse(unlisted, hosts, weight);
         markSmallDeployments();
     }
 
+    private void reserve(DeploymentConfig config, Use use, Interval latest, double weight) {
+        DeploymentId id = config.id();
+        observe(config, use, latest, weight);
+        use.latestDemand = Math.max(use.demandAtTarget, demand(config, use, latest.ongoing(), fleet.target(id)));
+        use.demandAtTarget = 0;
+        fleet.reserve(id, reservation(config, use, use.latestDemand, fleet.target(id)));
+    }
+
     /**
-     * Hosts list each deployment whose calls take notable time there. If they never have, and its calls are answered, the callers have
-     * waited for a start or the network. That needs no CPU, and moves for it would slow a busy cluster further.
+     * Together they cannot use more CPU than the hosts have used beside the listed ones. Beyond that, their callers have waited for a
+     * start or the network, and moves for that time would slow a busy cluster further.
      */
-    private static boolean wereOnlyUnderWay(Use use, DeploymentLoad load, double rate) {
-        return use.measuredCalls == 0 && rate > 0 && load.queued() == 0;
+    private void reserveWithinHostsUse(List<Unlisted> unlisted, Collection<HostUse> hosts, double weight) {
+        double assumed = unlisted.stream()
+                .mapToDouble(each -> each.latest().ongoing() * cpuOfSlot(each.config()))
+                .sum();
+        double possible = hosts.stream()
+                .mapToDouble(host -> Math.max(
+                        0, host.cpu() - host.deployments().stream().mapToDouble(HostUse.Share::cpu).sum()))
+                .sum();
+        double share = assumed > possible ? possible / assumed : 1;
+        unlisted.forEach(each -> reserve(each.config(), each.use(), each.latest().withOngoingTimes(share), weight));
     }
 
     private Use useOf(DeploymentId id, long nowMicros) {

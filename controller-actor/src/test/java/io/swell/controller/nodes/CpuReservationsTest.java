@@ -143,18 +143,19 @@ class CpuReservationsTest {
         assertThat(cluster.fleet.unplaced().isEmpty()).isEqualTo(cpu < 0.5);
     }
 
-    @Test
-    void answeredCallsThatTookNoTimeAtTheirHostReserveNoCpu() {
+    @ParameterizedTest
+    @CsvSource({"0.5, 3, 3.7", "2, 1, 2.3"})
+    void deploymentsThatNoHostListsReserveTogetherWhatTheirHostUses(double cpu, double leastFree, double mostFree) {
         start(100, "");
-        SimulatedHost host = cluster.addOutside("only", 1);
+        SimulatedHost host = cluster.addOutside("only", 4);
         play(12, deployment -> 0);
-        cluster.fleet.hostUsed(host.process, new HostUse(1, 0.9, false, 0, 0, List.of()));
+        cluster.fleet.hostUsed(host.process, new HostUse(4, cpu, false, 0, 0, List.of()));
 
         areAnswered = true;
         play(12, deployment -> 1);
 
         assertThat(cluster.fleet.unplaced()).isEmpty();
-        assertThat(leastFreeCpu()).isGreaterThan(0.5);
+        assertThat(leastFreeCpu()).isBetween(leastFree, mostFree);
     }
 
     @ParameterizedTest
