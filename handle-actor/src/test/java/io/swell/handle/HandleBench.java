@@ -38,7 +38,9 @@ import io.swell.testsupport.Messages;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,7 +69,7 @@ final class HandleBench implements AutoCloseable {
     final List<AnsweredRequest> answered = new CopyOnWriteArrayList<>();
     final List<Duration> slotsUsed = new CopyOnWriteArrayList<>();
     final List<CallEvent> events = new CopyOnWriteArrayList<>();
-    final Map<Object, Duration> waitsAtPort = new ConcurrentHashMap<>();
+    final Map<Object, Duration> waitsAtPort = Collections.synchronizedMap(new IdentityHashMap<>());
 
     private final ManualTime scheduler = ManualTime.get(kit.system());
     private final AtomicLong nanoTime = new AtomicLong(1_000_000_000);

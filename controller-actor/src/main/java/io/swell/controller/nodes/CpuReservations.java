@@ -1,6 +1,5 @@
 package io.swell.controller.nodes;
 
-import java.util.ArrayList;
 import io.swell.controller.account.ChainLoad;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
@@ -16,6 +15,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -63,12 +63,7 @@ final class CpuReservations {
 
     /** One deployment since the last update: its calls' time at replicas, and means. {@code rate} is of the calls that ended, per second. */
     private record Interval(
-            double seconds,
-            double workedSeconds,
-            double ongoing,
-            double rate,
-            CallUse measured,
-            double unassignedCpu) {
+            double seconds, double workedSeconds, double ongoing, double rate, CallUse measured, double unassignedCpu) {
 
         Interval withOngoingTimes(double factor) {
             return new Interval(seconds, workedSeconds, factor * ongoing, rate, measured, unassignedCpu);
@@ -183,7 +178,12 @@ final class CpuReservations {
             CallUse calls = measured.getOrDefault(id, CallUse.NONE);
             boolean isUnlisted = !measured.containsKey(id) && use.measuredCalls == 0 && rate > 0 && load.queued() == 0;
             Interval interval = new Interval(
-                    (double) passedMicros / Times.SECOND, worked, ongoing, rate, calls, unassigned.getOrDefault(id, 0.0));
+                    (double) passedMicros / Times.SECOND,
+                    worked,
+                    ongoing,
+                    rate,
+                    calls,
+                    unassigned.getOrDefault(id, 0.0));
             if (isUnlisted && !hosts.isEmpty()) {
                 unlisted.add(new Unlisted(config, use, interval));
             } else {
@@ -212,10 +212,15 @@ final class CpuReservations {
                 .sum();
         double possible = hosts.stream()
                 .mapToDouble(host -> Math.max(
-                        0, host.cpu() - host.deployments().stream().mapToDouble(HostUse.Share::cpu).sum()))
+                        0,
+                        host.cpu()
+                                - host.deployments().stream()
+                                        .mapToDouble(HostUse.Share::cpu)
+                                        .sum()))
                 .sum();
         double share = assumed > possible ? possible / assumed : 1;
-        unlisted.forEach(each -> reserve(each.config(), each.use(), each.latest().withOngoingTimes(share), weight));
+        unlisted.forEach(
+                each -> reserve(each.config(), each.use(), each.latest().withOngoingTimes(share), weight));
     }
 
     private Use useOf(DeploymentId id, long nowMicros) {

@@ -1,5 +1,7 @@
 package io.swell.node.shutdown;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -176,7 +178,7 @@ public final class Leaving {
 
     /** The program and the system's shutdown may both ask for it. */
     synchronized CompletionStage<Done> leaveOnce(Duration limit) {
-        if (!state.get().hasBegunLastSteps()) {
+        if (!state().hasBegunLastSteps()) {
             lastSteps = leave(limit);
             state.set(LeavingState.ENDING);
         }
@@ -185,7 +187,7 @@ public final class Leaving {
 
     /** Ends what still runs once the node is out of the cluster, where no call can finish. */
     synchronized CompletionStage<Done> abort() {
-        if (!state.get().hasBegunLastSteps()) {
+        if (!state().hasBegunLastSteps()) {
             lastSteps = handOverMessages(Duration.ZERO, Duration.ZERO)
                     .thenCompose(done -> makeWay())
                     .handle((done, failure) -> Done.getInstance())
@@ -195,9 +197,13 @@ public final class Leaving {
         return lastSteps;
     }
 
+    private LeavingState state() {
+        return requireNonNull(state.get());
+    }
+
     /** Whether the program has had its handles closed. */
     boolean isClosing() {
-        return state.get().isClosing();
+        return state().isClosing();
     }
 
     /** Makes the node unready, and lets its workers take no more jobs. Returns a countdown of the configured time. */
