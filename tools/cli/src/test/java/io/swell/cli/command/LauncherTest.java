@@ -154,7 +154,7 @@ class LauncherTest {
                         "--config",
                         "a file.conf",
                         "columns=none stderr=no");
-        assertThat(said[3]).startsWith(root + "/cli/target/app/build.").endsWith("/*");
+        assertThat(said[3]).startsWith(root + "/tools/cli/target/app/build.").endsWith("/*");
         assertThat(folder.resolve(said[3].replace("/*", "/akka-actor-1.jar"))).exists();
     }
 
@@ -164,7 +164,7 @@ class LauncherTest {
         makeNewer("pom.xml");
         swell("check");
 
-        assertThat(ended.out()).isEqualTo(root + "/cli/target/app/current/*\n");
+        assertThat(ended.out()).isEqualTo(root + "/tools/cli/target/app/current/*\n");
         assertThat(builds()).isEqualTo(2);
         assertThat(root.resolve("tools/cli/target/app/current/akka-actor-1.jar"))
                 .exists();
