@@ -29,6 +29,8 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
     /** The same if a further thread must be started in a crowded JVM. That costs more than most calls, and a busy CPU delays any task for milliseconds. */
     private static final long SCARCE_PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    private static final long LONGEST_GUESS_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     /** A task's share in the average is one in this many. */
     private static final int AVERAGED = 8;
 
@@ -143,28 +145,36 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
             takenBeforeWatch = taken;
         }
         LockSupport.parkNanos(PATIENCE_NANOS);
-        if (needsWorkerAfter(PATIENCE_NANOS)) {
+        if (needsWorkerAfterWatch(PATIENCE_NANOS)) {
             work();
         }
     }
 
     private void startIfStillWaiting() {
-        if (needsWorkerAfter(SCARCE_PATIENCE_NANOS)) {
-            start(worker);
+        synchronized (waiting) {
+            // A worker that has not begun lacks a CPU, as another would. It looks at the queue with its first task.
+            if (busy > runningLimited + runningUnlimited) {
+                isWatched = false;
+                return;
+            }
+            // The estimate doubles while all threads block, or half of a burst would start one task at a time.
+            long blockedNanos = Math.max(SCARCE_PATIENCE_NANOS, Math.min(LONGEST_GUESS_NANOS, 2 * typicalNanos));
+            if (!needsWorkerAfterWatch(blockedNanos)) {
+                return;
+            }
         }
+        start(worker);
     }
 
-    private boolean needsWorkerAfter(long watchedNanos) {
+    /** @param blockedNanos how long tasks are believed to take if none was taken meanwhile */
+    private boolean needsWorkerAfterWatch(long blockedNanos) {
         synchronized (waiting) {
             isWatched = false;
-            // A worker that has not begun yet lacks a CPU, and so would another. It looks at the queue when it takes
-            // its first task.
-            boolean isStarting = busy > runningLimited + runningUnlimited;
-            if (isStarting || (waiting.isEmpty() && waitingUnlimited.isEmpty())) {
+            if (waiting.isEmpty() && waitingUnlimited.isEmpty()) {
                 return false;
             }
             if (taken == takenBeforeWatch) {
-                typicalNanos = Math.max(typicalNanos, watchedNanos);
+                typicalNanos = Math.max(typicalNanos, blockedNanos);
             }
             busy++;
             return true;
