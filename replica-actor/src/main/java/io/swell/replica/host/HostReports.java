@@ -73,6 +73,12 @@ final class HostReports {
         sendSoon();
     }
 
+    /** The host's time to leave runs already, so this waits for no answer. */
+    void leaves() {
+        unheard.awaitNoAnswer();
+        changed();
+    }
+
     /** The process has these handlers now. */
     void offer(RegisteredHandlers registered) {
         if (!registered.equals(handlers)) {

@@ -592,7 +592,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             timers.startSingleTimer(Tick.REPLACEMENT_TIME_PASSED, patience);
             timers.startSingleTimer(Tick.LIMIT_PASSED, order.limit());
             inventory.all().stream().filter(HostedEntry::drainsWithoutDeadline).forEach(this::drain);
-            reports.changed();
+            reports.leaves();
         }
         return answerIfLeft();
     }

@@ -21,7 +21,8 @@ public final class UnheardChanges {
     /** A report with more replicas takes the controller milliseconds to read. */
     static final int LARGE = 100;
 
-    private static final int LONGEST_PATIENCE = 4;
+    /** Intervals until each repetition of a large report. A new controller waits only three for a host's inventory. */
+    private static final List<Integer> PATIENCE = List.of(1, 1, 2, 4);
 
     /** Sequence of each replica's last change, oldest first. */
     private final Map<ReplicaId, Long> changes = new LinkedHashMap<>();
@@ -35,7 +36,7 @@ public final class UnheardChanges {
     /** Sequence of the large report that is not acknowledged; {@link HostReport#EVERYTHING} for none. */
     private long awaited = HostReport.EVERYTHING;
 
-    private int patience = 1;
+    private int repeats;
 
     /** The host itself changed. */
     public void changed() {
@@ -61,7 +62,7 @@ public final class UnheardChanges {
         heard = HostReport.EVERYTHING;
     }
 
-    /** No answer to the last report will come, as when another controller has taken over. */
+    /** The next report does not wait for an answer to the last one, as when another controller has taken over. */
     public void awaitNoAnswer() {
         awaited = HostReport.EVERYTHING;
     }
@@ -107,9 +108,9 @@ public final class UnheardChanges {
     /** The report of {@link #send} had so many replicas. Returns after how many intervals it is to be repeated. */
     public int sent(int replicas) {
         boolean isLarge = replicas > LARGE;
-        patience = isLarge && awaitsAnswer() ? Math.min(LONGEST_PATIENCE, 2 * patience) : 1;
+        repeats = isLarge && awaitsAnswer() ? Math.min(PATIENCE.size() - 1, repeats + 1) : 0;
         awaited = isLarge ? sequence : HostReport.EVERYTHING;
-        return patience;
+        return PATIENCE.get(repeats);
     }
 
     /**

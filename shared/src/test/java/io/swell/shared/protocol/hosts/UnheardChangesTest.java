@@ -44,7 +44,7 @@ final class UnheardChangesTest {
     void repeatsALargeReportEverLessOftenUntilAnotherControllerBegins() {
         unheard.send();
 
-        assertThat(IntStream.range(0, 4).map(repeat -> unheard.sent(4_000))).containsExactly(1, 2, 4, 4);
+        assertThat(IntStream.range(0, 5).map(repeat -> unheard.sent(4_000))).containsExactly(1, 1, 2, 4, 4);
 
         unheard.awaitNoAnswer();
         assertThat(unheard.sent(4_000)).isOne();
