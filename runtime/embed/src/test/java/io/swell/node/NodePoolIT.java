@@ -258,6 +258,9 @@ class NodePoolIT {
         CompletionStage<String> call =
                 Swell.get(second).handle("slow", String.class, String.class).call("one", LONG.multipliedBy(3));
         CompletableFuture<String> answer = Objects.requireNonNull(next(BEGUN));
+        // A node counts only calls of over a second, and does so once a second.
+        double begun = await(pool -> true).usage().seconds();
+        await(pool -> pool.usage().seconds() > begun + 3);
 
         scale("filler", 0, 1);
         double before = await(pool ->

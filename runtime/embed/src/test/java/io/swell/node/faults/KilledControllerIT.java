@@ -118,7 +118,9 @@ class KilledControllerIT {
 
     /** At first, a new controller does not know all replicas. */
     private static boolean waitsForReports(Line.Status status) {
-        return status.running() == 0 || status.processes().containsValue("expected");
+        return status.running() == 0
+                || status.processes().containsValue("expected")
+                || status.detail().contains("does not know yet which replicas run");
     }
 
     private static void neverShowsFewerReplicas(Line.Status status) {
