@@ -94,7 +94,7 @@ public final class ClusterLoad {
         if (process.isMissing()) {
             reporters = null;
         }
-        catchUp.reported(process.lastReportMicros(), nowMicros);
+        catchUp.reported(process.lastReportMicros(), process.advanceClock(report.processMicros()), nowMicros);
         boolean owedSnapshot = process.owesSnapshot();
         Receipt receipt = process.receive(report, nowMicros, ledger);
         if (process.owesSnapshot() != owedSnapshot) {

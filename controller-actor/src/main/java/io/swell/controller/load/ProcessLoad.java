@@ -31,6 +31,7 @@ final class ProcessLoad {
     private long receiving;
     private long firstReportMicros = NEVER;
     private long lastReportMicros = NEVER;
+    private long ownMicros;
     private boolean hasMissedBase;
     private boolean silent;
     private boolean unreachable;
@@ -43,6 +44,13 @@ final class ProcessLoad {
 
     ProcessId id() {
         return id;
+    }
+
+    /** Returns how far the process's own clock has gone since its previous report. */
+    long advanceClock(long processMicros) {
+        long passed = processMicros - ownMicros;
+        ownMicros = processMicros;
+        return passed;
     }
 
     long lastReportMicros() {

@@ -25,6 +25,7 @@ class DelayedReportsTest {
         final ProcessId process;
         LoadSnapshot load = LoadSnapshot.ZERO;
         long sequence;
+        long micros;
 
         Caller(ProcessId process) {
             this.process = process;
@@ -34,6 +35,7 @@ class DelayedReportsTest {
         /** Reports the calls of so many seconds. */
         void report(int seconds) {
             int calls = seconds * perSecond;
+            micros += seconds * SECOND;
             load = load.withoutCounts()
                     .plus(new LoadSnapshot(0, perSecond / 5, 0, 0, calls, calls))
                     .extrapolated(seconds * SECOND);
@@ -41,6 +43,7 @@ class DelayedReportsTest {
                     .load()
                     .record(
                             Reported.by(process, ++sequence)
+                                    .at(micros)
                                     .names(0, "shop")
                                     .row(0, 1, load)
                                     .build(),
@@ -98,6 +101,21 @@ class DelayedReportsTest {
             other.report(1);
         }
         decide();
+        play(60, one, other);
+
+        assertThat(highest).isEqualTo(usual);
+    }
+
+    /** Processes report ever less often while they get no answer, and each of these reports takes the controller over three seconds. */
+    @Test
+    void aBusyControllerThatReadsTheReportsOfItsPauseSlowlyAddsNoReplica() {
+        now += 30 * SECOND;
+        for (int seconds : new int[] {1, 8, 8, 8, 8, 8, 9}) {
+            one.report(seconds);
+            other.report(seconds);
+            decide();
+            now += seconds == 9 ? 0 : 10 * SECOND / 3;
+        }
         play(60, one, other);
 
         assertThat(highest).isEqualTo(usual);

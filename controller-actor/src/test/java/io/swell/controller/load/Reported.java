@@ -23,6 +23,7 @@ public final class Reported {
     private final ProcessId process;
     private final long sequence;
     private long base;
+    private long processMicros;
     private int part;
     private int parts = 1;
     private boolean urgent;
@@ -37,6 +38,12 @@ public final class Reported {
 
     public static Reported by(ProcessId process, long sequence) {
         return new Reported(process, sequence);
+    }
+
+    /** By the process's own clock. */
+    public Reported at(long micros) {
+        processMicros = micros;
+        return this;
     }
 
     /** The first report of a process with one handle for {@link #ECHO}, number 0. */
@@ -87,7 +94,7 @@ public final class Reported {
                 base,
                 part,
                 parts,
-                0,
+                processMicros,
                 Term.NONE,
                 0,
                 urgent,
