@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CachedThreads extends ThreadPoolExecutor {
 
-    /** So many pools keep any number of threads, and make the JVM crowded. */
+    /** So many pools with idle threads make the JVM crowded. Fewer keep any number of threads. */
     private static final int FEW_POOLS = 100;
 
     /** So many pools keep one thread. With Akka's threads and those that work, a node then stays below 500. */

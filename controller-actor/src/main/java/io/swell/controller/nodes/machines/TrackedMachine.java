@@ -38,7 +38,7 @@ public final class TrackedMachine {
         ANONYMOUS
     }
 
-    /** Who ordered a node. */
+    /** Where the request for a node came from. */
     private enum Origin {
         /** It ran before this controller did. */
         INHERITED,
