@@ -103,6 +103,7 @@ class TermAcquisitionTest {
     void eachNewControllerIntroducesItselfToHosts() {
         ActorRef<ControllerCommand> first = cluster.start();
         Term one = cluster.expectIntroduction(first);
+        cluster.kit.stop(first); // or it would answer the higher term with a new one, and introduce itself again
         ActorRef<ControllerCommand> second = cluster.start();
         IntroduceController two = cluster.host.expectMessageClass(IntroduceController.class, Duration.ofSeconds(20));
 
