@@ -44,6 +44,12 @@ final class Incidents {
         return at != null && failure.began().isBefore(at.plus(UNTIL_NOTICED));
     }
 
+    /** Whether a message was sent before its router could know that this process was killed, and was given up after the kill. */
+    boolean wasOpenAtKillOf(long pid, Instant sent, Instant givenUp) {
+        Instant at = kills.get(pid);
+        return at != null && sent.isBefore(at.plus(UNTIL_NOTICED)) && givenUp.isAfter(at);
+    }
+
     /** Whether the call was ongoing during such a delay, and failed only when it had used up a timeout. */
     boolean outlasted(Failure failure) {
         return !failure.ended().isBefore(failure.began().plus(SHORTEST_TIMEOUT))

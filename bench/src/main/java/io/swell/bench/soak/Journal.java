@@ -18,8 +18,20 @@ record Journal(Path folder) {
         WEB_PORT,
         REPLICA,
         CALL,
+        /** In the second link of the chain, with the number of the outer call. */
+        NESTED_CALL,
         JOB_BEGAN,
-        JOB_ENDED
+        JOB_ENDED,
+        /** With the time, as is the next. */
+        RECEIVER_BEGAN,
+        RECEIVER_ENDED,
+        /** With the message's number and the time, as is the next. */
+        MESSAGE_SENT,
+        MESSAGE_GIVEN_UP,
+        MESSAGE_BEGAN,
+        MESSAGE_ENDED,
+        /** Its actor has already had a later message. */
+        MESSAGE_OVERTAKEN
     }
 
     record Note(long pid, String subject) {}

@@ -29,18 +29,20 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.springframework.amqp.core.QueueBuilder;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.core.RabbitAdmin;
 
 /**
- * Runs the {@link SoakLoad} while the {@link Disturbances} take turns, and then checks every call and job against the {@link Journal}.
+ * Runs the {@link SoakLoad} while the {@link Disturbances} take turns, and then checks every call, message and job against the {@link Journal}.
  * Controller nodes are killed or cut off only first and last, so that one controller lives long enough to show a leak.
  */
 public final class Soak implements Bench {
 
     private static final Duration CALM = Duration.ofSeconds(45);
     private static final Duration LAST_JOBS = Duration.ofMinutes(5);
+    private static final Duration LAST_MESSAGES = Duration.ofMinutes(2);
 
     /** The reasons of a node that its pool has removed. */
     private static final Pattern ORDERLY_END = Pattern.compile("JvmExit|ActorSystemTerminate|ClusterLeaving");
@@ -92,7 +94,8 @@ public final class Soak implements Bench {
                         .isPresent());
                 Journal journal = new Journal(folder);
                 WebBalancer web = new WebBalancer(journal);
-                SoakLoad load = new SoakLoad(cluster, queues.getRabbitTemplate(), web);
+                SoakLoad load =
+                        new SoakLoad(cluster, queues.getRabbitTemplate(), web, new SoakSender(cluster.swell, journal));
                 Disturbances trouble = new Disturbances(cluster, load, journal, database, web);
                 Growth growth = play(cluster, trouble, turns, Duration.ofMinutes(minutes));
                 load.finish();
@@ -145,6 +148,7 @@ public final class Soak implements Bench {
                                 cluster.pool.most(),
                                 incidents.killed().size()));
         checkJobs(report, load.jobs.get(), journal, incidents.killed());
+        checkMessages(report, journal, incidents);
         checkCalls(report, load, journal, incidents);
         checkExits(report, journal, incidents.killed());
         growth.report(report);
@@ -178,10 +182,25 @@ public final class Soak implements Bench {
                 .must(Must.never("jobs repeated without a kill", repeats(elsewhere)));
     }
 
-    /** A call that is sent to a killed node before its caller notices fails too, with the name of its replica. */
+    private static void checkMessages(BenchReport report, Journal journal, Incidents incidents) {
+        long began = System.nanoTime();
+        MessageAudit audit = new MessageAudit(journal::read, incidents);
+        while (!audit.messages(MessageAudit.Fate.MISSING).isEmpty()
+                && System.nanoTime() - began < LAST_MESSAGES.toNanos()) {
+            Rig.sleep(Duration.ofSeconds(1));
+            audit = new MessageAudit(journal::read, incidents);
+        }
+        audit.report(report);
+    }
+
+    /**
+     * A call that is sent to a killed node before its caller notices fails too, with the name of its replica. In the chain, that can be a
+     * replica of either link.
+     */
     private static void checkCalls(BenchReport report, SoakLoad load, Journal journal, Incidents incidents) {
         List<Note> begun = journal.read(Event.CALL);
-        Set<String> ranThere = subjects(begun.stream()
+        List<Note> nested = journal.read(Event.NESTED_CALL);
+        Set<String> ranThere = subjects(Stream.concat(begun.stream(), nested.stream())
                 .filter(note -> incidents.killed().contains(note.pid()))
                 .toList());
         List<Note> replicas = journal.read(Event.REPLICA);
@@ -210,7 +229,7 @@ public final class Soak implements Bench {
         report.line("")
                 .table(table)
                 .must(Must.never("other failed calls", others.size()))
-                .must(Must.never("calls that ran twice", repeats(begun)));
+                .must(Must.never("calls that ran twice", repeats(begun) + repeats(nested)));
     }
 
     /** Removes the failures that have this excuse, and returns their number. */

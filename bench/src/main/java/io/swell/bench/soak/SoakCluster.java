@@ -36,6 +36,18 @@ final class SoakCluster implements AutoCloseable {
     static final String SERVICE =
             "resources.cpu = 0.1, max-ongoing-requests = auto, autoscaling { max-replicas = 30, slo.wait = 500ms }";
 
+    /**
+     * Such small replicas could stay on the node with the HTTP port, which is never killed, paused or drained. So two of the deployments
+     * need the pool's resource. All their replicas fit on the one node that {@code leaking} needs anyway.
+     */
+    static final String ACTORS =
+            """
+            first-link { %1$s }
+            second-link { %1$s, resources.pooled = 0.1 }
+            one-way { %1$s, resources.pooled = 0.1 }
+            """
+                    .formatted(SERVICE + ", resources.cpu = 0.05, autoscaling.max-replicas = 3");
+
     private static final String SETTINGS =
             """
             swell.spring.web.deployment = web
@@ -50,13 +62,14 @@ final class SoakCluster implements AutoCloseable {
               # Only the pool offers this resource: a node outside it cannot be replaced.
               leaking.resources { cpu = 0.05, pooled = 1 }
               jobs { resources.cpu = 0.1, autoscaling { min-replicas = 0, max-replicas = 3, backlog.drain-within = 1m } }
+              %3$s
             }
             swell.node-pools.general {
               resources { cpu = 0.5, pooled = 10 }, max-nodes = 6, spare = 0, keep-empty = 30s
               processes.java-options = ["%2$s"]
             }
             """
-                    .formatted(SERVICE, PoolProcesses.MARK);
+                    .formatted(SERVICE, PoolProcesses.MARK, ACTORS);
 
     private static final String CONTROLLER_ROLES = "controller, handle";
     private static final int HEAP_MEBIBYTES = 256;

@@ -3,6 +3,7 @@ package io.swell.bench.soak;
 import io.swell.bench.Rig;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.soak.SoakNode.Methods;
+import io.swell.handle.DeploymentHandle;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -33,7 +34,7 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.SynchronizedHistogram;
 import org.springframework.amqp.core.AmqpTemplate;
 
-/** Sends calls and jobs at random times, in a wave between a tenth of their highest rate and all of it, and checks each answer. */
+/** Sends calls, messages and jobs at random times, in a wave between a tenth of their highest rate and all of it, and checks each answer. */
 final class SoakLoad {
 
     private static final Duration WAVE = Duration.ofMinutes(10);
@@ -68,13 +69,14 @@ final class SoakLoad {
     private final List<Thread> senders;
     private volatile boolean isOver;
 
-    SoakLoad(SoakCluster cluster, AmqpTemplate broker, WebBalancer web) {
+    SoakLoad(SoakCluster cluster, AmqpTemplate broker, WebBalancer web, SoakSender messages) {
         this.cluster = cluster;
         this.leaking = cluster.swell.client("leaking", Methods.class);
         Methods waiting = cluster.swell.client("waiting", Methods.class);
         this.computing = cluster.swell.client("computing", Methods.class);
         Methods querying = cluster.swell.client("querying", Methods.class);
         Methods stream = cluster.swell.client("stream", Methods.class);
+        DeploymentHandle<Long, Long> chain = cluster.swell.handle(SoakChain.FIRST, Long.class, Long.class);
         this.senders = List.of(
                 sender("waiting", 20, call -> expect(call, waiting.fetch(call))),
                 sender("computing", 8, call -> expect(call, computing.compute(call))),
@@ -82,6 +84,15 @@ final class SoakLoad {
                 sender("web", 10, call -> expect(Long.toString(call), web.post(call))),
                 sender("stream", 1, call -> read(stream, call)),
                 sender("uploads", 1, this::upload),
+                sender(
+                        "chain",
+                        4,
+                        call -> expect(
+                                SoakChain.rightAnswer(call),
+                                chain.call(SoakChain.OPTIONS, call)
+                                        .toCompletableFuture()
+                                        .join())),
+                sender("sending a message", 4, call -> messages.send()),
                 sender(
                         "sending a job",
                         0.4,

@@ -217,6 +217,14 @@ public class SoakNode {
         }));
     }
 
+    @Bean
+    NodeCustomizer actors() {
+        return node -> {
+            SoakChain.register(node, journal);
+            SoakReceiver.register(node, journal);
+        };
+    }
+
     @SwellDeployment(QUEUE)
     @RabbitListener(queues = QUEUE, concurrency = "2")
     void run(String job) throws InterruptedException {
