@@ -119,7 +119,11 @@ public final class Deployer {
             boolean recommendsOnly = config.autoscaling().overlays().recommendOnly();
             int observed = saved.isEmpty()
                     ? fleet.observedTarget(config.id())
-                    : recommendsOnly ? 0 : fleet.provenTarget(config.id());
+                    : recommendsOnly
+                            ? 0
+                            : Math.min(
+                                    fleet.provenTarget(config.id()),
+                                    config.autoscaling().maxReplicas());
             if (term.number() > 1 && (saved.isPresent() || observed > 0)) {
                 autoscaler.adopt(
                         config.id(), Math.max(saved.map(GrantedTarget::target).orElse(0), observed));

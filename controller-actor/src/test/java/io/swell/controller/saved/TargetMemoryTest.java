@@ -3,6 +3,7 @@ package io.swell.controller.saved;
 import static io.swell.controller.ControllerFixture.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.typed.ActorRef;
 import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.LWWMapKey;
@@ -80,6 +81,18 @@ class TargetMemoryTest {
 
         cluster.directory.expectNoMessage(Duration.ofMillis(100)); // no process has reported, so no routes are sent
         assertThat(target(successor)).isEqualTo(3);
+    }
+
+    @Test
+    void theNextControllerAdoptsNoMoreThanMaxReplicas() {
+        ActorRef<ControllerCommand> successor = successorWithSavedTarget(4);
+        LoggingTestKit.info("max-replicas").withOccurrences(0).expect(cluster.kit.system(), () -> {
+            cluster.report(successor, running(5)); // one was being moved
+            cluster.push(successor, cluster.queued(1, MetricsReport.SNAPSHOT, 0));
+            return cluster.directory.receiveMessage(Duration.ofSeconds(20));
+        });
+
+        assertThat(target(successor)).isEqualTo(4);
     }
 
     @ParameterizedTest
