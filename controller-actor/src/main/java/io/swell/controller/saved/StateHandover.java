@@ -80,21 +80,30 @@ final class StateHandover {
 
     private CompletionStage<Done> writeAll() {
         List<String> single = List.of(TermAcquisition.KEY.id(), Kind.POLICY.key(SavedTexts.CRASHES));
-        return all(Stream.of(single, SAVED_LAST, Kind.APPLIED.keys(), Kind.TARGET.keys())
+        Stream<CompletionStage<?>> maps = Stream.of(single, SAVED_LAST, Kind.APPLIED.keys(), Kind.TARGET.keys())
                 .flatMap(Collection::stream)
-                .map(this::write));
+                .map(this::write);
+        return all(Stream.concat(maps, Stream.of(writePolicies())));
     }
 
-    /** Writes a map if this node has it; with targets, also the states of those deployments' policies. */
+    /** Reads one shard of deployments at a time, since the successor's question for the term would wait behind thousands of reads. */
+    private CompletionStage<Done> writePolicies() {
+        CompletionStage<Done> written = CompletableFuture.completedFuture(Done.done());
+        for (String shard : Kind.TARGET.keys()) {
+            written = written.thenCompose(done -> entries(LWWMapKey.create(shard)))
+                    .thenCompose(targets -> all(targets.keySet().stream().map(name -> write(Kind.POLICY.key(name)))));
+        }
+        return written;
+    }
+
+    /** Writes a map if this node has it. */
     private CompletionStage<?> write(String id) {
         Key<LWWMap<String, String>> key = LWWMapKey.create(id);
         return entries(key).thenCompose(entries -> {
             if (entries.values().stream().allMatch(text -> isDispensable(id, text))) {
                 return CompletableFuture.completedFuture(Done.done());
             }
-            Stream<String> deployments = Kind.of(id) == Kind.TARGET ? entries.keySet().stream() : Stream.empty();
-            return all(
-                    Stream.concat(Stream.of(toMajority(key)), deployments.map(name -> write(Kind.POLICY.key(name)))));
+            return all(Stream.of(toMajority(key)));
         });
     }
 
