@@ -33,6 +33,12 @@ public final class Tenants implements Bench {
     /** Tenants in one command to the callers, which must be answered within two minutes. */
     private static final int VISITS = 100;
 
+    /**
+     * Akka caches the last 1,024 actor refs that each stream or thread has resolved, and a stopped actor's ref holds its dispatcher. So many
+     * tenants fill those caches on two hosts, which takes about 15 MB once.
+     */
+    private static final int FILL_CACHES = 3_000;
+
     private enum Figure {
         START("CPU to start, s"),
         BUSY("CPU under load, ms a second"),
@@ -170,11 +176,11 @@ public final class Tenants implements Bench {
         }
     }
 
-    /** Few deployments stay, so that their growing history hides no leak. A tenth more come first, to load classes and fill pools. */
+    /** Few deployments stay, so that their growing history hides no leak. Others come first, to fill the caches. */
     private void turnOver(int tenants) {
         try (TenantCluster cluster = new TenantCluster()) {
             cluster.start(20, List.of());
-            visitAndRest(cluster, tenants / 10);
+            visitAndRest(cluster, Math.min(tenants, FILL_CACHES));
             long heap = cluster.each("heap", "bytes").sum();
             long threads = cluster.each("use", "threads").sum();
             JsonNode results = visitAndRest(cluster, tenants);
