@@ -599,6 +599,11 @@ public final class ReplicaFleet {
         return state == null ? 0 : state.count(replica -> replica.isServing() && !state.isTried(replica));
     }
 
+    /** Whether replicas run that an earlier controller has started. */
+    public boolean hasAdopted() {
+        return deployments.values().stream().anyMatch(each -> each.count(Replica::isAdopted) > 0);
+    }
+
     /** Every host that has reported, in order of process. */
     public List<HostStatus> rooms() {
         return hosts.all().stream().map(Host::room).toList();

@@ -56,6 +56,9 @@ final class CpuReservations {
     /** A new controller takes the plain mean of what it has seen, but over at least this time: one request makes nothing busy. */
     private static final double SHORTEST_MEAN_SECONDS = 20;
 
+    /** For the same reason, a successor at most doubles what it has seen. */
+    private static final double LEAST_SEEN = 0.5;
+
     /** Calls that wait for a CPU for more than the rest of their time are slow for that reason. */
     private static final double UNHINDERED = 0.9;
 
@@ -126,6 +129,12 @@ final class CpuReservations {
     private long observedMicros;
     private double meanCpuOfAll;
 
+    /**
+     * The share of the means' weight that is of before this controller. The means count it as idle, which is only true of a new cluster.
+     * So a successor would reserve too little for minutes, and give up nodes that it needs again.
+     */
+    private double unseen;
+
     /** The step of an idle replica. Those of all deployments together reserve at most half a replica, or they would fill nodes that do nothing. */
     private double idleStep;
 
@@ -152,6 +161,7 @@ final class CpuReservations {
         observedMicros = nowMicros;
         double watched = Math.max(SHORTEST_MEAN_SECONDS, (double) (nowMicros - beganMicros) / Times.SECOND);
         double weight = -Math.expm1(-(double) passedMicros / Times.SECOND / Math.min(MEMORY_SECONDS, watched));
+        unseen = uses.isEmpty() && fleet.hasAdopted() ? 1 : (1 - weight) * unseen;
         Collection<HostUse> hosts = fleet.uses().values();
         Map<DeploymentId, CallUse> measured = CallUse.of(hosts);
         Map<DeploymentId, Double> unassigned = fleet.unassignedCpu();
@@ -369,7 +379,7 @@ final class CpuReservations {
         int sharing = Math.max(1, Math.min(replicas, fleet.observedTarget(config.id()) + 1));
         double reserved = Math.max(
                 Math.max(presentDemand, forBursts(config, use)) / Math.max(1, replicas),
-                RESERVED_PER_USED * headroom * use.meanCpu / sharing);
+                RESERVED_PER_USED * headroom * use.meanCpu / Math.max(LEAST_SEEN, 1 - unseen) / sharing);
         double wanted = stepOf(reserved / Packing.cpu(config.resources()));
         // Tiny shares need no fine steps.
         double stride = wanted < stepOf(IDLE_SHARE) ? STEPS : 1;

@@ -19,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -481,5 +482,39 @@ class CpuReservationsTest {
                 .map(order -> order.host().address())
                 .distinct()
                 .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5, 7})
+    void aHandOverUnderASteadyLoadStartsNoReplica(int sizes) {
+        IntUnaryOperator load = deployment -> 1 + deployment % sizes;
+        start(60, POOL + "deployment-defaults.max-ongoing-requests = 20");
+        play(900, load);
+        long starts = starts();
+        int nodes = cluster.hosts().size();
+
+        Stream.of(names).forEach(name -> cluster.scale(name, 1));
+        cluster.failOver();
+        connect();
+        play(900, load);
+
+        assertThat(starts()).isEqualTo(starts);
+        assertThat(cluster.hosts()).hasSize(nodes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewControllerMovesReplicasOnlyFromAHostThatIsFull(boolean isFull) {
+        start(10, "");
+        SimulatedHost host = cluster.addOutside("only", 1);
+        play(20, deployment -> 0);
+
+        cluster.failOver();
+        connect();
+        play(5, deployment -> 0);
+        cluster.fleet.hostUsed(host.process, new HostUse(1, isFull ? 1 : 0.6, isFull, 0, 0, List.of()));
+        play(20, deployment -> 1);
+
+        assertThat(cluster.fleet.unplaced().isEmpty()).isEqualTo(!isFull);
     }
 }

@@ -313,12 +313,12 @@ public final class DeploymentState {
     }
 
     /** The first ones that do not fit must move, so the least busy are checked first. */
-    public void checkFit() {
+    public void checkFit(long now) {
         replicas.stream()
                 .filter(Replica::hasGrown)
                 .sorted(Comparator.comparingInt(Replica::requestsAtRisk))
                 .forEach(replica ->
-                        replica.checkFit(templateOf(replica.version()).resources()));
+                        replica.checkFit(templateOf(replica.version()).resources(), now));
     }
 
     /**

@@ -24,6 +24,9 @@ public final class Replica {
     /** A few calls can reserve so many processors, since hosts do not report such a small use. */
     private static final double SLIGHT_CPU = 1.0 / 16;
 
+    /** A new controller's reservations are settled by then. */
+    private static final long LEARNING_MICROS = 60_000_000;
+
     private final ReplicaId id;
     private String version;
     private final Host host;
@@ -150,13 +153,22 @@ public final class Replica {
     }
 
     /** Checks whether a replica that has grown still fits. One that starts is left to finish: requests may wait for it. */
-    public void checkFit(ResourceAmounts declared) {
+    public void checkFit(ResourceAmounts declared, long now) {
         if (isRunning()) {
             Holding before = holding();
-            hasOutgrownHost = overbooksHost(declared);
+            hasOutgrownHost = !keepsItsPlace(declared, now) && overbooksHost(declared);
             hasGrown = hasOutgrownHost;
             host.changed(this, before);
         }
+    }
+
+    /** What looks like growth to a new controller is its learning. The earlier one has accepted the place, so only a full host disproves it. */
+    private boolean keepsItsPlace(ResourceAmounts declared, long now) {
+        HostUse measured = host.use();
+        return isAdopted
+                && now - knownSinceMicros < LEARNING_MICROS
+                && Packing.cpu(held) < Packing.cpu(declared)
+                && (measured == null || !measured.usedUp());
     }
 
     /** Whether its host lacks the processors for it, beside the other replicas that stay there. A half idle host has room for a slight use. */

@@ -142,7 +142,7 @@ public final class DeploymentReconciler {
         }
         deployment.setMisfit(hosts.whyNeverFits(deployment.template().resources()));
         if (deployment.hasTarget()) {
-            deployment.checkFit();
+            deployment.checkFit(now);
             retire(
                     deployment,
                     deployment.replicas(r -> r.isStarting() && r.host().isVacated()),
