@@ -318,7 +318,7 @@ public final class DeploymentState {
                 .filter(Replica::hasGrown)
                 .sorted(Comparator.comparingInt(Replica::requestsAtRisk))
                 .forEach(replica ->
-                        replica.checkFit(templateOf(replica.version()).resources(), now));
+                        replica.checkFit(templateOf(replica.version()).resources(), reservation.mayShare(), now));
     }
 
     /**

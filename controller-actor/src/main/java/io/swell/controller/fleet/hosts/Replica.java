@@ -153,22 +153,19 @@ public final class Replica {
     }
 
     /** Checks whether a replica that has grown still fits. One that starts is left to finish: requests may wait for it. */
-    public void checkFit(ResourceAmounts declared, long now) {
+    public void checkFit(ResourceAmounts declared, boolean followsUse, long now) {
         if (isRunning()) {
             Holding before = holding();
-            hasOutgrownHost = !keepsItsPlace(declared, now) && overbooksHost(declared);
+            hasOutgrownHost = !(followsUse && keepsItsPlace(now)) && overbooksHost(declared);
             hasGrown = hasOutgrownHost;
             host.changed(this, before);
         }
     }
 
     /** What looks like growth to a new controller is its learning. The earlier one has accepted the place, so only a full host disproves it. */
-    private boolean keepsItsPlace(ResourceAmounts declared, long now) {
+    private boolean keepsItsPlace(long now) {
         HostUse measured = host.use();
-        return isAdopted
-                && now - knownSinceMicros < LEARNING_MICROS
-                && Packing.cpu(held) < Packing.cpu(declared)
-                && (measured == null || !measured.usedUp());
+        return isAdopted && now - knownSinceMicros < LEARNING_MICROS && (measured == null || !measured.usedUp());
     }
 
     /** Whether its host lacks the processors for it, beside the other replicas that stay there. A half idle host has room for a slight use. */
