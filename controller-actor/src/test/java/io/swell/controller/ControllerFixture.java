@@ -35,6 +35,7 @@ import io.swell.shared.transport.ServiceKeys;
 import io.swell.testsupport.ManualClock;
 import io.swell.testsupport.Messages;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -85,6 +86,7 @@ public final class ControllerFixture implements AutoCloseable {
     public final TestProbe<HostCommand> host;
     public final ActorRef<ReplicaCommand> replicaRef;
     public final ProcessId process;
+    private final List<ActorRef<ControllerCommand>> started = new ArrayList<>();
     private long hostSequence;
 
     public ControllerFixture() {
@@ -123,7 +125,10 @@ public final class ControllerFixture implements AutoCloseable {
     public ActorRef<ControllerCommand> start(String added) {
         SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(added)
                 .withFallback(kit.system().settings().config()));
-        return kit.spawn(ControllerActor.create(settings, clock.nanoSource(), new SplittableRandom(1)));
+        ActorRef<ControllerCommand> controller =
+                kit.spawn(ControllerActor.create(settings, clock.nanoSource(), new SplittableRandom(1)));
+        started.add(controller);
+        return controller;
     }
 
     /** Waits until the controller introduces itself to the host, then reports that no replica runs there. */
@@ -223,8 +228,11 @@ public final class ControllerFixture implements AutoCloseable {
         return asker.receiveMessage(Duration.ofSeconds(20)).status();
     }
 
+    /** The host's probe never says that it leaves. A controller that outlived it would save its deployments as suspects of a crash. */
     @Override
     public void close() {
+        started.forEach(controller -> kit.stop(controller, Duration.ofSeconds(20)));
+        started.clear();
         kit.shutdownTestKit();
     }
 }
