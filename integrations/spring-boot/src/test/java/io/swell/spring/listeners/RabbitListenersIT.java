@@ -146,8 +146,9 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
                         return message;
                     });
                 }
-                reader.awaitStatus(status -> other.running() == 2
-                        && status.queued() == 18
+                // With this prefetch, the first consumer gets all messages if the second one subscribes after them.
+                reader.awaitStatus(status -> other.running() > 0
+                        && status.queued() == 20 - other.running()
                         && status.more().oldestJobSeconds().orElse(0) > 3);
 
                 other.letAllRun();
