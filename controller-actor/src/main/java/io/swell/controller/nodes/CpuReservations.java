@@ -56,7 +56,7 @@ final class CpuReservations {
     /** A new controller takes the plain mean of what it has seen, but over at least this time: one request makes nothing busy. */
     private static final double SHORTEST_MEAN_SECONDS = 20;
 
-    /** For the same reason, a successor at most doubles what it has seen. */
+    /** Limits the correction for {@link #unseen} to a doubling, so that one request makes nothing busy. */
     private static final double LEAST_SEEN = 0.5;
 
     /** Calls that wait for a CPU for more than the rest of their time are slow for that reason. */
@@ -130,8 +130,8 @@ final class CpuReservations {
     private double meanCpuOfAll;
 
     /**
-     * The share of the means' weight that is of before this controller. The means count it as idle, which is only true of a new cluster.
-     * So a successor would reserve too little for minutes, and give up nodes that it needs again.
+     * The share of each mean that stands for the time before this controller. Means begin at 0, which is only right in a new cluster.
+     * Without a correction, a successor would reserve too little for minutes.
      */
     private double unseen;
 

@@ -162,7 +162,7 @@ public final class Replica {
         }
     }
 
-    /** What looks like growth to a new controller is its learning. The earlier one has accepted the place, so only a full host disproves it. */
+    /** A new controller's reservations rise while it measures, though the load is the same. So it moves replicas only from a full host. */
     private boolean keepsItsPlace(long now) {
         HostUse measured = host.use();
         return isAdopted && now - knownSinceMicros < LEARNING_MICROS && (measured == null || !measured.usedUp());
