@@ -36,9 +36,9 @@
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.fasterxml.jackson.module</groupId><artifactId>jackson-module-parameter-names</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><optional>true</optional></dependency>
 
     <!-- What those need beside the jar. The application has Spring Boot already. -->
+    <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId></dependency>
     <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-typed_${scala.binary}</artifactId></dependency>
@@ -94,13 +94,10 @@
               <!-- It must use the relocated Jackson. It keeps its package, which is also the path of its settings. -->
               <include>com.typesafe.akka:akka-serialization-jackson_${scala.binary}</include>
               <include>org.webjars.npm:uplot</include>
-              <!-- Gradle refuses it beside org.lz4, which Kafka's client may bring. -->
-              <include>at.yawk.lz4:lz4-java</include>
             </includes>
           </artifactSet>
           <relocations>
             <relocation><pattern>com.fasterxml.jackson</pattern><shadedPattern>io.swell.shaded.jackson</shadedPattern></relocation>
-            <relocation><pattern>net.jpountz</pattern><shadedPattern>io.swell.shaded.jpountz</shadedPattern></relocation>
             <!-- Spring would serve a WebJar at the application's port. -->
             <relocation><pattern>META-INF/resources/webjars</pattern><shadedPattern>META-INF/swell/webjars</shadedPattern></relocation>
             <relocation>
@@ -116,8 +113,6 @@
                 <exclude>module-info.class</exclude>
                 <exclude>META-INF/versions/**</exclude>
                 <exclude>META-INF/swell/lib/**</exclude>
-                <!-- Native code is bound to its package; LZ4 then uses its Java code. -->
-                <exclude>net/jpountz/util/*/*/**</exclude>
               </excludes>
             </filter>
           </filters>
