@@ -34,7 +34,7 @@ final class ChainText {
                 + switch (link.limit()) {
                     case NONE -> "give that a shorter slo.wait, or more min-replicas";
                     case STARTING -> "if it lasts, " + look;
-                    case MAX_REPLICAS -> "let that have more replicas or slots";
+                    case MAX_REPLICAS -> "let that have more replicas";
                     case BUDGET -> "raise that budget";
                     case OPERATOR, BOTTLENECK, STALLED -> look;
                 };
