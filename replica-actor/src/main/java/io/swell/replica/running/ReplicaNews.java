@@ -2,7 +2,9 @@ package io.swell.replica.running;
 
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostCommand;
+import io.swell.shared.protocol.hosts.Sickness;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Messages of a replica to its host. */
 public sealed interface ReplicaNews extends HostCommand.Local {
@@ -46,6 +48,9 @@ public sealed interface ReplicaNews extends HostCommand.Local {
      * @param cycle as in {@code orders → stock → orders}
      */
     record InCycle(ReplicaId replica, String cycle) implements ReplicaNews {}
+
+    /** Its actor has become stuck or suspect, or serves again. */
+    record Condition(ReplicaId replica, Optional<Sickness> sickness) implements ReplicaNews {}
 
     /** A call from its own process would fail or differ from another one. Sent once for each method. */
     record OnlyLocal(ReplicaId replica, String method, String finding) implements ReplicaNews {}

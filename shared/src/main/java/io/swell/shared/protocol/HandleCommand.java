@@ -7,6 +7,8 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.protocol.runs.ReplicaPace;
+import io.swell.shared.protocol.runs.RunReceipt;
 import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
@@ -98,6 +100,7 @@ public sealed interface HandleCommand {
      * @param streaming whether the response contains streams: the request keeps its slot until {@link RequestUnknown}
      * @param waitedMicros how long the request waited for the replica's thread, a CPU and connections
      * @param nodeLoad the share of the node's CPUs that its work needs now, in percent; 0 if it is not reported
+     * @param receipt empty unless it answers the messages of a router
      */
     record RequestCompleted(
             long requestId,
@@ -105,11 +108,18 @@ public sealed interface HandleCommand {
             boolean inLine,
             @JsonInclude(Include.NON_DEFAULT) boolean streaming,
             @JsonInclude(Include.NON_DEFAULT) long waitedMicros,
-            @JsonInclude(Include.NON_DEFAULT) int nodeLoad)
+            @JsonInclude(Include.NON_DEFAULT) int nodeLoad,
+            @JsonInclude(Include.NON_ABSENT) Optional<RunReceipt> receipt)
             implements HandleCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public RequestCompleted {}
+
+        /** Of a call. */
+        public RequestCompleted(
+                long requestId, Payload response, boolean inLine, boolean streaming, long waitedMicros, int nodeLoad) {
+            this(requestId, response, inLine, streaming, waitedMicros, nodeLoad, Optional.empty());
+        }
 
         /** Of a request that has not waited, without a report of the load. */
         public RequestCompleted(long requestId, Payload response, boolean inLine, boolean streaming) {
@@ -159,9 +169,26 @@ public sealed interface HandleCommand {
      * The replica has no room or is draining; the request was not begun.
      *
      * @param inLine as in {@link RequestCompleted}
+     * @param kept of a run whose actor has begun it, the messages at its front that stay and are answered later; else 0
      */
-    record RequestRefused(long requestId, ReplicaId replica, boolean draining, boolean inLine)
-            implements HandleCommand, WireMessage {}
+    record RequestRefused(
+            long requestId,
+            ReplicaId replica,
+            boolean draining,
+            boolean inLine,
+            @JsonInclude(Include.NON_DEFAULT) int kept)
+            implements HandleCommand, WireMessage {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public RequestRefused {}
+
+        public RequestRefused(long requestId, ReplicaId replica, boolean draining, boolean inLine) {
+            this(requestId, replica, draining, inLine, 0);
+        }
+    }
+
+    /** The pace of a replica has changed between its answers. It also answers an {@link ReplicaCommand.Inquire} for the id 0. */
+    record PaceChanged(ReplicaId replica, ReplicaPace pace) implements HandleCommand, WireMessage {}
 
     /**
      * A replica that had refused a request of this process, or asked it to wait, reserves a free slot for it for a

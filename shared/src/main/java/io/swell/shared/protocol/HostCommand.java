@@ -125,10 +125,33 @@ public sealed interface HostCommand {
             Duration gracefulShutdownTimeout,
             long abandonedRequestMillis,
             double cpu,
-            @JsonInclude(Include.NON_ABSENT) Optional<BatchConfig> batch) {
+            @JsonInclude(Include.NON_ABSENT) Optional<BatchConfig> batch,
+            @JsonInclude(Include.NON_DEFAULT) boolean hasDefaultSlots) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public ReplicaSpec {}
+
+        /** With a written {@code max-ongoing-requests}. */
+        public ReplicaSpec(
+                String version,
+                String handler,
+                String handlerConfig,
+                int maxOngoingRequests,
+                Duration gracefulShutdownTimeout,
+                long abandonedRequestMillis,
+                double cpu,
+                Optional<BatchConfig> batch) {
+            this(
+                    version,
+                    handler,
+                    handlerConfig,
+                    maxOngoingRequests,
+                    gracefulShutdownTimeout,
+                    abandonedRequestMillis,
+                    cpu,
+                    batch,
+                    false);
+        }
     }
 
     /** Messages of replicas and of the host itself. They never leave the JVM. */

@@ -151,14 +151,22 @@ public sealed interface ReplicaCommand {
      * @param after the id of the handle's request that the replica must have taken, or else it refuses this one; 0 for none
      * @param forced whether the replica takes it even if it is full or drains
      * @param sender for a classic actor
+     * @param messages in the request, which is a {@link io.swell.shared.protocol.runs.MessageRun} if there are several. A router of 0.9 says 0,
+     *     sends one, and knows no {@link HandleCommand.PaceChanged}
      */
     record Routed(
             @JsonInclude(Include.NON_DEFAULT) long after,
             @JsonInclude(Include.NON_DEFAULT) boolean forced,
-            @JsonInclude(Include.NON_ABSENT) Optional<ActorRef<Object>> sender) {
+            @JsonInclude(Include.NON_ABSENT) Optional<ActorRef<Object>> sender,
+            @JsonInclude(Include.NON_DEFAULT) int messages) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Routed {}
+
+        /** As a router of 0.9 sends it. */
+        public Routed(long after, boolean forced, Optional<ActorRef<Object>> sender) {
+            this(after, forced, sender, 0);
+        }
     }
 
     /**

@@ -61,6 +61,11 @@ final class OpenTelemetryTracing implements Tracing {
     }
 
     @Override
+    public boolean isOn() {
+        return tracer() != null;
+    }
+
+    @Override
     public Step call(DeploymentId deployment, CallContext context) {
         return guarded(Untraced.NOTHING.call(deployment, context), tracer -> {
             Context current = Context.current();

@@ -22,6 +22,11 @@ public interface Tracing {
             return context().within(work);
         }
 
+        /** Runs an actor's turn in its trace. Calls that the actor makes inherit nothing else of the request. */
+        default <T extends @Nullable Object> T withinTrace(Callable<T> turn) throws Exception {
+            return turn.call();
+        }
+
         /**
          * Ends the step when the stage completes, normally or not.
          *
@@ -38,6 +43,11 @@ public interface Tracing {
     /** Creates no spans, and only passes contexts on. */
     static Tracing none() {
         return Untraced.NOTHING;
+    }
+
+    /** Whether each call needs a {@link Step} of its own. Otherwise messages can share one. */
+    default boolean isOn() {
+        return false;
     }
 
     /** Begins a call, which lasts until its caller has an answer. */

@@ -1,14 +1,17 @@
 package io.swell.shared.protocol.hosts;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 
 /**
  * What a host has measured of a deployment's actor.
  *
  * @param slots the requests that keep one actor busy, since further ones only wait in it; 0 if no such limit is known
  * @param seconds for which a request keeps the whole actor busy; 0 if the handler is no actor, or has had no request
+ * @param hasWindow whether routers send it as much as its pace allows, so that it needs no slots
  */
-public record ActorUse(Kind kind, int slots, double seconds) {
+public record ActorUse(
+        Kind kind, int slots, double seconds, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hasWindow) {
 
     /** Between hosts, the later kind counts: one may have had no chance to see a queue, and long turns may be those of a cold JVM. */
     public enum Kind {
@@ -28,6 +31,11 @@ public record ActorUse(Kind kind, int slots, double seconds) {
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public ActorUse {}
+
+    /** Of an actor with slots. */
+    public ActorUse(Kind kind, int slots, double seconds) {
+        this(kind, slots, seconds, false);
+    }
 
     /** Rounded to microseconds. */
     public static ActorUse of(Kind kind, int slots, double nanos) {
@@ -52,6 +60,6 @@ public record ActorUse(Kind kind, int slots, double seconds) {
         }
         // Slow calls stay longer, so their number overstates their share.
         double mean = (calls + otherCalls) / (calls / seconds + otherCalls / other.seconds);
-        return new ActorUse(kind, Math.max(slots, other.slots), mean);
+        return new ActorUse(kind, Math.max(slots, other.slots), mean, hasWindow || other.hasWindow);
     }
 }

@@ -1,0 +1,18 @@
+package io.swell.shared.protocol.runs;
+
+import akka.actor.typed.ActorRef;
+import io.swell.shared.protocol.payload.UnreadableRequest;
+import org.jspecify.annotations.Nullable;
+
+/** Messages of routers that travel as one request, as their replica sees them. It does not change once it is sent. */
+public interface MessageRun {
+
+    int size();
+
+    /** @throws UnreadableRequest if this message cannot be decoded, which does not affect the others */
+    Object message(int index) throws UnreadableRequest;
+
+    /** Null unless a classic actor has sent it. */
+    @Nullable
+    ActorRef<Object> sender(int index);
+}
