@@ -290,6 +290,8 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             expect(reply.requestId(), replies.unknown(reply, now));
         } else if (command instanceof SlotOffered offer) {
             dispatcher.slotOffered(offer.replica(), offer.othersWait(), now);
+        } else if (command instanceof HandleCommand.PaceChanged) {
+            dispatcher.dispatch(now);
         } else {
             return false;
         }

@@ -9,7 +9,9 @@ import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
+import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.protocol.runs.ReplicaPace;
 import io.swell.testsupport.Messages;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,6 +37,7 @@ class HandleProtocolTest {
                 new RequestFailed(1, "type", "message", false),
                 new RequestRefused(1, HandleBench.id("r1"), false, false),
                 new RequestUnknown(1),
+                new HandleCommand.PaceChanged(HandleBench.id("r1"), new ReplicaPace(ServingState.FULL, 0, 1, false)),
                 new HandleCommand.Cancel(new HandleCommand.Ticket()),
                 new HandleCommand.SlotOffered(HandleBench.id("r1"), false),
                 new DirectoryNotice.ReplicaEnded(HandleBench.id("r1")),

@@ -23,7 +23,8 @@ public sealed interface LargeMessage extends WireMessage {
                             completed.inLine(),
                             completed.streaming(),
                             completed.waitedMicros(),
-                            completed.nodeLoad()),
+                            completed.nodeLoad(),
+                            completed.receipt()),
                     handle);
         }
     }

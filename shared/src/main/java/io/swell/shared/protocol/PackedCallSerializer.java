@@ -9,8 +9,11 @@ import akka.serialization.SerializerWithStringManifest;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.ReplicaCommand.Routed;
+import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.payload.PackedInput;
 import io.swell.shared.protocol.payload.PackedOutput;
+import io.swell.shared.protocol.runs.ReplicaPace;
+import io.swell.shared.protocol.runs.RunReceipt;
 import java.io.NotSerializableException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -150,10 +153,15 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         out.flag(routed.forced());
         out.flag(routed.sender().isPresent());
         routed.sender().ifPresent(sender -> writeRef(sender, out));
+        out.number(routed.messages());
     }
 
     private Routed readRouted(PackedInput in) {
-        return new Routed(in.number(), in.flag(), in.flag() ? Optional.of(readRef(in)) : Optional.empty());
+        return new Routed(
+                in.number(),
+                in.flag(),
+                in.flag() ? Optional.of(readRef(in)) : Optional.empty(),
+                in.hasMore() ? (int) in.number() : 0);
     }
 
     private static void writeResponse(RequestCompleted response, PackedOutput out) {
@@ -163,10 +171,48 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         out.flag(response.streaming());
         out.number(response.waitedMicros());
         out.number(response.nodeLoad());
+        out.flag(response.receipt().isPresent());
+        response.receipt().ifPresent(receipt -> writeReceipt(receipt, out));
     }
 
     private static RequestCompleted readResponse(PackedInput in) {
-        return new RequestCompleted(in.number(), in.payload(), in.flag(), in.flag(), in.number(), (int) in.number());
+        return new RequestCompleted(
+                in.number(),
+                in.payload(),
+                in.flag(),
+                in.flag(),
+                in.number(),
+                (int) in.number(),
+                in.hasMore() && in.flag() ? Optional.of(readReceipt(in)) : Optional.empty());
+    }
+
+    private static void writeReceipt(RunReceipt receipt, PackedOutput out) {
+        ReplicaPace pace = receipt.pace();
+        out.text(pace.state() == ServingState.SERVING ? "" : pace.state().name());
+        out.number(pace.turnNanos());
+        out.number(pace.lanes());
+        out.flag(pace.replies());
+        out.number(receipt.heldNanos());
+        out.number(receipt.taken());
+        out.list(receipt.failures(), failure -> {
+            out.number(failure.index());
+            out.text(failure.errorType());
+            out.text(failure.error());
+        });
+    }
+
+    private static RunReceipt readReceipt(PackedInput in) {
+        String state = in.text();
+        ReplicaPace pace = new ReplicaPace(
+                state.isEmpty() ? ServingState.SERVING : ServingState.valueOf(state),
+                in.number(),
+                (int) in.number(),
+                in.flag());
+        return new RunReceipt(
+                pace,
+                in.number(),
+                (int) in.number(),
+                in.list(() -> new RunReceipt.FailedMessage((int) in.number(), in.text(), in.text())));
     }
 
     private void writeRef(ActorRef<?> ref, PackedOutput out) {

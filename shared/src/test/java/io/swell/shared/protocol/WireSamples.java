@@ -42,11 +42,14 @@ import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
+import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import io.swell.shared.protocol.routes.ReplicaPlace.Located;
 import io.swell.shared.protocol.routes.ReplicaPlace.Parent;
 import io.swell.shared.protocol.routes.RoutesPiece;
+import io.swell.shared.protocol.runs.ReplicaPace;
+import io.swell.shared.protocol.runs.RunReceipt;
 import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
@@ -257,7 +260,19 @@ final class WireSamples {
                         TERM, ECHO, 4, 0.05, List.of(new ReplicaAddress(REPLICA, replica, false)), controller),
                 new HostCommand.CheckHandlers(TERM, List.of(new NeededHandler(ECHO, "v1", "com.acme.Echo"))),
                 new DirectoryCommand.RoutingUpdate(TERM, 17, false, List.of(PARENT), List.of(routes())),
-                new HandleCommand.RequestCompleted(1, payload, true, true, 1_500, 65),
+                new HandleCommand.RequestCompleted(
+                        1,
+                        payload,
+                        true,
+                        true,
+                        1_500,
+                        65,
+                        Optional.of(new RunReceipt(
+                                new ReplicaPace(ServingState.SUSPECT, 900, 2, true),
+                                7_000,
+                                3,
+                                List.of(new RunReceipt.FailedMessage(1, "type", "error"))))),
+                new HandleCommand.PaceChanged(REPLICA, new ReplicaPace(ServingState.FULL, 900, 2, true)),
                 new HandleCommand.RequestFailed(
                         2,
                         "java.lang.IllegalStateException",
@@ -266,7 +281,7 @@ final class WireSamples {
                         true,
                         Optional.of(Thrown.of(new IllegalStateException("outer", new ArithmeticException()))),
                         2_500),
-                new HandleCommand.RequestRefused(3, REPLICA, true, true),
+                new HandleCommand.RequestRefused(3, REPLICA, true, true, 2),
                 new HandleCommand.SlotOffered(REPLICA, true),
                 new HandleCommand.RequestUnknown(1, true, true),
                 new HostCommand.IntroduceController(TERM, controller),
@@ -311,7 +326,7 @@ final class WireSamples {
                         Map.of("tenant", "acme"),
                         "shop",
                         Map.of("accept-language", "de"),
-                        Optional.of(new ReplicaCommand.Routed(5, true, Optional.of(handle.unsafeUpcast())))),
+                        Optional.of(new ReplicaCommand.Routed(5, true, Optional.of(handle.unsafeUpcast()), 3))),
                 new ReplicaCommand.Inquire(6, handle),
                 new ReplicaCommand.Abandon(7, handle, true),
                 new SeedCommand.AskCluster(
