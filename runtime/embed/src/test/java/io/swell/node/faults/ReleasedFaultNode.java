@@ -37,10 +37,10 @@ final class ReleasedFaultNode {
 
     /** Its own, since that of the present version may use what the released one does not have. */
     private static void compileFaultNode(Path sources, String jars, Path classes) throws IOException {
-        Path tests = sources.resolve("embed/src/test/java");
+        Path tests = sources.resolve("runtime/embed/src/test/java");
         Path ready = Files.createTempDirectory(classes.getParent(), "fault-nodes");
         ByteArrayOutputStream messages = new ByteArrayOutputStream();
-        String sourcePath = tests + File.pathSeparator + sources.resolve("test-support/src/main/java");
+        String sourcePath = tests + File.pathSeparator + sources.resolve("build-support/test-support/src/main/java");
         List<String> options = List.of(
                 "-proc:none", "-implicit:class", "-d", ready.toString(), "-cp", jars, "-sourcepath", sourcePath);
         Stream<String> files = Stream.of(FaultNode.class, TimedHandler.class)
