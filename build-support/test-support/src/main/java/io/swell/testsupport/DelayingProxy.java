@@ -1,0 +1,156 @@
+package io.swell.testsupport;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Passes TCP connections on to a port of 127.0.0.1, and delays their bytes in both directions, as a distant network does. To put it
+ * before a node, give the node {@link #port} as its {@code canonical.port}, and the target as its {@code bind.port}.
+ */
+public final class DelayingProxy implements AutoCloseable {
+
+    /** Without bytes, it ends its direction. */
+    private static final class Chunk {
+        final long dueNanos;
+        final byte[] bytes;
+
+        Chunk(long dueNanos, byte[] bytes) {
+            this.dueNanos = dueNanos;
+            this.bytes = bytes;
+        }
+    }
+
+    private static final String HOST = "127.0.0.1";
+    private static final int CHUNK_BYTES = 32 * 1024;
+
+    /** For each direction of a connection. Beyond it, a slow reader holds back the writer. */
+    private static final int MOST_CHUNKS = 4096;
+
+    private final int target;
+    private final long delayNanos;
+    private final ServerSocket server;
+    private final Thread acceptor = new Thread(this::accept, "delaying-proxy");
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+
+    /** Starts it. {@code oneWay} is half of the round trip. */
+    public DelayingProxy(int target, Duration oneWay) {
+        this.target = target;
+        this.delayNanos = oneWay.toNanos();
+        try {
+            this.server = new ServerSocket(0, 0, InetAddress.getAllByName(HOST)[0]);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        acceptor.start();
+    }
+
+    public int port() {
+        return server.getLocalPort();
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                connect(server.accept());
+            }
+        } catch (IOException closed) {
+            sockets.forEach(this::drop);
+            threads.shutdownNow();
+        }
+    }
+
+    private void connect(Socket near) {
+        try {
+            Socket far = new Socket(server.getInetAddress(), target);
+            for (Socket socket : List.of(near, far)) {
+                sockets.add(socket);
+                socket.setTcpNoDelay(true);
+            }
+            pass(near, far);
+            pass(far, near);
+        } catch (IOException refused) {
+            drop(near);
+        }
+    }
+
+    private void pass(Socket from, Socket to) {
+        BlockingQueue<Chunk> underWay = new LinkedBlockingQueue<>(MOST_CHUNKS);
+        threads.execute(() -> read(from, underWay));
+        threads.execute(() -> write(underWay, from, to));
+    }
+
+    private void read(Socket from, BlockingQueue<Chunk> underWay) {
+        byte[] buffer = new byte[CHUNK_BYTES];
+        try {
+            int count;
+            do {
+                count = readOrZero(from, buffer);
+                underWay.put(new Chunk(System.nanoTime() + delayNanos, Arrays.copyOf(buffer, count)));
+            } while (count > 0);
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static int readOrZero(Socket from, byte[] buffer) {
+        try {
+            return Math.max(0, from.getInputStream().read(buffer));
+        } catch (IOException ended) {
+            return 0;
+        }
+    }
+
+    private void write(BlockingQueue<Chunk> underWay, Socket from, Socket to) {
+        try {
+            for (Chunk chunk = underWay.take(); chunk.bytes.length > 0; chunk = underWay.take()) {
+                while (chunk.dueNanos - System.nanoTime() > 0 && !to.isClosed()) {
+                    // Thread.sleep rounds to milliseconds before Java 21.
+                    LockSupport.parkNanos(chunk.dueNanos - System.nanoTime());
+                }
+                to.getOutputStream().write(chunk.bytes);
+            }
+            to.shutdownOutput();
+            if (from.isOutputShutdown()) {
+                List.of(from, to).forEach(this::drop);
+            }
+        } catch (IOException | InterruptedException ended) {
+            List.of(from, to).forEach(this::drop);
+        }
+    }
+
+    private void drop(Socket socket) {
+        sockets.remove(socket);
+        try {
+            socket.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Also ends the open connections. */
+    @Override
+    public void close() {
+        try {
+            server.close();
+            acceptor.join();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
