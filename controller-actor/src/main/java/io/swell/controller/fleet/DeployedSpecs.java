@@ -140,7 +140,8 @@ public final class DeployedSpecs {
                 config.gracefulShutdownTimeout(),
                 config.abandonedRequestTimeout().map(Duration::toMillis).orElse(0L),
                 config.resources().amounts().getOrDefault("cpu", 0.0),
-                batch(config));
+                batch(config),
+                config.hasDefaultSlots());
     }
 
     /** The same object for all deployments with equal limits. */

@@ -30,6 +30,7 @@ import java.util.OptionalInt;
  *     {@code graceful-shutdown-timeout} or {@code longest-job}
  * @param measuresSlots whether {@code max-ongoing-requests} is {@code auto}
  * @param dedicatedNodes whether its replicas share no node with other deployments
+ * @param hasDefaultSlots whether the user has not written {@code max-ongoing-requests}; a router's actor then has a window
  */
 public record DeploymentConfig(
         DeploymentId id,
@@ -45,9 +46,11 @@ public record DeploymentConfig(
         boolean hosted,
         @JsonIgnore boolean drainAwaitsCalls,
         @JsonIgnore boolean measuresSlots,
-        boolean dedicatedNodes) {
+        boolean dedicatedNodes,
+        @JsonIgnore boolean hasDefaultSlots) {
 
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(20);
+    private static final int DEFAULT_SLOTS = 5;
 
     /** Empty for {@code auto}. */
     private static final ValueType<OptionalInt> SLOTS = new ValueType<>(
@@ -91,6 +94,40 @@ public record DeploymentConfig(
                         "auto",
                         "hosted")
                 .orThrow();
+    }
+
+    /** A deployment whose {@code maxOngoingRequests} counts as written, unless it is the default. */
+    public DeploymentConfig(
+            DeploymentId id,
+            String handler,
+            String handlerConfig,
+            int maxOngoingRequests,
+            int maxQueuedRequests,
+            ResourceAmounts resources,
+            Duration gracefulShutdownTimeout,
+            Optional<Duration> abandonedRequestTimeout,
+            RoutingConfig routing,
+            AutoscalingConfig autoscaling,
+            boolean hosted,
+            boolean drainAwaitsCalls,
+            boolean measuresSlots,
+            boolean dedicatedNodes) {
+        this(
+                id,
+                handler,
+                handlerConfig,
+                maxOngoingRequests,
+                maxQueuedRequests,
+                resources,
+                gracefulShutdownTimeout,
+                abandonedRequestTimeout,
+                routing,
+                autoscaling,
+                hosted,
+                drainAwaitsCalls,
+                measuresSlots,
+                dedicatedNodes,
+                !measuresSlots && maxOngoingRequests == DEFAULT_SLOTS);
     }
 
     /** A deployment whose {@code gracefulShutdownTimeout} is exact, unless it is the default. */
@@ -191,7 +228,8 @@ public record DeploymentConfig(
                 hosted,
                 drainAwaitsCalls,
                 measuresSlots,
-                dedicatedNodes);
+                dedicatedNodes,
+                hasDefaultSlots);
     }
 
     /** The same with another policy. */
@@ -215,7 +253,8 @@ public record DeploymentConfig(
                 hosted,
                 drainAwaitsCalls,
                 measuresSlots,
-                dedicatedNodes);
+                dedicatedNodes,
+                hasDefaultSlots);
     }
 
     /**
@@ -250,6 +289,7 @@ public record DeploymentConfig(
                 section.read("hosted", ValueType.TRUTH),
                 isGraceUnset,
                 slots.isEmpty(),
-                section.read("dedicated-nodes", ValueType.TRUTH)));
+                section.read("dedicated-nodes", ValueType.TRUTH),
+                section.isFromReference("max-ongoing-requests") && slots.orElse(0) == DEFAULT_SLOTS));
     }
 }

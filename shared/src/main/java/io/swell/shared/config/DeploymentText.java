@@ -92,6 +92,9 @@ public final class DeploymentText {
         if (config.isServer()) {
             ServerDeployments.OWN_DEFAULTS.keySet().forEach(key -> differing.put(key, values.get(key)));
         }
+        if (!config.hasDefaultSlots()) { // once it is written, even the default value limits an actor
+            differing.putIfAbsent("max-ongoing-requests", config.maxOngoingRequests());
+        }
         differing.putIfAbsent(AUTOSCALING, Map.of()); // else the number of replicas would be fixed
         return ConfigValueFactory.fromMap(differing).render(ConfigRenderOptions.concise());
     }
@@ -143,7 +146,7 @@ public final class DeploymentText {
         return sound;
     }
 
-    /** Differences in order of key; none for equal configurations. */
+    /** Differences in order of key. A written default of {@code max-ongoing-requests} is none, since the texts of 0.9 leave it out. */
     public static List<Difference> differences(DeploymentConfig before, DeploymentConfig after) {
         return differences(values(before), values(after));
     }

@@ -193,7 +193,8 @@ final class DeploymentsReader {
                 config.hosted(),
                 config.drainAwaitsCalls(),
                 config.measuresSlots(),
-                config.dedicatedNodes());
+                config.dedicatedNodes(),
+                config.hasDefaultSlots());
     }
 
     @SuppressWarnings("unchecked") // equal parts have the same type

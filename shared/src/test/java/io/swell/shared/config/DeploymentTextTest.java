@@ -222,4 +222,22 @@ class DeploymentTextTest {
             assertThat(DeploymentText.read(ECHO, DeploymentText.of(config))).isEqualTo(config);
         }
     }
+
+    @Test
+    void aWrittenDefaultOfSlotsStaysWrittenAndIsNoDifference() {
+        for (String written : List.of(
+                "",
+                "swell.deployment-defaults.max-ongoing-requests = 5",
+                "swell.deployments.echo.max-ongoing-requests = 5")) {
+            DeploymentConfig config = SwellSettings.fromConfig(
+                            ConfigFactory.load(ConfigFactory.parseString("swell.deployments.echo {}\n" + written)))
+                    .deployments()
+                    .get(0);
+
+            assertThat(config.hasDefaultSlots()).as(written).isEqualTo(written.isEmpty());
+            assertThat(DeploymentText.read(ECHO, DeploymentText.of(config))).isEqualTo(config);
+            assertThat(DeploymentText.differences(DeploymentText.read(ECHO, "{}"), config))
+                    .isEmpty();
+        }
+    }
 }

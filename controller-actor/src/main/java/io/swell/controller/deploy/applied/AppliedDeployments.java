@@ -87,10 +87,16 @@ public final class AppliedDeployments {
                 .filter(config -> deployed.containsKey(config.id()))
                 .forEach(config -> tried.put(config.id(), config));
         this.overFile = ofFile.stream()
-                .filter(config -> !config.equals(deployed.get(config.id())))
+                .filter(config -> differs(config, deployed.get(config.id())))
                 .map(DeploymentConfig::id)
                 .sorted()
                 .toList();
+    }
+
+    private static boolean differs(DeploymentConfig ofFile, @Nullable DeploymentConfig present) {
+        return present == null
+                || (!ofFile.equals(present)
+                        && !DeploymentText.differences(ofFile, present).isEmpty());
     }
 
     /** Deployments saved by another version of Swell that this one cannot read; the file counts. */

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
  * What a host has measured of a deployment's actor.
  *
  * @param slots the requests that keep one actor busy, since further ones only wait in it; 0 if no such limit is known
- * @param seconds for which a request keeps the whole actor busy; 0 if the handler is no actor, or has had no request
+ * @param seconds for which a request keeps the whole actor busy; 0 if the handler is no actor, or has ended no request
  * @param hasWindow whether routers send it as much as its pace allows, so that it needs no slots
  */
 public record ActorUse(
@@ -37,9 +37,9 @@ public record ActorUse(
         this(kind, slots, seconds, false);
     }
 
-    /** Rounded to microseconds. */
+    /** Rounded to nanoseconds. */
     public static ActorUse of(Kind kind, int slots, double nanos) {
-        return new ActorUse(kind, slots, Math.max(1, Math.round(nanos / 1e3)) / 1e6);
+        return new ActorUse(kind, slots, Math.max(1, Math.round(nanos)) / 1e9);
     }
 
     public boolean isKnown() {
@@ -52,14 +52,19 @@ public record ActorUse(
      * @param calls that run there, and {@code otherCalls} at the other
      */
     public ActorUse with(double calls, ActorUse other, double otherCalls) {
+        ActorUse merged = merged(calls, other, otherCalls);
+        return new ActorUse(merged.kind, merged.slots, merged.seconds, hasWindow || other.hasWindow);
+    }
+
+    private ActorUse merged(double calls, ActorUse other, double otherCalls) {
         if (!isKnown() || !other.isKnown()) {
-            return isKnown() ? this : other;
+            return isKnown() || other.equals(NONE) ? this : other;
         }
         if (kind != other.kind || calls + otherCalls == 0) {
             return kind.compareTo(other.kind) > 0 ? this : other;
         }
         // Slow calls stay longer, so their number overstates their share.
         double mean = (calls + otherCalls) / (calls / seconds + otherCalls / other.seconds);
-        return new ActorUse(kind, Math.max(slots, other.slots), mean, hasWindow || other.hasWindow);
+        return new ActorUse(kind, Math.max(slots, other.slots), mean);
     }
 }

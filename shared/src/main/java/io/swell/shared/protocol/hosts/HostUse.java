@@ -244,7 +244,7 @@ public record HostUse(
                     waitingForCpu,
                     measuredSlots,
                     waitingForPool,
-                    Optional.of(use).filter(ActorUse::isKnown));
+                    Optional.of(use).filter(it -> it.isKnown() || it.hasWindow()));
         }
 
         /** Without calls. */
