@@ -106,6 +106,8 @@ public final class HostBook {
                 replica.cycle(),
                 replica.reconfigurable(),
                 replica.onlyLocal(),
-                replica.warming());
+                replica.warming(),
+                replica.hasWindow(),
+                replica.sickness());
     }
 }

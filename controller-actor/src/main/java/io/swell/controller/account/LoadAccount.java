@@ -2,6 +2,8 @@ package io.swell.controller.account;
 
 import io.swell.controller.bottleneck.BottleneckWatch;
 import io.swell.controller.bottleneck.Finding;
+import io.swell.controller.slots.ActorStates;
+import io.swell.controller.slots.ActorWindows;
 import io.swell.controller.slots.AutoSlots;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.slots.Capacity;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * how full is it?                 {@link #fullness}, from its {@link Capacity}
  * how long does a call take?      {@link UsualTime}
  * do more slots help?             {@link #slowdown}
- * which load is demand?           {@link #countedMicros}: neither a warm-up, a stall nor the wait for a callee
+ * which load is demand?           {@link #countedMicros}: neither a warm-up, a stall, a stuck actor nor the wait for a callee
  * </pre>
  */
 public final class LoadAccount {
@@ -55,6 +57,7 @@ public final class LoadAccount {
     private boolean isCatchingUp;
     private boolean lacksProcess;
     private int replicas;
+    private double requestsOfReplica;
     private long reportedUntilMicros = Long.MAX_VALUE;
 
     public LoadAccount(SlotConfig config) {
@@ -66,6 +69,9 @@ public final class LoadAccount {
         if (!changed.equals(config)) {
             config = changed;
             capacity = Capacity.of(changed, calls, capacity);
+            if (calls.haveWindows()) {
+                bottleneck.interrupt(); // its totals begin anew
+            }
         }
     }
 
@@ -75,6 +81,35 @@ public final class LoadAccount {
         if (capacity instanceof AutoSlots auto) {
             auto.adoptFromHosts();
         }
+    }
+
+    /** Takes in the states of the actors in so many running replicas, and returns whether they are news. */
+    public boolean take(ActorStates states, int running) {
+        boolean isNews = !states.equals(calls.states());
+        boolean hadWindows = calls.haveWindows();
+        calls.setStates(states, running);
+        if (hadWindows != calls.haveWindows()) {
+            capacity = Capacity.of(config, calls, capacity);
+            bottleneck.standBack();
+        }
+        return isNews;
+    }
+
+    /** Sets the ongoing requests that its policy aims at for each replica; 0 unless the policy goes by them. */
+    public void setRequestsOfReplica(double requests) {
+        requestsOfReplica = requests;
+    }
+
+    /** Whether {@link #countedMicros} follows the time of actors, and not the requests. */
+    public boolean countsActorTime() {
+        return counted.hasLevel();
+    }
+
+    /** For which a request keeps an actor busy; 0 if that is not known. */
+    public double actorSeconds() {
+        return capacity instanceof ActorWindows windows
+                ? windows.messageSeconds()
+                : calls.actor().seconds();
     }
 
     /** Takes in what a server's node has measured. */
@@ -143,16 +178,19 @@ public final class LoadAccount {
             }
         }
         isStepComplete |= step != null;
+        ActorWindows windows = capacity instanceof ActorWindows its ? its : null;
+        Totals own = windows == null ? now : windows.withOwnWork(now);
         // Slots are tested before replicas, and never both together.
         if (capacity.isOnTrial() && !(wasContended && bottleneck.finding().isPresent())) {
             bottleneck.standBack();
-        } else if (chain.isHindered()) {
-            bottleneck.onlyMeasure(now);
+        } else if (chain.isHindered() || calls.states().anyIsSick() || (windows != null && !windows.hasLanes())) {
+            bottleneck.onlyMeasure(own);
         } else if (cold.areUnderWay()) {
             bottleneck.interrupt();
         } else {
             boolean mayExperiment = !capacity.isOnTrial() && !areSlotsGrowing();
-            bottleneck.watch(now, terms != null && mayExperiment ? terms.withSlots(capacity.present()) : null);
+            int slots = windows == null ? capacity.present() : windows.reach();
+            bottleneck.watch(own, terms != null && mayExperiment ? terms.withSlots(slots) : null);
         }
     }
 
@@ -174,7 +212,12 @@ public final class LoadAccount {
                     ? 0
                     : Math.round(1e6
                             * step.window().seconds()
-                            * Math.min(capacity.stalledCalls(), step.window().ongoing()));
+                            * Math.min(
+                                    capacity.stalledCalls()
+                                            + (counted.hasLevel()
+                                                    ? 0
+                                                    : calls.states().stuckMessages()),
+                                    step.window().ongoing()));
             long demand = withoutStallsAndWarmUps(integralMicros, now.atMicros()) - ofStalledReplicas;
             // Calls that compute are work, though none has ended. But the calls of a stall may fill the CPU as they
             // leave.
@@ -187,6 +230,13 @@ public final class LoadAccount {
                             : capacity.usualSeconds());
             counted.continueFrom(demand, integralMicros - cold.totalMicros(), now.atMicros());
         }
+        if (capacity instanceof ActorWindows windows && step != null) {
+            windows.measure(step, chain.own(1));
+        }
+        double level = capacity instanceof ActorWindows windows && requestsOfReplica > 0
+                ? windows.asRequests(requestsOfReplica)
+                : CountedLoad.MEASURED;
+        counted.setLevel(level, integralMicros - cold.totalMicros(), now.atMicros());
         chain.watch(withoutStallsAndWarmUps(integralMicros, now.atMicros()), now.atMicros());
         return step;
     }
@@ -211,7 +261,10 @@ public final class LoadAccount {
 
     /** When to watch again though no report comes. */
     public long dueMicros(long nowMicros) {
-        return stall.isOn() || (config.isMeasured() && hasQueue) || capacity.withTrials(1) > 1
+        return stall.isOn()
+                        || (config.isMeasured() && hasQueue)
+                        || capacity.withTrials(1) > 1
+                        || (capacity instanceof ActorWindows windows && windows.hasLoad())
                 ? nowMicros + LONGEST_STEP_MICROS
                 : bottleneck.dueMicros(nowMicros);
     }
@@ -259,7 +312,10 @@ public final class LoadAccount {
         if (!stall.isOn()) {
             return capacity.withTrials(needed);
         }
-        boolean triesOne = stall.hasLastedWithQueue() && capacity.mayCureStall() && !chain.isHeldUp();
+        boolean triesOne = stall.hasLastedWithQueue()
+                && capacity.mayCureStall()
+                && !chain.isHeldUp()
+                && !calls.states().anyIsSick();
         return triesOne ? Math.max(needed, stall.replicasBefore() + 1) : needed;
     }
 
@@ -275,6 +331,9 @@ public final class LoadAccount {
 
     /** The replicas that so many calls would fill if all of them ran, without any headroom. */
     public double replicasFor(double offered) {
+        if (capacity instanceof ActorWindows windows) {
+            return windows.replicasFor(offered);
+        }
         return Math.max(offered / calls.callsPerReplica(capacity.reach()), calls.busyByCpu(offered, config.cpu()));
     }
 

@@ -143,7 +143,7 @@ public final class BottleneckWatch {
         doubt = null;
     }
 
-    /** Calls wait for another deployment, which is the bottleneck if there is one. Only {@link #recent} goes on. */
+    /** The concurrency says nothing, as when calls wait for another deployment or an actor is sick. Only {@link #recent} goes on. */
     public void onlyMeasure(Totals now) {
         if (windows.add(now, WINDOW_MICROS) > 0) {
             windowMicros = now.atMicros();

@@ -9,6 +9,8 @@ import io.swell.controller.chain.Chains;
 import io.swell.controller.decision.ScaledDeployments.Scaled;
 import io.swell.controller.load.ClusterLoad;
 import io.swell.controller.load.Reporters;
+import io.swell.controller.slots.ActorStates;
+import io.swell.controller.slots.ActorWindows;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.slots.Capacity;
 import io.swell.controller.slots.SlotConfig;
@@ -235,6 +237,16 @@ public final class Autoscaler {
         return true;
     }
 
+    /** Notes the states of the replicas' actors, after {@link #observeRunning}, and returns whether they changed. */
+    public boolean observeActors(DeploymentId deployment, ActorStates states) {
+        Scaled scaled = deployments.find(deployment);
+        if (scaled == null || !scaled.state.account().take(states, scaled.running)) {
+            return false;
+        }
+        deployments.touch(scaled);
+        return true;
+    }
+
     /** Notes how long a replica took from its command until it ran. It counts from the deployment's next decision on. */
     public void observeStart(DeploymentId deployment, Duration took) {
         Scaled scaled = deployments.find(deployment);
@@ -283,7 +295,8 @@ public final class Autoscaler {
 
     private void noteSlots(Scaled scaled) {
         Capacity slots = scaled.state.slots();
-        if (scaled.state.account().config().isMeasured() && scaled.slots != slots.present()) {
+        if ((scaled.state.account().config().isMeasured() || slots instanceof ActorWindows)
+                && scaled.slots != slots.present()) {
             resized.add(scaled.state.id());
         }
         scaled.slots = slots.present();

@@ -75,7 +75,9 @@ public enum DecisionReason {
     /** More nodes of a server would open more than {@code max-connections}. */
     AT_MAX_CONNECTIONS,
     /** A backlog wants more replicas, but its jobs mostly wait for another deployment. */
-    WAITS_FOR_CALLEE;
+    WAITS_FOR_CALLEE,
+    /** Actors are stuck or suspect, or have lately been, so further replicas run in their place. */
+    SUBSTITUTES;
 
     /** Whether the target stays, however high the load is. */
     boolean freezesTarget() {

@@ -93,11 +93,20 @@ public final class DeploymentScaler {
                 load.ongoing() - load.queued(),
                 running);
         account.misses().watch(load.ends(), load.lateWaits(), load.workedMicros(), nowMicros);
+        boolean countedActorTime = account.countsActorTime();
+        account.setRequestsOfReplica(
+                account.calls().haveWindows() && ReplicaNeed.isProportional(config())
+                        ? config().targetOngoingRequests()
+                        : 0);
         if (load.missingOngoing() > 0) {
             account.watchIncomplete(totals, load.integralMicros(nowMicros));
         } else {
             account.watch(totals, load.integralMicros(nowMicros), experimentTerms(running, nowMicros));
         }
+        if (account.countsActorTime() && !countedActorTime) { // the queue before the first replica ran says nothing
+            window = LookBackWindow.of(config());
+        }
+        overrides.observeActors(account, load.answers(), nowMicros);
         if (slots() instanceof ServerNodes nodes) {
             nodes.countLate(load.lateWaits());
         }
@@ -415,7 +424,8 @@ public final class DeploymentScaler {
     /** For {@link #restore}; empty if there is nothing to save. */
     Optional<byte[]> state(long nowMicros) {
         return (policy.remembers() ? policy.state(nowMicros) : Optional.of(new byte[0]))
-                .map(state -> AutoSlots.save(slots(), state));
+                .map(state -> AutoSlots.save(slots(), state))
+                .filter(state -> state.length > 0 || policy.remembers());
     }
 
     long nextSampleMicros() {

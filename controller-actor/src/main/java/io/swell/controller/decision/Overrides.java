@@ -6,6 +6,7 @@ import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.bottleneck.Limit;
 import io.swell.controller.decision.Decision.Delay;
 import io.swell.controller.decision.Decision.Overridden;
+import io.swell.controller.slots.ActorStates;
 import io.swell.shared.config.FallbackConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * schedule         other bounds, before the decision
  * stall            the target stays; one more replica is tried for stuck requests
+ * sick replicas    further ones in their place; see {@link Substitutes}
  * unknown size     a minimum of nodes, if their idle CPU cannot be counted on
  * fallback         a minimum of replicas, when there has been no data for too long
  * bottleneck       a maximum of replicas, with stop-at-bottleneck
@@ -42,6 +44,9 @@ final class Overrides {
     private int servingNodes;
 
     private int mostNodes = Integer.MAX_VALUE;
+
+    /** Null while none is needed. */
+    private @Nullable Substitutes substitutes;
 
     private long scheduledUntilMicros;
     private long dataMissingSinceMicros = NOT_MISSING;
@@ -122,6 +127,17 @@ final class Overrides {
         }
     }
 
+    /** Notes the sick replicas. Those that a full callee holds up need no substitutes, which would only wait too. */
+    void observeActors(LoadAccount account, long answers, long nowMicros) {
+        ActorStates states =
+                account.chain().isHeldUp() ? ActorStates.NONE : account.calls().states();
+        if (substitutes != null || states.anyIsSick()) {
+            Substitutes its = substitutes == null ? new Substitutes() : substitutes;
+            its.observe(states, account.replicas(), answers, nowMicros / 1e6);
+            substitutes = its.count() == 0 ? null : its;
+        }
+    }
+
     private static boolean hasData(Coverage coverage) {
         return coverage.hasReports() && !coverage.isBelowHalf();
     }
@@ -134,7 +150,11 @@ final class Overrides {
      */
     Evaluation apply(Evaluation decided, int target, ScalingDelay delay, LoadAccount account) {
         Evaluation outcome = heldByCallee(heldInStall(decided, delay, account), delay, account);
-        outcome = atLeast(account.withTrials(outcome.decision().target()), DecisionReason.TRIES_ONE_MORE, outcome);
+        int needed = outcome.decision().target();
+        if (substitutes != null && needed > 0 && !account.chain().isHeldUp()) {
+            outcome = atLeast(needed + substitutes.count(), DecisionReason.SUBSTITUTES, outcome);
+        }
+        outcome = atLeast(account.withTrials(needed), DecisionReason.TRIES_ONE_MORE, outcome);
         outcome = fallBack(atLeast(account.capacity().keptForUnknownSize(), DecisionReason.SIZE_UNKNOWN, outcome));
         Decision decision = outcome.decision();
         long now = decision.atMicros();
@@ -241,7 +261,8 @@ final class Overrides {
 
     /** When one of them may begin or end though nothing happens; {@link Long#MAX_VALUE} for never. */
     long dueMicros(long nowMicros) {
-        long due = scheduledUntilMicros;
+        long due = Math.min(
+                scheduledUntilMicros, substitutes == null ? Long.MAX_VALUE : nowMicros + Substitutes.CHECK_MICROS);
         ScalingOrder held = order(nowMicros);
         if (held != null) {
             due = Math.min(due, micros(held.untilMillis()));

@@ -37,8 +37,14 @@ public record ReplicaNeed(int replicas, int least) {
         int wanted = bounds.clamp(basis.wanted().replicas());
         int replicas;
         switch (latest.reason()) {
-            case STALLED, WAITS_FOR_CALLEE, TRIES_ONE_MORE, SIZE_UNKNOWN, TRIES_FEWER, AT_BOTTLENECK, TRIES_MORE ->
-                replicas = target;
+            case STALLED,
+                    WAITS_FOR_CALLEE,
+                    SUBSTITUTES,
+                    TRIES_ONE_MORE,
+                    SIZE_UNKNOWN,
+                    TRIES_FEWER,
+                    AT_BOTTLENECK,
+                    TRIES_MORE -> replicas = target;
             case WAITS_FOR_UPSCALE_DELAY -> replicas = hasBudget ? target : wanted;
             case WAITS_FOR_DOWNSCALE_DELAY, WAITS_BETWEEN_CHANGES, NOT_WATCHED_YET ->
                 replicas = Math.min(target, bounds.clamp(WholeReplicas.up(latest.desired())));

@@ -4,6 +4,7 @@ import io.swell.controller.cure.Relief;
 import io.swell.controller.cure.Remedy;
 import io.swell.controller.slots.Slowdown;
 import io.swell.shared.load.Part;
+import io.swell.shared.protocol.hosts.ServingState;
 import java.util.Arrays;
 
 /**
@@ -23,6 +24,10 @@ public enum Cause {
 
     /** Its nested calls wait for another deployment. */
     CALLEE(Relief.UNLIKELY),
+    /** An actor does not finish its message, or waits for its restart. */
+    STUCK(Relief.UNPROVEN),
+    /** An actor takes messages, but does not seem to do their work. */
+    SUSPECT(Relief.UNPROVEN),
     /** The deployment or one of its nodes answers nothing. */
     STALLED(Relief.UNPROVEN),
 
@@ -67,6 +72,8 @@ public enum Cause {
                 seen.server().filter(Symptoms.Server::lacksConnections).isPresent();
             case LEAK -> seen.findings().shows(Remedy.Leak.class);
             case CALLEE -> seen.waits().link().isPresent();
+            case STUCK -> seen.hasLasting(ServingState.STUCK);
+            case SUSPECT -> seen.hasLasting(ServingState.SUSPECT);
             case STALLED -> seen.isHalted();
             case DATABASE -> seen.findings().shows(Remedy.FullDatabase.class);
             case BEHIND_HANDLER -> seen.slowdown() == Slowdown.FULL_BEHIND;
@@ -87,6 +94,7 @@ public enum Cause {
             case NO_CONNECTIONS, LEAK -> Part.CONNECTIONS;
             case DATABASE -> Part.DATABASE;
             case CALLEE -> Part.CALLEE;
+            case STUCK, SUSPECT -> Part.ACTOR;
             case STALLED, PILE_UP -> seen.waits().inside();
             // The replicas of a node share its pools.
             case BEHIND_HANDLER -> seen.knownWait() == Part.CONNECTIONS ? Part.CONNECTIONS : Part.UNKNOWN;
@@ -107,6 +115,6 @@ public enum Cause {
 
     /** Whether its evidence is worth advice even before requests miss a goal. */
     boolean speaksForItself() {
-        return this == UNEVEN || this == NO_CONNECTIONS || this == BEHIND_HANDLER;
+        return this == UNEVEN || this == NO_CONNECTIONS || this == BEHIND_HANDLER || this == STUCK || this == SUSPECT;
     }
 }

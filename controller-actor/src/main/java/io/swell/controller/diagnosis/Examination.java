@@ -90,7 +90,8 @@ public final class Examination implements Diagnoses.Source {
                                 account.bottleneck().usefulReplicas(capacity.reach()))),
                 fleet.processors(config.id()),
                 capacity instanceof ServerNodes nodes ? Optional.of(server(config, nodes)) : Optional.empty(),
-                findings);
+                findings,
+                fleet.sick(config.id(), turnMicros));
     }
 
     private Symptoms.Server server(DeploymentConfig config, ServerNodes nodes) {

@@ -4,11 +4,14 @@ import io.swell.controller.account.RecentMisses.Counts;
 import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.chain.Link;
 import io.swell.controller.cure.Findings;
+import io.swell.controller.fleet.SickReplica;
 import io.swell.controller.slots.Slowdown;
 import io.swell.controller.throughput.Window;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.load.Part;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.ServingState;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -22,6 +25,7 @@ import java.util.OptionalInt;
  * @param plateau empty unless more concurrency has failed to raise the throughput
  * @param server empty unless it is one
  * @param findings of its pools and heaps
+ * @param sick its stuck and suspect replicas
  */
 public record Symptoms(
         DeploymentConfig config,
@@ -32,7 +36,8 @@ public record Symptoms(
         Optional<Plateau> plateau,
         ProcessorUse hosts,
         Optional<Server> server,
-        Findings findings) {
+        Findings findings,
+        List<SickReplica> sick) {
 
     /** Within 20 s, a smaller share or number may be chance, even if the goal allows fewer. */
     private static final double NOTABLE_SHARE = 0.05;
@@ -111,6 +116,13 @@ public record Symptoms(
     /** That run it; at least 1. */
     public int nodes() {
         return server.map(Server::nodes).orElse(Math.max(1, hosts.hosts()));
+    }
+
+    /** Whether a running replica has been in that state for a while. */
+    boolean hasLasting(ServingState state) {
+        return sick.stream()
+                .anyMatch(it ->
+                        it.hasLasted() && !it.isDraining() && it.sickness().state() == state);
     }
 
     public boolean pilesUp() {

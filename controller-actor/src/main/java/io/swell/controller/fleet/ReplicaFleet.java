@@ -26,12 +26,14 @@ import io.swell.controller.fleet.planning.OrderBook;
 import io.swell.controller.fleet.planning.RollingUpdate;
 import io.swell.controller.fleet.planning.Spreading;
 import io.swell.controller.fleet.planning.StartLines;
+import io.swell.controller.slots.ActorStates;
 import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -492,6 +494,44 @@ public final class ReplicaFleet {
     /** Sets whether the deployment's replicas are workers, which drain without a deadline. */
     public void setWorkers(DeploymentId deployment, boolean areWorkers) {
         reconciler.setWorkers(deployment, areWorkers);
+    }
+
+    /** Canaries do not count, since they stand beside the target. */
+    public ActorStates actors(DeploymentId deployment) {
+        DeploymentState state = deployments.get(deployment);
+        if (state == null
+                || state.count(replica ->
+                                replica.hasWindow() || replica.sickness().isPresent())
+                        == 0) {
+            return ActorStates.NONE;
+        }
+        Predicate<Replica> runs = replica -> replica.isRunning() && !state.isTried(replica);
+        Predicate<Replica> stays = replica -> replica.flaw().isEmpty() && !replica.mustMove();
+        return new ActorStates(
+                state.count(runs.and(Replica::hasWindow)) > 0,
+                state.count(runs.and(stays).and(Replica::isStuck)),
+                state.count(runs.and(stays).and(Replica::isSuspect)),
+                state.count(runs.and(stays.negate()).and(Replica::isStuck)),
+                state.count(Replica::drainsStuck));
+    }
+
+    /** Running ones first, and those that have been sick for longest. */
+    public List<SickReplica> sick(DeploymentId deployment, long now) {
+        DeploymentState state = deployments.get(deployment);
+        return state == null
+                ? List.of()
+                : state
+                        .replicas(replica -> replica.drainsStuck()
+                                || (replica.isRunning() && replica.sickness().isPresent()))
+                        .stream()
+                        .sorted(Comparator.comparing(Replica::isDraining).thenComparingLong(Replica::sickSinceMicros))
+                        .map(replica -> new SickReplica(
+                                replica.id(),
+                                replica.host().id().address(),
+                                replica.sickness().orElseThrow(),
+                                Math.max(0, now - replica.sickSinceMicros()) / 1_000_000,
+                                replica.isDraining()))
+                        .toList();
     }
 
     /** Running replicas whose code is still slow. */

@@ -7,11 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How many calls a deployment's replicas can take, and how full they are. The configuration chooses the kind. One thread only. */
-public sealed interface Capacity permits FixedSlots, AutoSlots, ServerNodes {
+/** How many calls a deployment's replicas can take, and how full they are. Its configuration and its hosts choose the kind. One thread only. */
+public sealed interface Capacity permits FixedSlots, AutoSlots, ActorWindows, ServerNodes {
 
     /** Chooses the kind, and continues from the capacity of the previous configuration. */
     static Capacity of(SlotConfig config, MeasuredCalls calls, @Nullable Capacity before) {
+        if (calls.haveWindows()) {
+            return new ActorWindows(config, calls, before == null ? 0 : before.present());
+        }
         return switch (config.kind()) {
             case FIXED -> new FixedSlots(config, calls);
             case AUTO -> new AutoSlots(config, calls, before == null ? 0 : before.present());

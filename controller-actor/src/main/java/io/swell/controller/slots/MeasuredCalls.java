@@ -20,15 +20,31 @@ public final class MeasuredCalls {
     /** Outlasts a time without calls, in which hosts report nothing. */
     private ActorUse actor = ActorUse.NONE;
 
+    private ActorStates states = ActorStates.NONE;
+    private boolean haveWindows;
     private double answerRate;
     private double stepSeconds = 1;
 
     /** Takes in what the hosts have measured. */
     public void setUse(CallUse latest) {
         use = latest;
-        if (latest.calls() > 0) {
+        if (latest.calls() > 0 || latest.actor().hasWindow()) {
             actor = latest.actor();
         }
+    }
+
+    /** Whether actors have windows is known from their start, before any use is reported, and outlasts a time without replicas. */
+    public void setStates(ActorStates reported, int running) {
+        states = reported;
+        haveWindows = running == 0 ? haveWindows : reported.haveWindows();
+    }
+
+    public ActorStates states() {
+        return states;
+    }
+
+    public boolean haveWindows() {
+        return haveWindows;
     }
 
     /** Sets the share of the calls' time that is due to a warm-up. Such calls say nothing about the slots or the CPU that are needed. */

@@ -48,6 +48,7 @@ final class BottleneckText {
             case CPU -> processors(diagnosis.evidence().hosts(), isServer, unit);
             case STALLED -> "none succeeds" + hopeless;
             case NO_CONNECTIONS, LEAK, DATABASE, BEHIND_HANDLER -> behind + hopeless;
+            case STUCK, SUSPECT -> "an actor does not do its work";
             case PILE_UP -> DelayText.PILE_UP;
             case WARMING -> "new " + (isServer ? "nodes" : "replicas") + " warm up";
             case FULL_IN_JVM -> "they wait for each other inside their JVM";

@@ -185,6 +185,10 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
             case CALLEE -> ChainText.advice(diagnosis);
             case NO_CONNECTIONS ->
                 "requests wait because a connection pool cannot open connections, so more nodes do not help: check the database and its limit of connections";
+            case STUCK ->
+                "an actor is stuck: a thread dump of its node shows where it blocks, and the log why it restarts";
+            case SUSPECT ->
+                "an actor is suspect: look for its failures in the log of its node, and check what it calls";
             case BEHIND_HANDLER ->
                 "widen the limit that all nodes share, such as a database or a lock"
                         + (seen.config().isServer()

@@ -103,7 +103,13 @@ public final class DecisionText {
             case CUT_BY_BUDGET -> some + "; " + rest;
             case MINIMUMS_BEYOND_BUDGET -> some + ", and not for all minimums; " + rest;
             case STALLED, WAITS_FOR_CALLEE -> because();
-            case TRIES_ONE_MORE, SIZE_UNKNOWN, TRIES_FEWER, AT_BOTTLENECK, TRIES_MORE, AT_MAX_CONNECTIONS ->
+            case SUBSTITUTES,
+                    TRIES_ONE_MORE,
+                    SIZE_UNKNOWN,
+                    TRIES_FEWER,
+                    AT_BOTTLENECK,
+                    TRIES_MORE,
+                    AT_MAX_CONNECTIONS ->
                 because() + "; otherwise it would have " + overridden.decision().target()
                         + (isShort ? "" : ": " + rest);
             case BUDGET_HAS_ROOM -> budget + "all " + decision.target() + " now; " + rest;
@@ -191,6 +197,7 @@ public final class DecisionText {
             case STALLED -> "requests piled up while none succeeded, and do not count as load";
             case WAITS_FOR_CALLEE ->
                 "its jobs mostly wait for a deployment that they call, so further replicas would only wait too";
+            case SUBSTITUTES -> "it has substitutes for actors that were stuck or suspect in the last 3 min";
             case TRIES_ONE_MORE -> "requests got stuck or piled up, so a further " + noun() + " is tried";
             case SIZE_UNKNOWN ->
                 "the size of the nodes is unknown, and fewer would each need more CPU than one has used so far";

@@ -15,6 +15,7 @@ import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.nodes.ServerAdvice;
+import io.swell.controller.slots.ActorWindows;
 import io.swell.controller.status.DecisionText.Subject;
 import io.swell.controller.throughput.Window;
 import io.swell.controller.turn.Turn;
@@ -45,6 +46,9 @@ final class DeploymentStatuses {
 
     private static final String TAKING_OVER =
             "a new controller has taken over, and does not know yet which replicas run";
+
+    private static final String OVERLOAD =
+            "messages have long been queued; RouterOptions.withTimeout gives up old ones, so that others are in time";
 
     private final Term term;
     private final Autoscaler autoscaler;
@@ -90,8 +94,13 @@ final class DeploymentStatuses {
                         && server.filter(it -> it.wanted() > it.nodes()).isPresent()
                 ? "further nodes would only test whether the database is the limit"
                 : "";
+        String overload =
+                scaler.slots() instanceof ActorWindows windows && windows.hasLastingOverload() ? OVERLOAD : "";
+        String sick = SicknessText.of(fleet.sick(config.id(), nowMicros));
         Explanation why = withAdvisedNumber(
-                DecisionText.present(latest, subject(config), FleetView.joined(doubt, view.limit())), config, server);
+                DecisionText.present(latest, subject(config), FleetView.joined(doubt, overload, view.limit())),
+                config,
+                server);
         Optional<String> unmeasured = config.autoscaling().sloWait().flatMap(goal -> scaler.unmeasured());
         String delay = unmeasured.isPresent() && diagnosis.evidence().missesGoal()
                 ? "jobs are late"
@@ -112,13 +121,20 @@ final class DeploymentStatuses {
                 isTakingOver()
                         ? TAKING_OVER
                         : FleetView.joined(
-                                trouble, scaler.queue().trouble(), nothingWorks, delay, view.detail(), scaler.breach()),
+                                trouble,
+                                scaler.queue().trouble(),
+                                nothingWorks,
+                                sick,
+                                delay,
+                                view.detail(),
+                                scaler.breach()),
                 config.autoscaling().policy(),
                 order(scaler.order(nowMicros)),
                 why.sentence(),
                 newest(decisions, scaler.history(), subject(config)),
                 view.health() == DeploymentHealth.DEGRADED
                         || !nothingWorks.isEmpty()
+                        || !sick.isEmpty()
                         || diagnosis.isDelayed()
                         || !scaler.queue().trouble().isEmpty(),
                 specs.applied(config.id()),

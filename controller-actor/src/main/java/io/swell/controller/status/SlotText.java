@@ -6,9 +6,11 @@ import io.swell.controller.account.LoadAccount;
 import io.swell.controller.decision.ReplicaNeed;
 import io.swell.controller.decision.WorkerTraits;
 import io.swell.controller.diagnosis.Symptoms;
+import io.swell.controller.slots.ActorWindows;
 import io.swell.controller.slots.AutoSlots;
 import io.swell.controller.slots.CallProfile;
 import io.swell.controller.slots.Capacity;
+import io.swell.controller.slots.SlotLimit;
 import io.swell.controller.throughput.Window;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.protocol.hosts.ActorUse;
@@ -48,6 +50,9 @@ final class SlotText {
 
     /** Such as "a call computes for 2 ms and waits for 100 ms, so a replica takes 200"; empty until that is measured. */
     String reason() {
+        if (slots instanceof ActorWindows) {
+            return ofWindow(account.calls().actor());
+        }
         if (!calls.hasTimes()) {
             return "";
         }
@@ -70,6 +75,16 @@ final class SlotText {
                 : most + "; it has " + slots.present() + (slots.present() == 1 ? " slot now" : " slots now");
     }
 
+    private String ofWindow(ActorUse actor) {
+        if (slots.limit() == SlotLimit.BOUND) {
+            return "its actor replies later, and a replica takes " + actor.slots()
+                    + " open messages (max-auto-requests)";
+        }
+        String time = actor.seconds() < 1e-5 ? "under 0.01 ms" : duration(actor.seconds());
+        return (actor.isKnown() ? "a message keeps its actor busy for " + time + "; " : "")
+                + "a replica needs no slots, since routers send at its actor's pace";
+    }
+
     /**
      * Empty unless a fixed number makes calls wait or takes many replicas.
      *
@@ -78,6 +93,7 @@ final class SlotText {
      */
     String advice(Window recent, int running, int target, double nodeCpu, int hosts) {
         if (config.measuresSlots()
+                || slots instanceof ActorWindows
                 || config.routing().batch().maxSize().isPresent()
                 || !calls.hasTimes()
                 || recent.seconds() < LEAST_SECONDS) {

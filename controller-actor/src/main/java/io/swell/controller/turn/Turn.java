@@ -111,7 +111,7 @@ public final class Turn {
         fleet.setTarget(deployment, requireNonNull(specs.config(deployment)).hosted() ? target : 0);
     }
 
-    /** Tells the autoscaler what the fleet has seen, and returns whether a number of running replicas has changed. */
+    /** Tells the autoscaler what the fleet has seen, and returns whether a number of running or sick replicas has changed. */
     private boolean observe(Effects out) {
         boolean hasChanged = false;
         for (DeploymentId changed : fleet.takeRoutingChanges()) {
@@ -120,6 +120,7 @@ public final class Turn {
             fleet.latestWarmUp(changed).ifPresent(took -> autoscaler.observeWarmUp(changed, took));
             autoscaler.observeWarming(changed, fleet.warming(changed));
             hasChanged |= autoscaler.observeRunning(changed, fleet.running(changed));
+            hasChanged |= autoscaler.observeActors(changed, fleet.actors(changed));
         }
         return hasChanged;
     }

@@ -72,7 +72,8 @@ public final class Seen {
                 plateau,
                 hosts,
                 Optional.of(server).filter(any -> config.isServer()),
-                new Findings(present, ofLastDay, Findings.NONE.connections(), callsOfNode));
+                new Findings(present, ofLastDay, Findings.NONE.connections(), callsOfNode),
+                List.of());
     }
 
     public Diagnosis diagnosis() {

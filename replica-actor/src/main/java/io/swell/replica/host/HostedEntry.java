@@ -8,8 +8,11 @@ import io.swell.shared.protocol.ControllerCommand.HostedReplica;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.protocol.hosts.ServingState;
+import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.text.ShortText;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** The state of one replica at its host. Changes that are not legal in its phase are ignored. */
@@ -33,6 +36,8 @@ public final class HostedEntry {
     private long blockedMillis;
     private String cycle = "";
     private String onlyLocal = "";
+    private Optional<Sickness> sickness = Optional.empty();
+    private boolean hasWindow;
     private String version;
     private boolean isReconfigurable;
     private boolean stopping;
@@ -104,9 +109,24 @@ public final class HostedEntry {
         return living && phase == ReplicaPhase.RUNNING;
     }
 
-    /** Whether it has failed, or has asked to be replaced. */
-    boolean hasFlaw() {
-        return !detail.isEmpty();
+    /** Whether routers send to its actor, which may take any time for a message. */
+    boolean isRouted() {
+        return hasWindow;
+    }
+
+    /**
+     * Whether a drain lets its requests outlast {@code graceful-shutdown-timeout}.
+     *
+     * @param isAllowed whether the user has left that timeout unset
+     */
+    boolean awaitsCalls(boolean isAllowed) {
+        boolean isStuck =
+                sickness.filter(it -> it.state() == ServingState.STUCK).isPresent();
+        return isRouted() ? isAllowed || isStuck : isAllowed && detail.isEmpty();
+    }
+
+    void setSickness(Optional<Sickness> present) {
+        sickness = present.map(it -> new Sickness(it.state(), ShortText.of(it.why(), LONGEST_FINDING)));
     }
 
     boolean isDrained() {
@@ -114,6 +134,7 @@ public final class HostedEntry {
     }
 
     boolean started() {
+        hasWindow = gauge.pace().read().hasWindow();
         return move(phase == ReplicaPhase.STARTING, ReplicaPhase.RUNNING);
     }
 
@@ -217,6 +238,8 @@ public final class HostedEntry {
                 cycle,
                 isReconfigurable,
                 onlyLocal,
-                isWarming());
+                isWarming(),
+                hasWindow,
+                sickness);
     }
 }

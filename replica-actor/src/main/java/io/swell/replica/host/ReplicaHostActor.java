@@ -212,6 +212,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(ReplicaNews.Failed.class, this::onFailed)
                 .onMessage(ReplicaNews.Drained.class, this::onDrained)
                 .onMessage(ReplicaNews.NeedsReplacing.class, this::onNeedsReplacing)
+                .onMessage(ReplicaNews.Condition.class, this::onCondition)
                 .onMessage(ReplicaNews.Blocked.class, this::onBlocked)
                 .onMessage(ReplicaNews.InCycle.class, this::onInCycle)
                 .onMessage(ReplicaNews.OnlyLocal.class, this::onOnlyLocal)
@@ -313,7 +314,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     private Behavior<HostCommand> onDrain(DrainReplica order) {
         inventory.find(order.replica()).ifPresent(entry -> {
-            boolean hasTime = order.withoutDeadline() || (order.awaitsCalls() && !entry.hasFlaw());
+            boolean hasTime = order.withoutDeadline() || entry.awaitsCalls(order.awaitsCalls());
             if (!hasTime || departure.hasBegun()) {
                 drain(entry);
             } else if (inventory.drainWithoutDeadline(entry)) {
@@ -503,16 +504,23 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> onNeedsReplacing(ReplicaNews.NeedsReplacing news) {
-        // A request that hangs would keep the node for ever.
+        // A request that hangs would keep the node for ever. For a router's actor, the controller decides that.
         inventory
                 .find(news.replica())
-                .filter(entry -> entry.drainsWithoutDeadline() && !news.why().isEmpty())
+                .filter(entry -> entry.drainsWithoutDeadline()
+                        && !entry.isRouted()
+                        && !news.why().isEmpty())
                 .ifPresent(this::drain);
         boolean changed = inventory
                 .find(news.replica())
                 .filter(entry -> entry.needsReplacing(news.why()))
                 .isPresent();
         return changed ? reportChange(news.replica()) : this;
+    }
+
+    private Behavior<HostCommand> onCondition(ReplicaNews.Condition news) {
+        inventory.find(news.replica()).ifPresent(entry -> entry.setSickness(news.sickness()));
+        return reportChange(news.replica());
     }
 
     private Behavior<HostCommand> onBlocked(ReplicaNews.Blocked news) {

@@ -40,12 +40,17 @@ final class ReportedUse {
             return true;
         }
         boolean hasChanged = Math.abs(use.cpu() - told.cpu()) >= NOTABLE * use.processors();
-        if (use.deployments().stream().anyMatch(share -> share.measuredSlots() > 0)
+        if (use.deployments().stream().anyMatch(ReportedUse::sizesReplicas)
                 && (readings >= WITH_MEASURED_SLOTS
                         || Math.abs(use.collectedHeap() - told.collectedHeap()) >= NOTABLE)) {
             return true;
         }
         return readings >= (hasChanged ? AFTER_A_CHANGE : WITHOUT_A_CHANGE);
+    }
+
+    private static boolean sizesReplicas(HostUse.Share share) {
+        return share.measuredSlots() > 0
+                || share.actor().filter(ActorUse::hasWindow).isPresent();
     }
 
     private static boolean hasOtherLoad(HostUse before, HostUse now) {
@@ -64,9 +69,11 @@ final class ReportedUse {
                 || Math.abs(now.calls() - before.calls()) > Math.max(1, before.calls() / 4);
     }
 
-    /** Actors that take less than a millisecond scatter widely, and are limited by their CPU use. */
+    /** Actors that take less than a millisecond scatter widely, and without a window are limited by their CPU use. */
     private static boolean differs(ActorUse before, ActorUse now) {
         return now.kind() != before.kind()
+                || now.hasWindow() != before.hasWindow()
+                || (now.hasWindow() && now.seconds() < before.seconds() / 2)
                 || Math.abs(now.slots() - before.slots()) > Math.min(now.slots(), before.slots()) / 2
                 || Math.abs(now.seconds() - before.seconds()) > Math.max(0.001, before.seconds() / 4);
     }

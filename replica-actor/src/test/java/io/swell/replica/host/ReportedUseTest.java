@@ -2,6 +2,8 @@ package io.swell.replica.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -27,6 +29,15 @@ class ReportedUseTest {
                 .isEqualTo(10);
         assertThat(messagesInTenMinutes(second -> new HostUse(2, second / 30 % 2, false, 1, 900, List.of())))
                 .isEqualTo(20);
+    }
+
+    @Test
+    void theTimeOfAnActorWithAWindowIsToldEveryThreeSeconds() {
+        HostUse.Share share = new HostUse.Share(new DeploymentId("tax"), 1, 0.1, false, 0)
+                .withActor(new ActorUse(ActorUse.Kind.UNKNOWN, 0, 0, true));
+
+        assertThat(messagesInTenMinutes(second -> new HostUse(2, 1, false, 1, 900, List.of(share))))
+                .isEqualTo(200);
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
+import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.text.ShortText;
 import io.swell.shared.transport.ServiceKeys;
 import java.time.Duration;
@@ -177,6 +178,8 @@ public sealed interface ControllerCommand {
      * @param reconfigurable whether it can take another {@code handler-config}; false after it has failed to
      * @param onlyLocal why a call from its own process would fail or differ from another one; empty if none is known
      * @param warming whether its code is still slow, since it is new in this JVM
+     * @param hasWindow whether routers send its actor as much as its pace allows
+     * @param sickness empty while its actor serves, and from a host of 0.9
      */
     record HostedReplica(
             ReplicaId replica,
@@ -189,10 +192,41 @@ public sealed interface ControllerCommand {
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String cycle,
             @JsonInclude(Include.NON_DEFAULT) boolean reconfigurable,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String onlyLocal,
-            @JsonInclude(Include.NON_DEFAULT) boolean warming) {
+            @JsonInclude(Include.NON_DEFAULT) boolean warming,
+            @JsonInclude(Include.NON_DEFAULT) boolean hasWindow,
+            @JsonInclude(Include.NON_ABSENT) Optional<Sickness> sickness) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
         public HostedReplica {}
+
+        /** Of a handler that is no actor. */
+        public HostedReplica(
+                ReplicaId replica,
+                String version,
+                ReplicaPhase phase,
+                String detail,
+                ActorRef<ReplicaCommand> ref,
+                OptionalInt requestsAtRisk,
+                long blockedMillis,
+                String cycle,
+                boolean reconfigurable,
+                String onlyLocal,
+                boolean warming) {
+            this(
+                    replica,
+                    version,
+                    phase,
+                    detail,
+                    ref,
+                    requestsAtRisk,
+                    blockedMillis,
+                    cycle,
+                    reconfigurable,
+                    onlyLocal,
+                    warming,
+                    false,
+                    Optional.empty());
+        }
     }
 
     /** The phase of a replica. */

@@ -17,6 +17,7 @@ import io.swell.controller.diagnosis.Cause;
 import io.swell.controller.diagnosis.Symptoms;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.fleet.SickReplica;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
 import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.hosts.HostChanges;
@@ -36,6 +37,7 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.load.Part;
 import io.swell.shared.load.Unexplained;
@@ -48,6 +50,8 @@ import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.ServingState;
+import io.swell.shared.protocol.hosts.Sickness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -128,6 +132,14 @@ class OneDiagnosisTest {
                     BEHIND,
                     "shop waits for ledger, which is at max-replicas",
                     seen -> seen.link = Optional.of(new Link(new DeploymentId("ledger"), Link.Limit.MAX_REPLICAS))),
+            new Row(Cause.STUCK, "actor", Nodes.MAY_HELP, BEHIND, "is stuck", seen -> seen.add(ServingState.STUCK)),
+            new Row(
+                    Cause.SUSPECT,
+                    "actor",
+                    Nodes.MAY_HELP,
+                    BEHIND,
+                    "is suspect",
+                    seen -> seen.add(ServingState.SUSPECT)),
             new Row(
                     Cause.STALLED,
                     "unknown",
@@ -282,6 +294,11 @@ class OneDiagnosisTest {
         Optional<String> overloaded = Optional.empty();
         boolean lacksConnections;
         Optional<Peak> present = Optional.empty();
+        final List<SickReplica> sick = new ArrayList<>();
+
+        void add(ServingState state) {
+            sick.add(new SickReplica(new ReplicaId(SHOP, "a"), "a:2551", new Sickness(state, "why"), 10, false));
+        }
 
         static Optional<Symptoms.Plateau> flat(OptionalInt usefulReplicas) {
             return Optional.of(new Symptoms.Plateau(window(10), window(100), usefulReplicas));
@@ -313,7 +330,8 @@ class OneDiagnosisTest {
                     plateau,
                     hosts,
                     Optional.of(new Symptoms.Server(3, 1, 2, overloaded, Optional.empty(), lacksConnections, size)),
-                    new Findings(present, List.of(), Findings.NONE.connections(), Double.POSITIVE_INFINITY));
+                    new Findings(present, List.of(), Findings.NONE.connections(), Double.POSITIVE_INFINITY),
+                    sick);
         }
     }
 

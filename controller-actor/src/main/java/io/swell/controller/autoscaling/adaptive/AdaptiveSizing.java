@@ -107,7 +107,7 @@ public final class AdaptiveSizing {
         start.observe(facts);
         ChainLoad chain = facts.account().chain();
         cost.observe(interval, window(), facts.account().lacksProcess());
-        cost.fitActor(facts.account().calls().actor().seconds(), interval);
+        cost.fitActor(facts.account().actorSeconds(), interval);
         double waiting = interval.isStalled() ? 0 : interval.queued();
         queue.observe(
                 interval,

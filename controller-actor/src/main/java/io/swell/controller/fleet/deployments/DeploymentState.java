@@ -312,6 +312,15 @@ public final class DeploymentState {
         }
     }
 
+    /** Lets other replicas have the processors that this one reserves. */
+    public void releaseCpu(Replica replica) {
+        Map<String, Double> rest = new HashMap<>(replica.held().amounts());
+        if (rest.remove(Packing.CPU) != null) {
+            replica.hold(new ResourceAmounts(rest));
+            attention.touchUnplaced();
+        }
+    }
+
     /** The first ones that do not fit must move, so the least busy are checked first. */
     public void checkFit(long now) {
         replicas.stream()
@@ -471,13 +480,14 @@ public final class DeploymentState {
     /** Changes the state of a replica. No other method does. */
     public void move(Replica replica, ReplicaLife next) {
         boolean wasRunning = replica.isRunning();
+        boolean drainedStuck = replica.drainsStuck();
         if (replica.isStarting() && !replica.isAdopted() && next instanceof ReplicaLife.Running running) {
             Duration took = Duration.ofNanos(1_000 * (running.sinceMicros() - replica.knownSinceMicros()));
             attention.started(id, took);
             latestStart = isTried(replica) ? latestStart : took;
         }
         replica.moveTo(next);
-        if (wasRunning != replica.isRunning()) {
+        if (wasRunning != replica.isRunning() || drainedStuck != replica.drainsStuck()) {
             attention.routingChanged(id);
         }
     }
@@ -541,10 +551,11 @@ public final class DeploymentState {
     /** Whether it has exactly the replicas it should have, without problems. */
     public boolean isSettled() {
         return isDeployed()
-                && replicas.size() == target()
+                && replicas.size() - count(Replica::drainsStuck) == target()
                 && restraint().equals(Restraint.NONE)
                 && backoff.trouble().isEmpty()
                 && replicas.stream()
+                        .filter(replica -> !replica.drainsStuck())
                         .allMatch(replica -> replica.isRunning() && isCurrent(replica) && !replica.mustMove());
     }
 
@@ -555,7 +566,7 @@ public final class DeploymentState {
             mover = null;
         }
         replica.host().remove(replica);
-        if (replica.isRunning()) {
+        if (replica.isRunning() || replica.drainsStuck()) {
             attention.routingChanged(id);
         }
         attention.touchUnplaced();

@@ -44,7 +44,7 @@ public final class Hang {
         awaitsAnswer = (hasNewFlaw || isUnderWay()) && calls.ongoing() > 0 && calls.answered() <= answeredBeforeFlaw;
         hasNewFlaw = false;
         long worksSince = running.stream()
-                .filter(replica -> replica.flaw().isEmpty())
+                .filter(replica -> !replica.hasCommonFlaw())
                 .mapToLong(Hang::runsSince)
                 .min()
                 .orElse(Micros.NEVER);

@@ -6,6 +6,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
+import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import java.util.List;
 import java.util.Optional;
@@ -95,6 +96,8 @@ public record HostChanges(
      * @param isReconfigurable whether it can take another {@code handler-config}
      * @param onlyLocal why a call from its own process would fail or differ from another one; empty if none is known
      * @param isWarming whether its code is still slow, since it is new in its JVM
+     * @param hasWindow whether routers send its actor as much as its pace allows
+     * @param sickness empty while its actor serves, and from a host of 0.9
      */
     public record ObservedReplica(
             ReplicaId replica,
@@ -107,7 +110,38 @@ public record HostChanges(
             String cycle,
             boolean isReconfigurable,
             String onlyLocal,
-            boolean isWarming) {
+            boolean isWarming,
+            boolean hasWindow,
+            Optional<Sickness> sickness) {
+
+        /** Of a handler that is no actor. */
+        public ObservedReplica(
+                ReplicaId replica,
+                String version,
+                ReplicaPhase phase,
+                String detail,
+                @Nullable ReplicaPlace place,
+                OptionalInt requestsAtRisk,
+                long blockedMillis,
+                String cycle,
+                boolean isReconfigurable,
+                String onlyLocal,
+                boolean isWarming) {
+            this(
+                    replica,
+                    version,
+                    phase,
+                    detail,
+                    place,
+                    requestsAtRisk,
+                    blockedMillis,
+                    cycle,
+                    isReconfigurable,
+                    onlyLocal,
+                    isWarming,
+                    false,
+                    Optional.empty());
+        }
 
         /** Warm, and without a finding about local calls. */
         public ObservedReplica(

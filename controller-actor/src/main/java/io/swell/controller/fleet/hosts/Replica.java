@@ -7,8 +7,11 @@ import io.swell.controller.fleet.hosts.ReplicaLife.Starting;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.ServingState;
+import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The controller's record of one replica: its id, its host and its state. */
@@ -48,6 +51,9 @@ public final class Replica {
     private String flaw = "";
     private boolean isReconfigurable;
     private boolean isWarming;
+    private boolean hasWindow;
+    private @Nullable Sickness sickness;
+    private long sickSinceMicros;
     private boolean hasGrown;
     private boolean hasOutgrownHost;
     private @Nullable ReplicaPlace place;
@@ -268,6 +274,46 @@ public final class Replica {
     /** Why it should be replaced though it runs, or ran; empty if it need not be. */
     public String flaw() {
         return flaw;
+    }
+
+    /** Notes what its host reports of its actor, and returns whether that changed. */
+    public boolean setActor(boolean isWindowed, @Nullable Sickness reported, long now) {
+        boolean isNews = hasWindow != isWindowed || !Objects.equals(sickness, reported);
+        sickSinceMicros = sickness == null ? now : sickSinceMicros;
+        hasWindow = isWindowed;
+        sickness = reported;
+        return isNews;
+    }
+
+    public boolean hasWindow() {
+        return hasWindow;
+    }
+
+    public Optional<Sickness> sickness() {
+        return Optional.ofNullable(sickness);
+    }
+
+    /** Only while it has a {@link #sickness}. */
+    public long sickSinceMicros() {
+        return sickSinceMicros;
+    }
+
+    public boolean isStuck() {
+        return sickness != null && sickness.state() == ServingState.STUCK;
+    }
+
+    public boolean isSuspect() {
+        return sickness != null && sickness.state() == ServingState.SUSPECT;
+    }
+
+    /** Such a drain may never end, so nothing waits for it. */
+    public boolean drainsStuck() {
+        return isDraining() && isStuck();
+    }
+
+    /** Whether it has a flaw that further replicas would probably get too. A stuck actor may only have had a bad message. */
+    public boolean hasCommonFlaw() {
+        return !flaw.isEmpty() && !isStuck();
     }
 
     public void setBlockedMillis(long perRequest) {

@@ -131,6 +131,7 @@ public final class DeploymentReconciler {
     public void endUnwanted(DeploymentState deployment, long now) {
         deployment.backoff().advance(deployment.count(Replica::isStarting) > 0, now);
         endOverdue(deployment, now);
+        StuckDrains.review(deployment, timing.orderTimeoutMicros(), now);
         deployment.reconfiguration().observe(deployment, now);
         if (!hosts.wasComplete()) {
             return;

@@ -72,6 +72,10 @@ public final class Observations {
             attention.touch(deployment.id());
             attention.routingChanged(deployment.id());
         }
+        if (replica.setActor(observed.hasWindow(), observed.sickness().orElse(null), now)) {
+            attention.touch(deployment.id());
+            attention.routingChanged(deployment.id());
+        }
         if (replica.shownIn(sequence, observed.place()) && replica.isRunning()) {
             attention.routingChanged(deployment.id());
         }
@@ -113,7 +117,7 @@ public final class Observations {
         }
     }
 
-    /** A replica that hangs soon after its start counts as a crash, since the next one may hang too. */
+    /** A replica that hangs soon after its start counts as a crash, since the next one may hang too. A stuck actor does so only in an update. */
     private void flawChanged(DeploymentState deployment, Replica replica, long now) {
         attention.touch(deployment.id());
         attention.routingChanged(deployment.id());
@@ -121,10 +125,11 @@ public final class Observations {
             deployment.trial().orElseThrow().failed(replica.flaw());
             return;
         }
-        if (!replica.flaw().isEmpty() && replica.isRunning()) {
+        boolean isUpdate = deployment.count(each -> each.isRunning() && deployment.isOlder(each)) > 0;
+        if (replica.hasCommonFlaw() && replica.isRunning()) {
             deployment.hang().flawFound();
         }
-        if (!replica.flaw().isEmpty()
+        if ((replica.hasCommonFlaw() || (!replica.flaw().isEmpty() && isUpdate))
                 && replica.life() instanceof Running running
                 && !deployment.isOlder(replica)
                 && !replica.host().isLeaving()) {

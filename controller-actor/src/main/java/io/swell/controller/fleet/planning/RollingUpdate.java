@@ -194,7 +194,8 @@ public final class RollingUpdate {
     }
 
     private static boolean isUnsettled(DeploymentState deployment) {
-        return deployment.isInDoubt() || deployment.count(replica -> !replica.isRunning()) > 0;
+        return deployment.isInDoubt()
+                || deployment.count(replica -> !replica.isRunning() && !replica.drainsStuck()) > 0;
     }
 
     private static Predicate<Replica> isOutdated(DeploymentState deployment) {

@@ -16,7 +16,7 @@ import java.util.Map;
  * <ol>
  *   <li>it is still starting, so no request uses it
  *   <li>its host cannot be reached
- *   <li>it hangs
+ *   <li>it hangs, or else its actor is stuck, or else suspect
  *   <li>its node is to be retired
  *   <li>its zone has the most replicas of the deployment
  *   <li>it has the fewest requests that a drain might lose
@@ -40,7 +40,7 @@ final class VictimOrder {
     static List<Replica> rank(Collection<Replica> replicas) {
         List<Replica> firstToGoOnItsHost = replicas.stream()
                 .sorted(Comparator.comparing(Replica::isRunning)
-                        .thenComparing(VictimOrder::works)
+                        .thenComparingInt(VictimOrder::soundness)
                         .thenComparingInt(Replica::requestsAtRisk)
                         .thenComparing(NEWEST_FIRST))
                 .toList();
@@ -56,7 +56,7 @@ final class VictimOrder {
         return spreadOverZones(replicas.stream()
                 .sorted(Comparator.comparing(Replica::isRunning)
                         .thenComparing(replica -> replica.host().isReachable())
-                        .thenComparing(VictimOrder::works)
+                        .thenComparingInt(VictimOrder::soundness)
                         .thenComparingInt(Replica::requestsAtRisk)
                         .thenComparing(replica -> !replica.isWarming())
                         .thenComparing(Replica::host, emptiestFirst)
@@ -72,7 +72,11 @@ final class VictimOrder {
         Host last = order.get(order.size() - 1).host();
         for (int i = order.size() - 2; i >= 0; i--) {
             Host host = order.get(i).host();
-            if (!host.equals(last) && order.get(i).isRunning() && host.isReachable() && !host.isRetiring()) {
+            if (!host.equals(last)
+                    && order.get(i).isRunning()
+                    && order.get(i).sickness().isEmpty()
+                    && host.isReachable()
+                    && !host.isRetiring()) {
                 Replica kept = order.remove(i);
                 order.add(order.size() - 1, kept);
                 break;
@@ -91,7 +95,7 @@ final class VictimOrder {
         return ranked.stream()
                 .sorted(Comparator.comparing(Replica::isRunning)
                         .thenComparing(replica -> replica.host().isReachable())
-                        .thenComparing(VictimOrder::works)
+                        .thenComparingInt(VictimOrder::soundness)
                         .thenComparing(replica -> !replica.host().isRetiring())
                         .thenComparing(
                                 Comparator.<Replica>comparingInt(levels::get).reversed()))
@@ -108,7 +112,10 @@ final class VictimOrder {
         return byFill != 0 ? byFill : other.id().compareTo(one.id());
     }
 
-    private static boolean works(Replica replica) {
-        return replica.flaw().isEmpty();
+    private static int soundness(Replica replica) {
+        if (!replica.flaw().isEmpty()) {
+            return 0;
+        }
+        return replica.isStuck() ? 1 : replica.isSuspect() ? 2 : 3;
     }
 }

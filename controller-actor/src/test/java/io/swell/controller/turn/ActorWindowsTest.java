@@ -1,0 +1,134 @@
+package io.swell.controller.turn;
+
+import static io.swell.controller.turn.PlayedActors.README;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.shared.protocol.hosts.ActorUse;
+import io.swell.shared.protocol.hosts.ActorUse.Kind;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Actors with windows are sized by their own time. */
+final class ActorWindowsTest {
+
+    static List<String> settings() {
+        return List.of(README, "autoscaling.slo.wait = 500ms", "", "max-ongoing-requests = auto");
+    }
+
+    @ParameterizedTest
+    @MethodSource("settings")
+    void anEmptyActorKeepsOneReplicaThroughAColdStart(String settings) {
+        PlayedActors tax = new PlayedActors(settings);
+        tax.rate = 50_000;
+        tax.trip = 0.02;
+        tax.cpu = 0.9;
+        tax.mostRate = 20_000;
+        tax.use = new ActorUse(Kind.MANY, 0, 40e-6, true);
+        tax.play(3).use = new ActorUse(Kind.MANY, 0, 0.3e-6, true);
+        tax.play(10).mostRate = 70_000;
+
+        assertThat(tax.play(120).starts).isOne();
+        assertThat(tax.status()
+                        .performance()
+                        .orElseThrow()
+                        .sizing()
+                        .orElseThrow()
+                        .reason())
+                .contains("under 0.01 ms", "needs no slots");
+    }
+
+    @ParameterizedTest
+    @MethodSource("settings")
+    void theRoundTripBuysNoReplica(String settings) {
+        for (double trip : List.of(0.0, 0.02, 0.2)) {
+            PlayedActors tax = new PlayedActors(settings);
+            tax.rate = 100;
+            tax.trip = trip;
+
+            assertThat(tax.play(900).target()).isBetween(3, 4);
+            assertThat(tax.status().queued()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("settings")
+    void theFirstLongMessagesAreLoadAndNoStall(String settings) {
+        PlayedActors tax = new PlayedActors(settings);
+        tax.rate = 0.2;
+        tax.use = new ActorUse(Kind.UNKNOWN, 0, 0, true);
+
+        assertThat(tax.play(90).target()).isGreaterThan(3);
+        assertThat(tax.account().isStalled()).isFalse();
+    }
+
+    @ParameterizedTest
+    @MethodSource("settings")
+    void theLastReplicaStaysOnlyWhileMessagesCome(String settings) {
+        PlayedActors tax = new PlayedActors(settings + "\nautoscaling.min-replicas = 0");
+        tax.use = new ActorUse(Kind.MANY, 0, 1e-7, true);
+        tax.trip = 0.001;
+        assertThat(tax.play(900).starts).isOne();
+        assertThat(tax.target()).isOne();
+
+        tax.rate = 0;
+        assertThat(tax.play(900).target()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MANY, 0, 0, 1, 1", "MANY, 20, 0, 3, 4", "MANY, 0, 2.5, 3, 5", "ONE_SO_FAR, 0, 0, 2, 10"})
+    void laterRepliesFillOnlyABoundACpuOrASingleLane(Kind kind, int slots, double cpu, int least, int most) {
+        PlayedActors tax = new PlayedActors(README);
+        tax.rate = 100;
+        tax.trip = 0.5;
+        tax.cpu = cpu;
+        tax.use = new ActorUse(kind, slots, 10e-6, true);
+
+        assertThat(tax.play(300).target()).isBetween(least, most);
+    }
+
+    @Test
+    void aLongerRoundTripIsNoBottleneck() {
+        PlayedActors tax = new PlayedActors(README + ", autoscaling { stop-at-bottleneck = true, min-replicas = 4 }");
+        tax.rate = 100;
+        tax.play(120).trip = 0.1;
+
+        for (int second = 0; second < 120; second++) {
+            assertThat(tax.play(1).account().finding()).isEmpty();
+        }
+    }
+
+    @Test
+    void slotsThatWaverChangeNoRoutes() {
+        PlayedActors tax = new PlayedActors(README).play(30);
+        assertThat(tax.account().capacity().present()).isOne();
+        int before = tax.resizes;
+
+        for (int i = 0; i < 20; i++) {
+            tax.play(3).use = new ActorUse(Kind.LONG_TURNS, 1 + i % 2, 0.02, true);
+        }
+
+        assertThat(tax.resizes).isEqualTo(before);
+    }
+
+    @Test
+    void aLastingOverloadNamesTheTimeoutUntilMessagesTimeOut() {
+        PlayedActors tax = new PlayedActors(README + ", autoscaling.max-replicas = 1");
+        tax.rate = 80;
+        assertThat(tax.play(10).status().reason()).doesNotContain("withTimeout");
+        assertThat(tax.play(20).status().reason()).contains("RouterOptions.withTimeout");
+
+        tax.mostQueued = 400;
+        assertThat(tax.play(30).status().reason()).doesNotContain("withTimeout");
+    }
+
+    @Test
+    void aWindowSurvivesTheMergeWithAHostThatKnowsMore() {
+        ActorUse first = new ActorUse(Kind.UNKNOWN, 0, 0, true);
+
+        assertThat(first.with(1, ActorUse.NONE, 1)).isEqualTo(first);
+        assertThat(first.with(1, ActorUse.of(Kind.MANY, 0, 300), 1)).isEqualTo(new ActorUse(Kind.MANY, 0, 3e-7, true));
+    }
+}
