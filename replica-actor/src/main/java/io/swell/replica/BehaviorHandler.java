@@ -64,8 +64,8 @@ final class BehaviorHandler<Q, A, M, R> implements RequestHandler<Q, A>, AskingH
     }
 
     @Override
-    public void endAsk(RequestContext request) {
-        actor.endAsk(request);
+    public HostedActor<?> actor() {
+        return actor;
     }
 
     @Override

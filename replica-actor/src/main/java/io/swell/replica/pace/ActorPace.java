@@ -2,14 +2,16 @@ package io.swell.replica.pace;
 
 import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.ActorUse.Kind;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a host knows about the actor of one version of a deployment. Its replicas share it, so that a new one need not learn it again. A
  * <i>turn</i> is the time in which the actor is inside its {@code receive} for a request.
  *
- * <p>Turns for other messages are no cost of requests: more replicas would only multiply the work of a timer. Thread-safe; times are in
- * nanoseconds.
+ * <p>Turns for other messages are no cost of requests: more replicas would only multiply the work of a timer. Its lock guards it and the {@link ReplicaState}
+ * of each of those replicas. Times are in nanoseconds.
  */
 public final class ActorPace {
 
@@ -17,9 +19,21 @@ public final class ActorPace {
     static final long AHEAD_NANOS = 20_000_000;
 
     /** A shorter turn is over before a refused request could reach another replica. */
-    private static final long SLOW_NANOS = 1_000_000;
+    static final long SLOW_NANOS = 1_000_000;
+
+    static final int MOST_OPEN = 1_000_000;
 
     private static final int TURNS = 64;
+
+    /** Enough open replies to show a stash. Once replies overlap, so many times their number may be open. */
+    private static final int CREDIT = 8;
+
+    private final Map<Class<?>, Habits> habits = new HashMap<>();
+    private final Mean laterReply = new Mean(TURNS);
+    private int credit = CREDIT;
+    private boolean hasWindow;
+    private boolean hasNamedReplies;
+    private int mostNamed;
 
     private final Mean turn = new Mean(TURNS);
     private final Mean squaredTurn = new Mean(TURNS);
@@ -31,21 +45,27 @@ public final class ActorPace {
     /** They work on few requests at a time, though those overlap. */
     private boolean hasBusyChildren;
 
-    /** Read for each request, so without the lock. */
-    private volatile int mailboxDepth = 1;
+    private int mailboxDepth = 1;
+    private boolean hasEvenTurns;
+    private boolean worksAfterReplies;
 
-    private volatile boolean hasEvenTurns;
-    private volatile boolean worksAfterReplies;
+    void limitBy(ReplicaState.Terms terms) {
+        hasWindow = terms.limit() == ReplicaState.Limit.WINDOW;
+        mostNamed = terms.mostNamed();
+    }
+
+    Habits habitsOf(Class<?> message, boolean hasNamedReply, long nowNanos) {
+        hasNamedReplies |= hasNamedReply;
+        return habits.computeIfAbsent(message, first -> new Habits(nowNanos));
+    }
 
     /**
      * @param isAnswered whether the request was over by the end of its turn
      * @param afterReplyNanos for how long the turn went on then
      */
-    synchronized void turnTook(long nanos, boolean isAnswered, long afterReplyNanos) {
+    void turnTook(long nanos, boolean isAnswered, long afterReplyNanos) {
         goesOnShare.add(afterReplyNanos >= SLOW_NANOS ? 1 : 0);
-        if (worksAfterReplies != goesOnShare.value() > 0.5) {
-            worksAfterReplies = !worksAfterReplies;
-        }
+        worksAfterReplies = goesOnShare.value() > 0.5;
         turn.add((double) nanos);
         turnsSinceReading++;
         nanosSinceReading += nanos;
@@ -53,7 +73,7 @@ public final class ActorPace {
         squaredTurn.add((double) nanos * (double) nanos);
         if (turn.value() >= SLOW_NANOS) {
             limitMailbox();
-        } else if (mailboxDepth != Integer.MAX_VALUE) {
+        } else {
             mailboxDepth = Integer.MAX_VALUE;
         }
     }
@@ -65,23 +85,57 @@ public final class ActorPace {
         mailboxDepth = Math.max(depthFor(turn.value()), (int) perLongTurn);
     }
 
-    synchronized InnerQueue.Request leftOpen(InnerQueue.Line line, long nowNanos) {
-        return line.begin(nowNanos);
+    /**
+     * Takes in a reply after its turn, and returns how long its message has waited behind the actor's {@code receive}.
+     *
+     * @param request null if no reply was expected
+     * @param open replies of its actor, with this one
+     */
+    long replied(InnerQueue.@Nullable Request request, int open, long tookNanos, long nestedNanos, long nowNanos) {
+        laterReply.add((double) tookNanos);
+        long waitedNanos = request == null ? 0 : queue().replied(request, nestedNanos, nowNanos);
+        if (lanes() > 0) {
+            credit = Math.max(CREDIT, 4 * lanes());
+        } else if (request == null || (queue().hasSeenOverlaps() && credit < CREDIT * open)) {
+            credit = Math.min(MOST_OPEN, credit + 2); // as TCP's slow start
+        }
+        return waitedNanos;
     }
 
-    /** Returns how long the request has waited after its turn. */
-    synchronized long replied(InnerQueue.Request request, long nestedNanos, long nowNanos) {
-        return queue().replied(request, nestedNanos, nowNanos);
+    /** An actor has had as many open replies as it may, and none has come. Unless it seems to queue them, it gets more, as from any router. */
+    void hasHeldBack() {
+        if (lanes() == 0 && !queue().seemsSerial()) {
+            credit = Math.min(MOST_OPEN, 2 * credit);
+        }
+    }
+
+    private int lanes() {
+        return queue == null ? 0 : queue.lanes();
+    }
+
+    /** The replies that one actor may have open. One more than its lanes goes on testing their number. */
+    int mostOpen() {
+        return lanes() > 0 ? lanes() + 1 : credit;
+    }
+
+    boolean hasLaterReplies() {
+        return laterReply.samples() > 0;
+    }
+
+    /** The mean time for which a message takes up all of those, or of the lanes. */
+    double openNanos() {
+        return (1 - answeredShare.value())
+                * (lanes() > 0 ? queue().laneNanos() / lanes() : laterReply.value() / credit);
+    }
+
+    boolean hasLongTurns() {
+        return turn.value() >= SLOW_NANOS;
     }
 
     /** Made at its first use, since many actors never need one. */
     private InnerQueue queue() {
         queue = queue == null ? new InnerQueue() : queue;
         return queue;
-    }
-
-    synchronized void lost(InnerQueue.Request request) {
-        InnerQueue.lost(request);
     }
 
     private static int depthFor(double nanosOfEach) {
@@ -103,12 +157,12 @@ public final class ActorPace {
         return worksAfterReplies;
     }
 
-    synchronized double turnNanos() {
+    double turnNanos() {
         return turn.value();
     }
 
     /** Whether it does its work inside its {@code receive}. It then has forgotten a request that is still open after its turn, or passed it on. */
-    public synchronized boolean answersInItsTurn() {
+    boolean answersInItsTurn() {
         return answeredShare.value() > 0.9;
     }
 
@@ -131,6 +185,19 @@ public final class ActorPace {
         double nanos = turnsSinceReading >= TURNS / 2 ? (double) nanosSinceReading / turnsSinceReading : turn.value();
         turnsSinceReading = 0;
         nanosSinceReading = 0;
+        ActorUse use = useWith(nanos);
+        if (!hasWindow) {
+            return use;
+        }
+        boolean isBounded = hasNamedReplies && use.kind() == Kind.MANY && !answersInItsTurn();
+        return new ActorUse(
+                use.kind(),
+                isBounded ? mostNamed : use.slots(),
+                Math.max(nanos, lanes() > 0 ? openNanos() : 0) / 1e9,
+                true);
+    }
+
+    private ActorUse useWith(double nanos) {
         if (turn.samples() == 0) {
             return ActorUse.NONE;
         }

@@ -51,6 +51,9 @@ final class InnerQueue {
         /** Bit n - 1 is set if that request still had an open one n places before itself. */
         private int thirdInLane;
 
+        /** Bit n - 1 is set if the request n places behind it was answered first. That counts only if this one is answered at all. */
+        private int overtakenBy;
+
         private long repliedNanos;
 
         /** When it would have been answered if no other deployment had let it wait. In a lane, that is still after the reply ahead. */
@@ -117,15 +120,26 @@ final class InnerQueue {
             if (usual == 0 || ahead.isLost) {
                 return;
             }
-            long gap = ahead.isOpen ? 0 : Math.max(0, request.ownEndNanos - ahead.repliedNanos);
-            spacing.add(Math.min(2, gap / usual));
+            if (ahead.isOpen) {
+                ahead.overtakenBy |= 1 << (count - 1);
+                return;
+            }
+            long gap = Math.max(0, request.ownEndNanos - ahead.repliedNanos);
             if (gap < usual / TOGETHER_DIVISOR) {
-                score = Math.max(LOWEST_SCORE, score + NOT_BEHIND);
-                twiceHeld = score > 0 ? twiceHeld : 0;
-            } else if (gap > 2 * (request.begunNanos - ahead.begunNanos) && gap > usual / 4) {
+                wasNotBehind();
+                return;
+            }
+            spacing.add(Math.min(2, gap / usual));
+            if (gap > 2 * (request.begunNanos - ahead.begunNanos) && gap > usual / 4) {
                 score = Math.min(3 * enoughScore(), score + 1);
                 twiceHeld = Math.min(2, twiceHeld + ((request.thirdInLane >> (count - 1)) & 1));
             }
+        }
+
+        void wasNotBehind() {
+            spacing.add(0);
+            score = Math.max(LOWEST_SCORE, score + NOT_BEHIND);
+            twiceHeld = score > 0 ? twiceHeld : 0;
         }
 
         /** More than a slowdown gives, which is one for each lane. Five slots show one lane at their first burst. */
@@ -158,6 +172,7 @@ final class InnerQueue {
 
     private @Nullable Lanes found;
     private int suspected;
+    private final Mean inLane = new Mean(4 * SAMPLES);
 
     private static @Nullable Request at(@Nullable Request[] ahead, int index) {
         return index < ahead.length ? ahead[index] : null;
@@ -179,10 +194,18 @@ final class InnerQueue {
         }
         for (Lanes each : candidates) {
             each.add(request, at(ahead, each.count - 1));
+            if (((request.overtakenBy >> (each.count - 1)) & 1) != 0) {
+                each.wasNotBehind();
+            }
         }
         judge();
         Request awaited = found == null ? null : at(ahead, found.count - 1);
-        return awaited == null || awaited.isOpen || awaited.isLost ? 0 : awaited.repliedNanos - request.begunNanos;
+        if (found == null || (awaited != null && (awaited.isOpen || awaited.isLost))) {
+            return 0;
+        }
+        long waitedNanos = awaited == null ? 0 : awaited.repliedNanos - request.begunNanos;
+        inLane.add((double) Math.max(1, request.ownEndNanos - request.begunNanos - waitedNanos));
+        return waitedNanos;
     }
 
     /** So many children were seen to work while a message waited for one. Replies must still agree: that may be no request's message. */
@@ -219,6 +242,16 @@ final class InnerQueue {
         return one.unhindered.samples() > 0
                 && one.score >= 0
                 && (one.spacing.samples() == 0 || one.spacing.value() >= TOO_CLOSE);
+    }
+
+    /** Whether a reply has waited for the one before it, and none speaks against that. */
+    boolean seemsSerial() {
+        return mayHaveOneLane() && candidates.get(0).score > 0;
+    }
+
+    /** As {@link #requestNanos}, but also measured while no lane is ever free. */
+    double laneNanos() {
+        return inLane.samples() < FEWEST_SAMPLES ? requestNanos() : inLane.value();
     }
 
     /** A request has ended without a reply. Those behind it are not compared with it. */

@@ -14,6 +14,7 @@ final class Mean {
 
     void add(double sample) {
         value += (sample - value) / Math.max(1, samples);
+        value = value < 1e-12 ? 0 : value; // subnormal numbers are slow
         samples = Math.min(memory, samples + 1);
     }
 

@@ -77,6 +77,10 @@ public final class AbandonedRequests {
         return limitNanos > 0;
     }
 
+    boolean isBeyondLimit(long nanos) {
+        return hasLimit() && nanos >= limitNanos;
+    }
+
     public void begun(WorkContext request) {
         if (hasLimit()) {
             running.add(request);

@@ -26,6 +26,7 @@ final class ActiveRequest extends WorkContext {
     private final CallWaits waits;
     private final WaitGauge gauge;
     private @Nullable InterceptedRequest intercepted;
+    private @Nullable Delivery delivery;
     private boolean hasStreamFailed;
 
     /** @param arrivedNanos when it reached the replica's mailbox */
@@ -63,6 +64,23 @@ final class ActiveRequest extends WorkContext {
     boolean isAwaited() {
         return !isAbandoned()
                 && Duration.ofNanos(nanoTime.getAsLong() - begunNanos()).compareTo(execute.remaining()) < 0;
+    }
+
+    void deliveredAs(Delivery toActor) {
+        delivery = toActor;
+        setAwaitsActor(true);
+    }
+
+    /** Null unless an actor has it. */
+    @Nullable
+    Delivery delivery() {
+        return delivery;
+    }
+
+    /** The interceptors for one of its messages; null if there are none. */
+    @Nullable
+    InterceptedRequest interceptMessage() {
+        return intercepted == null ? null : intercepted.another();
     }
 
     /** To be called before user code runs. */

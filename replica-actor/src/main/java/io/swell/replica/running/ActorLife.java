@@ -1,5 +1,10 @@
 package io.swell.replica.running;
 
+import static java.util.Objects.requireNonNull;
+
+import akka.actor.DeadLetterSuppression;
+import akka.actor.NoSerializationVerificationNeeded;
+import akka.actor.UnhandledMessage;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.BehaviorInterceptor;
@@ -11,42 +16,31 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.internal.BehaviorImpl;
 import akka.actor.typed.internal.UnstashException;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.Routee;
-import io.swell.shared.trace.CallOrigin;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts, restarts and stops the user's actor. It surrounds that actor's behavior, including its own supervisors, and so sees only the
- * exceptions that would have stopped it.
+ * Starts, restarts and stops the user's actor. It surrounds that actor's behavior, including its own supervisors, and runs that behavior
+ * itself, so that one signal can give it a whole run of messages.
  *
- * <p>A request may be at fault for those, so the actor is restarted and its replica stays. An actor that fails by itself ends its replica,
+ * <p>A request may be at fault for an exception that would have stopped the actor, so the actor is restarted and its replica stays. An actor that fails by itself ends its replica,
  * and the controller delays the next start.
  *
  * @param <M> class of the actor's messages
  */
-final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
+final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
 
-    /** The envelope of a request's message. */
-    interface Turn<M> {
-
-        /** The actor's {@code receive} is about to get the message, which this returns. */
-        M begins();
-
-        /** Of the calls that the actor makes meanwhile; null outside of a replica. */
-        @Nullable
-        CallOrigin origin();
-
-        /** The {@code receive} has returned or thrown. Returns whether the request was still open, so that its caller learns of a failure. */
-        boolean ends(@Nullable Throwable failure);
+    /** Requests wait in the inbox. */
+    private enum Call implements NoSerializationVerificationNeeded, DeadLetterSuppression {
+        INSTANCE
     }
 
     /** The only exception that Swell's own supervisor handles. */
@@ -61,30 +55,43 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
     private static final AtomicLong LISTENERS = new AtomicLong();
 
     private final Routee<M> routee;
-    private final Consumer<Throwable> restarts;
+    private final Supervision supervision = new Supervision();
     private final CompletableFuture<Void> setUp = new CompletableFuture<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private @Nullable ActorRef<Object> actor;
     private @Nullable ReplicaLog log;
+    private @Nullable ActorInbox inbox;
     private volatile boolean isStopping;
     private volatile boolean hasEverAnswered;
 
-    /** The actor's thread only: whether a request has had its turn since the latest setup. */
+    // The actor's thread only.
+    private @Nullable TypedActorContext<Object> context;
+    private Behavior<Object> current = Behaviors.empty();
+
+    /** How the present signal ends for Akka: with this behavior, unless there is an exception that no supervisor has handled. */
+    private Behavior<Object> result = Behaviors.same();
+
+    private @Nullable Throwable unhandled;
+
+    /** Whether a request has failed with that exception, which logs it. */
+    private boolean isReported;
+
+    /** Whether a request has had its turn since the latest setup. */
     private boolean hasHadRequest;
 
-    /** @param restarts runs on the actor's thread, before each restart */
-    ActorLife(Routee<M> routee, Consumer<Throwable> restarts) {
+    ActorLife(Routee<M> routee) {
         super(Object.class);
         this.routee = routee;
-        this.restarts = restarts;
     }
 
     /** The stage completes when the actor is ready, and fails if it ends before. */
-    CompletionStage<Void> start(ReplicaContext context) {
+    CompletionStage<Void> start(ReplicaContext context, ActorInbox requests) {
+        inbox = requests;
         log = new ReplicaLog(context.replica().toString());
         ActorRef<Object> spawned = context.spawn(
-                Behaviors.supervise(Behaviors.intercept(() -> this, routee.behavior()))
+                Behaviors.supervise(Behaviors.intercept(
+                                () -> this, routee.behavior().<Object>unsafeCast()))
                         .onFailure(Restart.class, SupervisorStrategy.restart().withLoggingEnabled(false)),
                 "handler");
         actor = spawned;
@@ -115,7 +122,13 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
         context.system().systemActorOf(listener, "swell-readiness-" + LISTENERS.incrementAndGet(), Props.empty());
     }
 
-    /** Takes its own messages, and {@link Turn}s. */
+    /** Has the actor call {@link ActorInbox#serve}, behind the messages in its mailbox. */
+    void call() {
+        if (!hasEnded()) {
+            actor().tell(Call.INSTANCE);
+        }
+    }
+
     ActorRef<Object> actor() {
         if (actor == null) {
             throw new IllegalStateException("the handler has not been started");
@@ -144,14 +157,18 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
     }
 
     @Override
-    public Behavior<M> aroundStart(TypedActorContext<Object> context, PreStartTarget<M> target) {
+    public Behavior<Object> aroundStart(TypedActorContext<Object> own, PreStartTarget<Object> target) {
+        context = own;
         hasHadRequest = false;
         try {
-            Behavior<M> first = target.start(context);
+            Behavior<Object> first = target.start(own);
             if (!Behavior.isAlive(first)) {
                 hasStopped();
+                return first;
             }
-            return noteSetup(first);
+            current = supervision.watch(first);
+            noteRestart();
+            return Behaviors.ignore();
         } catch (Throwable e) {
             ready.completeExceptionally(e);
             stopped.complete(null);
@@ -159,56 +176,121 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
         }
     }
 
-    /** A supervisor with a back-off swallows the exception of a setup. Its actor is empty until a later setup has returned. */
-    private Behavior<M> noteSetup(Behavior<M> next) {
-        if (!setUp.isDone() && next != Behaviors.<M>same() && !Behavior.isUnhandled(next) && Behavior.isAlive(next)) {
-            boolean isEmpty = Behavior.existsInStack(next, inner -> inner != next && inner == Behaviors.<M>empty());
-            if (!isEmpty) {
-                setUp.complete(null);
-            }
+    /** A supervisor with a back-off also swallows the exception of a setup. */
+    private void noteRestart() {
+        boolean isRestarting = supervision.isRestarting();
+        requireNonNull(inbox).setRestarting(isRestarting);
+        if (!isRestarting && !setUp.isDone()) {
+            setUp.complete(null);
         }
-        return next;
     }
 
     @Override
-    @SuppressWarnings("unchecked")
-    public Behavior<M> aroundReceive(TypedActorContext<Object> context, Object message, ReceiveTarget<M> target) {
-        if (!(message instanceof Turn<?> turn)) {
-            try {
-                return unlessFailed(target.apply(context, (M) message));
-            } catch (Throwable e) {
-                throw failed(causeOf(e), false);
-            }
+    public Behavior<Object> aroundReceive(TypedActorContext<Object> own, Object message, ReceiveTarget<Object> unused) {
+        if (message != Call.INSTANCE) {
+            interpret(message, false);
+            return conclude();
         }
-        hasHadRequest = true;
-        Behavior<M> next;
         try {
-            M own = (M) turn.begins();
-            CallOrigin origin = turn.origin();
-            next = unlessFailed(
-                    origin == null ? target.apply(context, own) : origin.asOriginOf(() -> target.apply(context, own)));
-        } catch (Throwable e) {
-            throw failed(causeOf(e), turn.ends(causeOf(e)));
+            noteRestart();
+            requireNonNull(inbox).serve();
+        } catch (Exception ofTracer) {
+            unhandled = ofTracer;
         }
-        turn.ends(null);
-        return next;
+        return conclude();
     }
 
     @Override
-    public Behavior<M> aroundSignal(TypedActorContext<Object> context, Signal signal, SignalTarget<M> target) {
-        if (signal instanceof PreRestart) {
+    public Behavior<Object> aroundSignal(TypedActorContext<Object> own, Signal signal, SignalTarget<Object> unused) {
+        if (!(signal instanceof PreRestart || signal instanceof PostStop)) {
+            interpret(signal, true);
+            return conclude();
+        }
+        try {
             // An actor without a supervisor expects no restart, and closes what it has opened at PostStop.
-            return target.apply(context, PostStop.instance());
-        }
-        try {
-            return noteSetup(unlessFailed(target.apply(context, signal)));
+            return Behavior.interpretSignal(current, own, PostStop.instance());
         } catch (Throwable e) {
-            throw signal instanceof PostStop ? unchecked(e) : failed(causeOf(e), false);
+            throw unchecked(e);
         } finally {
+            current = Behaviors.empty();
             if (signal instanceof PostStop) {
                 hasStopped();
             }
         }
+    }
+
+    /** False once the actor has stopped, or must be set up again. */
+    boolean takesMessages() {
+        return unhandled == null && Behavior.isAlive(result);
+    }
+
+    /** Gives the actor a request's message. Returns what it has thrown, also if a supervisor has handled that. */
+    @Nullable
+    Throwable receive(Object message, @Nullable InterceptedRequest scopes) {
+        hasHadRequest = true;
+        Throwable earlier = supervision.takeFailure(); // a classic actor also has messages that do not pass here
+        if (earlier != null) {
+            requireNonNull(inbox).hasThrown(earlier, false);
+        }
+        try {
+            return scopes == null
+                    ? interpret(message, false)
+                    : scopes.<@Nullable Throwable>inScopes(() -> interpret(message, false));
+        } catch (Throwable ofScope) {
+            return ofScope;
+        }
+    }
+
+    /** @param wasOpen whether its caller learns of that */
+    void requestHasFailed(boolean wasOpen) {
+        isReported = wasOpen;
+    }
+
+    private @Nullable Throwable interpret(Object message, boolean isSignal) {
+        TypedActorContext<Object> own = requireNonNull(context);
+        isReported = false;
+        try {
+            Behavior<Object> next = isSignal
+                    ? Behavior.interpretSignal(current, own, (Signal) message)
+                    : Behavior.interpretMessage(current, own, message);
+            become(Behavior.start(unlessFailed(next), own), message);
+        } catch (Throwable e) {
+            unhandled = causeOf(e);
+        }
+        Throwable handled = supervision.takeFailure();
+        if (unhandled != null || handled == null) {
+            return unhandled;
+        }
+        requireNonNull(inbox).hasThrown(causeOf(handled), false);
+        return causeOf(handled);
+    }
+
+    private void become(Behavior<Object> next, Object message) {
+        if (!Behavior.isAlive(next)) {
+            result = next;
+            return;
+        }
+        if (!Behavior.isUnhandled(next)) {
+            current = next == Behaviors.same() || next == current ? current : supervision.watch(next);
+        } else if (message instanceof Signal) {
+            result = next;
+        } else {
+            akka.actor.ActorContext classic =
+                    Adapter.toClassic(requireNonNull(context).asJava());
+            classic.system().eventStream().publish(new UnhandledMessage(message, classic.sender(), classic.self()));
+        }
+        noteRestart();
+    }
+
+    private Behavior<Object> conclude() {
+        Behavior<Object> next = result;
+        Throwable failure = unhandled;
+        result = Behaviors.same();
+        unhandled = null;
+        if (failure != null) {
+            throw failed(failure);
+        }
+        return next;
     }
 
     private void hasStopped() {
@@ -217,7 +299,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
     }
 
     /** A supervisor that stops its actor returns the exception instead of throwing it. */
-    private Behavior<M> unlessFailed(Behavior<M> next) throws Throwable {
+    private static Behavior<Object> unlessFailed(Behavior<Object> next) throws Throwable {
         if ((Object) next instanceof BehaviorImpl.FailedBehavior failed) {
             throw failed.cause();
         }
@@ -228,17 +310,16 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, M> {
         return thrown instanceof UnstashException<?> unstashing ? unstashing.cause() : thrown;
     }
 
-    /** @param isReported whether a request has failed with it, which logs it */
-    private RuntimeException failed(Throwable cause, boolean isReported) {
+    private RuntimeException failed(Throwable cause) {
         boolean mayBeOfRequest = isReported || (hasHadRequest && hasEverAnswered);
         if (!mayBeOfRequest || isStopping) {
             ready.completeExceptionally(cause);
             return unchecked(cause);
         }
         if (!isReported) {
-            Objects.requireNonNull(log).actorRestarted(cause);
+            requireNonNull(log).actorRestarted(cause);
         }
-        restarts.accept(cause);
+        requireNonNull(inbox).hasThrown(cause, true);
         return new Restart(cause);
     }
 

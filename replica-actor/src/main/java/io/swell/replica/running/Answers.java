@@ -23,8 +23,11 @@ import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.UnreadableRequest;
 import io.swell.shared.protocol.payload.ValueTooLarge;
 import io.swell.shared.protocol.payload.WireFormat;
+import io.swell.shared.protocol.runs.ReplicaPace;
+import io.swell.shared.protocol.runs.RunReceipt;
 import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.text.Failures;
+import io.swell.shared.text.ShortText;
 import io.swell.shared.transport.PayloadChannel;
 import java.io.NotSerializableException;
 import java.util.Optional;
@@ -44,9 +47,21 @@ public final class Answers {
      * @param inLine whether the handle's process must not send requests until it is offered a slot
      * @param streaming whether the request keeps its slot for the streams in its response
      * @param waitedMicros for the replica's thread, a CPU and connections
-     * @param nodeLoad as in {@link RequestCompleted}
+     * @param nodeLoad as in {@link RequestCompleted}, and so is {@code receipt}
      */
-    record Notes(boolean inLine, boolean streaming, long waitedMicros, int nodeLoad) {}
+    record Notes(boolean inLine, boolean streaming, long waitedMicros, int nodeLoad, Optional<RunReceipt> receipt) {}
+
+    /** Fails a message of a run whose replica stops. */
+    static final class Stopped extends Exception {
+        private static final long serialVersionUID = 1;
+
+        Stopped(String why) {
+            super(why, null, false, false);
+        }
+    }
+
+    /** In characters, so that the errors of a whole run fit into a frame. */
+    private static final int LONGEST_ERROR_IN_RUN = 200;
 
     private final ReplicaId replica;
     private final Serialization serialization;
@@ -114,7 +129,8 @@ public final class Answers {
                         notes.inLine(),
                         notes.streaming(),
                         notes.waitedMicros(),
-                        notes.nodeLoad()),
+                        notes.nodeLoad(),
+                        notes.receipt()),
                 execute.replyTo(),
                 whenSent);
     }
@@ -160,6 +176,21 @@ public final class Answers {
                 whenSent);
     }
 
+    /** For one message of a run. */
+    RunReceipt.FailedMessage describe(Execute execute, int index, Throwable wrapped) {
+        Throwable failure = Failures.unwrap(wrapped);
+        String type = Failures.type(failure);
+        if (failure instanceof Stopped) {
+            type = HandlerFailed.REPLICA_STOPPED;
+        } else if (failure instanceof TryAgain) {
+            type = HandlerFailed.TRY_AGAIN;
+        } else {
+            type = failure instanceof UnreadableRequest ? HandlerFailed.REQUEST_UNREADABLE : type;
+            logFailure(execute, failure);
+        }
+        return new RunReceipt.FailedMessage(index, type, ShortText.of(Failures.message(failure), LONGEST_ERROR_IN_RUN));
+    }
+
     void logFailure(Execute execute, Throwable failure) {
         traces.next(nanoTime.getAsLong()).ifPresent(leftOut -> log.handlerFailed(execute.context(), leftOut, failure));
     }
@@ -192,7 +223,7 @@ public final class Answers {
         if (message instanceof Execute execute) {
             String why = replica.deployment()
                     + " cannot be called: it takes jobs from its queue, or requests at its own port";
-            fail(execute, new UnsupportedOperationException(why), new Notes(false, false, 0, 0));
+            fail(execute, new UnsupportedOperationException(why), new Notes(false, false, 0, 0, Optional.empty()));
         } else if (message instanceof Abandon order) {
             doesNotHave(order);
         }
@@ -201,6 +232,14 @@ public final class Answers {
     /** A refusal that waits takes no slot. */
     void refuse(Execute execute, boolean draining, boolean inLine) {
         channel.answer(new RequestRefused(execute.requestId(), replica, draining, inLine), execute.replyTo(), () -> {});
+    }
+
+    void giveBack(Execute execute, boolean draining, int kept) {
+        channel.send(new RequestRefused(execute.requestId(), replica, draining, false, kept), execute.replyTo());
+    }
+
+    void paceChanged(ActorRef<HandleCommand> handle, ReplicaPace pace) {
+        channel.send(new HandleCommand.PaceChanged(replica, pace), handle);
     }
 
     /** A lost offer ends after {@link SlotLine#HOLD}. */

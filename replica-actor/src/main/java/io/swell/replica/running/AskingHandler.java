@@ -1,10 +1,7 @@
 package io.swell.replica.running;
 
-import io.swell.replica.RequestContext;
-
-/** A handler that asks an actor. A request that the actor has forgotten holds nothing but its slot. */
+/** A handler that passes its requests to an actor. */
 public interface AskingHandler {
 
-    /** Fails the request's stage, unless the actor has replied. */
-    void endAsk(RequestContext request);
+    HostedActor<?> actor();
 }

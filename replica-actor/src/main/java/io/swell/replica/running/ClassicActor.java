@@ -1,83 +1,210 @@
 package io.swell.replica.running;
 
 import akka.actor.AbstractActor;
+import akka.actor.ActorCell;
 import akka.actor.ActorIdentity;
 import akka.actor.ActorRef;
+import akka.actor.ActorRefWithCell;
 import akka.actor.Identify;
+import akka.actor.InternalActorRef;
+import akka.actor.OneForOneStrategy;
 import akka.actor.Props;
+import akka.actor.SupervisorStrategy;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.ExtensibleBehavior;
+import akka.actor.typed.Signal;
 import akka.actor.typed.Terminated;
+import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.dispatch.Dispatchers;
 import akka.dispatch.MessageDispatcher;
+import akka.japi.pf.DeciderBuilder;
+import akka.pattern.BackoffSupervisor;
+import akka.pattern.HandleBackoff;
+import io.swell.shared.transport.ForwardingRef;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a classic actor as a typed one. The behavior stays in its own {@code receive} for as long as the classic actor is in its, so a
  * replica measures both kinds alike. Akka has no hook around another actor's {@code receive}, but every actor answers an {@link Identify}
- * once the messages before it are done.
+ * once the messages before it are done. A {@link BackoffSupervisor} only passes messages on, so its child is asked too.
  */
-public final class ClassicActor {
+public final class ClassicActor extends ExtensibleBehavior<Object> {
 
     /** A message with the {@code sender()} that the classic actor sees. */
     record Sent(Object message, akka.actor.typed.ActorRef<Object> sender) {}
 
+    private enum Own {
+        FIND_CHILD
+    }
+
     /** Has as many threads as its actors need, so the one that waits never keeps the other from running. */
     private static final String ON_DEMAND = "swell.replica-host.user-code-dispatcher";
 
+    /** Nothing announces the end of a back-off, or that a question was lost with a stopping actor's mailbox. */
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
+    private final ActorContext<Object> context;
+    private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final ActorRef parent;
+    private final ActorRef actor;
+    private final boolean backsOff;
 
-    /** The actor each time that it has caught up, and then empty when it has ended. */
-    private final BlockingQueue<Optional<ActorRef>> answers = new LinkedBlockingQueue<>();
+    /** Of a {@link BackoffSupervisor}; null during its back-off. */
+    private @Nullable ActorRef child;
 
-    private ClassicActor(ActorContext<Object> context, Props props) {
+    private ClassicActor(ActorContext<Object> context, Props props) throws InterruptedException {
         String own = context.getExecutionContext() instanceof MessageDispatcher it ? it.id() : "";
         String onDemand = own.startsWith(ON_DEMAND) ? own : ON_DEMAND;
         boolean hasOwn = !props.dispatcher().equals(Dispatchers.DefaultDispatcherId())
                 && !props.dispatcher().equals(own);
         Props placed = hasOwn ? props : props.withDispatcher(onDemand);
+        BlockingQueue<Optional<ActorRef>> created = new LinkedBlockingQueue<>();
+        this.context = context;
         this.parent = Adapter.actorOf(
                 context,
-                Props.create(Parent.class, () -> new Parent(placed, answers)).withDispatcher(onDemand),
+                Props.create(Parent.class, () -> new Parent(placed, created, failure))
+                        .withDispatcher(onDemand),
                 "classic");
         Adapter.watch(context, parent);
+        ActorRef first = created.take().orElse(null);
+        if (first == null || !hasCaughtUp(first)) {
+            throw new IllegalStateException("the classic actor ended at its start; Akka has logged why");
+        }
+        this.actor = first;
+        this.backsOff = instanceOf(first) instanceof HandleBackoff;
+        if (backsOff) {
+            findChild();
+        }
     }
 
     public static Behavior<Object> behavior(Props props) {
-        return Behaviors.setup(context -> {
-            ClassicActor classic = new ClassicActor(context, props);
-            ActorRef actor = classic.answers
-                    .take()
-                    .orElseThrow(() ->
-                            new IllegalStateException("the classic actor ended at its start; Akka has logged why"));
-            return Behaviors.receive(
-                    (same, message) -> message instanceof Sent sent
-                            ? classic.deliver(actor, sent.message(), Adapter.toClassic(sent.sender()))
-                            : classic.deliver(
-                                    actor, message, Adapter.toClassic(context).sender()),
-                    (same, signal) -> signal instanceof Terminated ? Behaviors.stopped() : Behaviors.same());
-        });
+        return Behaviors.setup(context -> new ClassicActor(context, props));
     }
 
-    private Behavior<Object> deliver(ActorRef actor, Object message, ActorRef sender) throws InterruptedException {
-        actor.tell(message, sender);
-        actor.tell(new Identify(this), parent);
-        return answers.take().isPresent() ? Behaviors.same() : Behaviors.stopped();
+    boolean isRestarting() {
+        return backsOff && (child == null || hasEnded(child));
     }
 
-    /** Supervises in the classic way, which restarts. The typed actor could not, since it waits meanwhile. */
+    /** What the actor has thrown since the last call. */
+    @Nullable
+    Throwable takeFailure() {
+        return failure.getAndSet(null);
+    }
+
+    @Override
+    public Behavior<Object> receive(TypedActorContext<Object> same, Object message) throws InterruptedException {
+        if (message == Own.FIND_CHILD) {
+            findChild();
+            return Behaviors.same();
+        }
+        ActorRef worker = child;
+        Object before = worker == null ? null : instanceOf(worker);
+        if (message instanceof Sent sent) {
+            actor.tell(sent.message(), Adapter.toClassic(sent.sender()));
+        } else {
+            actor.tell(message, Adapter.toClassic(context).sender());
+        }
+        if (!hasCaughtUp(actor)) {
+            return Behaviors.stopped();
+        }
+        if (worker != null && !(hasCaughtUp(worker) && instanceOf(worker) == before)) {
+            failure.set(new IllegalStateException("the actor has failed below its BackoffSupervisor"));
+        }
+        return Behaviors.same();
+    }
+
+    @Override
+    public Behavior<Object> receiveSignal(TypedActorContext<Object> same, Signal signal) {
+        return signal instanceof Terminated ? Behaviors.stopped() : Behaviors.same();
+    }
+
+    private void findChild() throws InterruptedException {
+        ActorRef found = ask(actor, BackoffSupervisor.getCurrentChild()) instanceof BackoffSupervisor.CurrentChild it
+                ? it.getRef().orElse(null)
+                : null;
+        child = found != null && hasCaughtUp(found) ? found : null;
+        if (child == null) {
+            context.scheduleOnce(PAUSE, context.getSelf(), Own.FIND_CHILD);
+        } else {
+            context.watchWith(Adapter.toTyped(child), Own.FIND_CHILD);
+        }
+    }
+
+    /** False if the actor has ended. */
+    private boolean hasCaughtUp(ActorRef asked) throws InterruptedException {
+        return ask(asked, new Identify(0)) instanceof ActorIdentity identity
+                && identity.getActorRef().isPresent();
+    }
+
+    /** Null if the actor has ended without an answer. */
+    private @Nullable Object ask(ActorRef asked, Object question) throws InterruptedException {
+        Answer answer = new Answer((InternalActorRef) parent);
+        asked.tell(question, answer);
+        Object first;
+        do {
+            first = answer.arrived.poll(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        } while (first == null && !hasEnded(asked));
+        return first;
+    }
+
+    @SuppressWarnings("deprecation") // exact for an actor of this JVM
+    private static boolean hasEnded(ActorRef local) {
+        return local.isTerminated();
+    }
+
+    /** A restart replaces it. */
+    private static @Nullable Object instanceOf(ActorRef local) {
+        return local instanceof ActorRefWithCell ref && ref.underlying() instanceof ActorCell cell
+                ? cell.actor()
+                : null;
+    }
+
+    /** Takes an answer on the thread that gives it. */
+    @SuppressWarnings("serial") // never serialized by Java
+    private static final class Answer extends ForwardingRef {
+        final BlockingQueue<Object> arrived = new LinkedBlockingQueue<>();
+        private final InternalActorRef asker;
+
+        Answer(InternalActorRef asker) {
+            this.asker = asker;
+        }
+
+        @Override
+        public void $bang(Object message, ActorRef sender) {
+            arrived.add(message);
+        }
+
+        @Override
+        protected InternalActorRef target() {
+            return asker;
+        }
+    }
+
+    /** Supervises in the classic way, but also restarts after an error. The typed actor above could not, since it waits meanwhile. */
     private static final class Parent extends AbstractActor {
+        private final BlockingQueue<Optional<ActorRef>> created;
+        private final SupervisorStrategy strategy;
 
-        private final BlockingQueue<Optional<ActorRef>> answers;
-
-        Parent(Props props, BlockingQueue<Optional<ActorRef>> answers) {
-            this.answers = answers;
+        Parent(Props props, BlockingQueue<Optional<ActorRef>> created, AtomicReference<@Nullable Throwable> failure) {
+            this.created = created;
+            this.strategy = new OneForOneStrategy(DeciderBuilder.matchAny(cause -> {
+                        failure.set(cause);
+                        return cause instanceof Exception
+                                ? SupervisorStrategy.defaultDecider().apply(cause)
+                                : (SupervisorStrategy.Directive) SupervisorStrategy.restart();
+                    })
+                    .build());
             try {
-                getContext().watch(getContext().actorOf(props, "actor")).tell(new Identify(this), getSelf());
+                created.add(Optional.of(getContext().watch(getContext().actorOf(props, "actor"))));
             } catch (Throwable wrongProps) {
                 postStop();
                 throw wrongProps;
@@ -85,19 +212,20 @@ public final class ClassicActor {
         }
 
         @Override
+        public SupervisorStrategy supervisorStrategy() {
+            return strategy;
+        }
+
+        @Override
         public Receive createReceive() {
             return receiveBuilder()
-                    .match(
-                            ActorIdentity.class,
-                            identity -> identity.getActorRef().isPresent(),
-                            identity -> answers.add(identity.getActorRef()))
                     .match(akka.actor.Terminated.class, ended -> getContext().stop(getSelf()))
                     .build();
         }
 
         @Override
         public void postStop() {
-            answers.add(Optional.empty());
+            created.add(Optional.empty());
         }
     }
 }

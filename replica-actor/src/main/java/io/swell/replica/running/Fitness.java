@@ -22,6 +22,7 @@ final class Fitness {
 
     private final Consumer<String> needsReplacing;
     private String hang = "";
+    private String hangOfActor = "";
     private boolean isChecking;
     private int checksFailed;
     private String check = "";
@@ -37,6 +38,12 @@ final class Fitness {
     /** @param why empty if no request hangs any more */
     synchronized void requestsHang(String why) {
         hang = why;
+        tell();
+    }
+
+    /** @param why empty if its actor does not hang */
+    synchronized void actorHangs(String why) {
+        hangOfActor = why;
         tell();
     }
 
@@ -111,6 +118,6 @@ final class Fitness {
         if (errors >= MOST_ERRORS) {
             return "its last " + errors + " requests ended in errors, most recently in " + error;
         }
-        return hang;
+        return hang.isEmpty() ? hangOfActor : hang;
     }
 }

@@ -112,8 +112,10 @@ final class GuardedHandler {
         return outcome;
     }
 
-    private @Nullable CompletionStage<?> answer(Object request, RequestContext context) throws Exception {
-        if (handler instanceof MethodHandler) {
+    private @Nullable CompletionStage<?> answer(Object request, ActiveRequest context) throws Exception {
+        if (handler instanceof MethodHandler
+                || (isRoutee() && context.execute().routed().isPresent())) {
+            // Both run the interceptors themselves.
             return handler.handle(request, context);
         } else if (request instanceof StreamCall call) {
             return stream(call, context);
@@ -161,8 +163,13 @@ final class GuardedHandler {
 
     /** Null if the handler is no actor. */
     @Nullable
-    AskingHandler asActor() {
-        return handler instanceof AskingHandler asking ? asking : null;
+    HostedActor<?> asActor() {
+        return handler instanceof AskingHandler asking ? asking.actor() : null;
+    }
+
+    /** Whether it takes the messages of routers. */
+    boolean isRoutee() {
+        return (Object) handler instanceof RouteeHandler<?>;
     }
 
     /** Whether the handler has a health check. */

@@ -36,6 +36,11 @@ public final class InterceptedRequest implements IncomingRequest {
         this.context = context;
     }
 
+    /** For one message of its run. */
+    InterceptedRequest another() {
+        return new InterceptedRequest(interceptors, context);
+    }
+
     /** Null if the process has no interceptor. */
     public static @Nullable InterceptedRequest of(RequestContext context) {
         return context instanceof ActiveRequest request ? request.intercepted() : null;

@@ -1,9 +1,12 @@
 package io.swell.replica.running;
 
+import akka.Done;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.payload.CheckedValue;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
+import io.swell.shared.protocol.payload.UnreadableRequest;
+import io.swell.shared.protocol.runs.MessageRun;
 import io.swell.shared.protocol.service.StreamCall;
 import io.swell.shared.text.Failures;
 import io.swell.shared.transport.PayloadChannel;
@@ -12,6 +15,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -97,11 +101,22 @@ final class LocalChecks {
         }
         Schedule schedule = byMethod.computeIfAbsent(execute.method(), Schedule::new);
         if (schedule.begins(nowNanos)) {
-            running.put(execute, new Check(schedule, copy(request, "the request", schedule)));
+            running.put(execute, new Check(schedule, copy(oneOf(request), "the request", schedule)));
             schedule.spent(nowNanos);
             return true;
         }
         return false;
+    }
+
+    /** Of a run, any message stands for all. */
+    private static Object oneOf(Object request) {
+        try {
+            return request instanceof MessageRun run
+                    ? run.message(ThreadLocalRandom.current().nextInt(run.size()))
+                    : request;
+        } catch (UnreadableRequest failsAnyway) {
+            return Done.done();
+        }
     }
 
     /** Before the caller gets the response, which is null if the call has failed. */

@@ -60,6 +60,19 @@ final class MessageDoor {
         }
     }
 
+    /** Returns a request to its router, apart from so many messages at its front. */
+    void giveBack(Execute execute, int kept, boolean isEnding) {
+        arrivals.givenBack(execute.replyTo(), execute.requestId(), kept > 0);
+        answers.giveBack(execute, isDraining || isEnding, kept);
+        if (isDraining && !isEnding) {
+            linger();
+        }
+    }
+
+    boolean expectsMessages() {
+        return expectsMessages;
+    }
+
     /** For a message that does not run here. */
     void answer(Inquire question) {
         answers.isNotRunning(question, arrivals.declareMissing(question.replyTo(), question.requestId()));

@@ -258,6 +258,7 @@ public final class ReplicaActor {
     }
 
     private Behavior<ReplicaCommand> beginDeadline() {
+        work.hurry();
         timers.startSingleTimer(TimeIsOver.FOR_DRAINING, gracefulShutdownTimeout);
         return Behaviors.same();
     }

@@ -54,6 +54,13 @@ public final class ReplicaLog {
         withTrace("The handler's actor failed, and is restarted. replica=" + source, cause);
     }
 
+    void cannotWatch(Class<?> message) {
+        LOGGER.warn(
+                "Swell cannot see the replies to this class of message. If the actor replies after its receive has returned, name the replyTo with Routee.withReplyTo, or that work is no load. Logged once. replica={} class={}",
+                source,
+                message.getName());
+    }
+
     void duplicateIgnored(long requestId) {
         LOGGER.debug("Ignored a repeated request that is running. replica={} requestId={}", source, requestId);
     }

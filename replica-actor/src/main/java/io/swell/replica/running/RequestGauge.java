@@ -1,7 +1,7 @@
 package io.swell.replica.running;
 
-import io.swell.replica.pace.ActorGauge;
 import io.swell.replica.pace.ActorPace;
+import io.swell.replica.pace.ReplicaState;
 import io.swell.replica.processors.BorrowedThreads;
 import io.swell.replica.processors.ChildActors;
 import io.swell.replica.processors.ThreadGauge;
@@ -40,7 +40,7 @@ public final class RequestGauge {
     private final ThreadGauge jobThreads = new ThreadGauge();
     private volatile ActorPace pace = new ActorPace();
     /** Both are null unless the handler is an actor. */
-    private volatile @Nullable ActorGauge actor;
+    private volatile @Nullable ActorInbox actor;
 
     private volatile @Nullable ChildActors children;
     private volatile long expectedNanos;
@@ -119,8 +119,8 @@ public final class RequestGauge {
         double seconds = busyNanos / 1e9;
         busyNanos = 0;
         isUseTold = false;
-        ActorGauge its = actor;
-        return its == null ? seconds : seconds + its.takeSecondsAfterReplies();
+        ActorInbox its = actor;
+        return its == null ? seconds : seconds + its.read(ReplicaState::takeSecondsAfterReplies);
     }
 
     /** The CPU time that the children of its actor have used since the last call. */
@@ -144,12 +144,29 @@ public final class RequestGauge {
     }
 
     /** The handler is an actor, which limits the requests from now on. */
-    ActorGauge hostActor(ChildActors itsChildren) {
-        ActorGauge its = new ActorGauge(pace);
-        its.whenRoom(() -> whenAllowedMore.run());
+    void hostActor(ActorInbox its, ChildActors itsChildren) {
         children = itsChildren;
         actor = its;
-        return its;
+    }
+
+    @Nullable
+    ActorInbox actor() {
+        return actor;
+    }
+
+    /** Its actor has room, or other news. */
+    void wakeReplica() {
+        whenAllowedMore.run();
+    }
+
+    /** Whether its actor's room replaces the slots. */
+    boolean hasWindow() {
+        ActorInbox its = actor;
+        return its != null && its.hasWindow();
+    }
+
+    int allowedByGuard() {
+        return allowed;
     }
 
     public ActorPace pace() {
@@ -158,14 +175,14 @@ public final class RequestGauge {
 
     /** The further requests that its actor takes now. */
     int roomAtActor() {
-        ActorGauge its = actor;
-        return its == null ? Integer.MAX_VALUE : its.room(nanoTime.getAsLong());
+        ActorInbox its = actor;
+        return its == null ? Integer.MAX_VALUE : its.room(allowed, nanoTime.getAsLong());
     }
 
     /** Whether it has an actor that would refuse most of so many requests. */
     boolean takesFarFewerThan(int slots) {
-        ActorGauge its = actor;
-        return its != null && its.takesFarFewerThan(slots);
+        ActorInbox its = actor;
+        return its != null && its.read(state -> state.takesFarFewerThan(slots));
     }
 
     public WaitGauge waits() {
@@ -250,11 +267,18 @@ public final class RequestGauge {
 
     /** A request has ended. */
     public void ended(long begunNanos) {
+        ended(begunNanos, 1);
+    }
+
+    /** So many messages have ended, which took this time together. */
+    void ended(long begunNanos, int messages) {
         long tookNanos = nanoTime.getAsLong() - begunNanos;
         longestNanos = Math.max(longestNanos, tookNanos);
         long earlier = meanNanos;
         meanNanos = earlier + (tookNanos - earlier) / Math.min(REQUESTS_IN_MEAN, ended.incrementAndGet());
-        served.accept(tookNanos);
+        for (int i = 0; i < messages; i++) {
+            served.accept(tookNanos / messages);
+        }
     }
 
     /**

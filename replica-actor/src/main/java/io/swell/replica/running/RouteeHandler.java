@@ -1,7 +1,6 @@
 package io.swell.replica.running;
 
 import akka.Done;
-import akka.actor.Cancellable;
 import akka.actor.Identify;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -14,17 +13,20 @@ import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.Routee;
 import io.swell.replica.factory.HandlerTypes;
+import io.swell.replica.pace.Visit.Until;
+import io.swell.replica.running.Delivery.Letter;
 import io.swell.shared.protocol.ReplicaCommand.Routed;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.UnreadableRequest;
-import io.swell.shared.timer.SameThread;
+import io.swell.shared.protocol.runs.MessageRun;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,16 +47,14 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     private final Routee<M> routee;
     private final HostedActor<M> actor;
     private final ActorSystem<?> system;
-    private final Duration replyTimeout;
 
     private volatile boolean isRegistered;
 
     public RouteeHandler(Class<? extends M> messageType, Routee<M> routee, ActorSystem<?> system) {
         this.messageType = MethodType.methodType(messageType).wrap().returnType();
         this.routee = routee;
-        this.actor = new HostedActor<>(routee);
+        this.actor = new HostedActor<>(routee, true);
         this.system = system;
-        this.replyTimeout = system.settings().config().getDuration("swell.handle.request-timeout");
     }
 
     @Override
@@ -77,49 +77,58 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     }
 
     @Override
-    @SuppressWarnings("unchecked") // its class has been checked
-    public CompletionStage<Done> handle(Object request, RequestContext context) throws UnreadableRequest {
-        if (!messageType.isInstance(request)) {
-            throw new UnreadableRequest("its actor takes " + messageType.getName() + ", not "
-                    + request.getClass().getName());
+    public CompletionStage<Done> handle(Object request, RequestContext context) {
+        if (request instanceof MessageRun run) {
+            return actor.inbox()
+                    .deliver(
+                            context,
+                            run.size(),
+                            (i, onReply) -> letterOf(
+                                    run.message(i), routee.isClassic() ? run.sender(i) : null, onReply, context));
         }
-        M message = (M) request;
-        ActorRef<Object> sender = routee.isClassic() ? senderOf(context) : null;
-        Optional<Routee.ReplyTo<M>> replyTo = routee.replyToOf(message);
-        if (replyTo.isPresent()) {
-            return untilReply(
-                    replyTo.get().ref(), replyTo.get().replace().andThen(copy -> sentBy(sender, copy)), context);
-        } else if (sender != null && routee.repliesToSender()) {
-            return untilReply(sender, watched -> sentBy(watched, message), context);
-        }
-        return actor.tell(sentBy(sender, message), context);
-    }
-
-    @SuppressWarnings("unchecked") // only a classic actor has a sender, and it takes any object
-    private M sentBy(@Nullable ActorRef<Object> sender, M message) {
-        return sender == null ? message : (M) new ClassicActor.Sent(message, sender);
-    }
-
-    private static @Nullable ActorRef<Object> senderOf(RequestContext context) {
-        return context instanceof ActiveRequest request
-                ? request.execute().routed().flatMap(Routed::sender).orElse(null)
+        ActorRef<Object> sender = routee.isClassic() && context instanceof ActiveRequest own
+                ? own.execute().routed().flatMap(Routed::sender).orElse(null)
                 : null;
+        return actor.inbox().deliver(context, 1, (i, onReply) -> letterOf(request, sender, onReply, context));
     }
 
-    /** A message has no deadline, so a reply that never comes would keep its slot for ever. */
-    private CompletionStage<Done> untilReply(
-            ActorRef<Object> replyTo, Function<ActorRef<Object>, M> message, RequestContext context) {
-        CompletionStage<Done> replied =
-                actor.ask(end -> message.apply(WatchedReplyTo.of(replyTo, () -> end.tell(Done.done()))), context);
-        Cancellable timer =
-                system.scheduler().scheduleOnce(replyTimeout, () -> endAsk(context), system.executionContext());
-        replied.handleAsync((done, failure) -> timer.cancel(), SameThread.INSTANCE);
-        return replied;
+    /** Watches the {@code replyTo} that the program has named, or else all references to which a reply may go. */
+    @SuppressWarnings("unchecked") // its class has been checked
+    private Letter letterOf(
+            Object sent,
+            @Nullable ActorRef<Object> sender,
+            Consumer<@Nullable Throwable> onReply,
+            RequestContext context)
+            throws UnreadableRequest {
+        if (!messageType.isInstance(sent)) {
+            throw new UnreadableRequest("its actor takes " + messageType.getName() + ", not "
+                    + sent.getClass().getName());
+        }
+        Routee.ReplyTo<M> named = routee.replyToOf((M) sent).orElse(null);
+        if (named != null) {
+            Object copy = Objects.requireNonNull(
+                    named.replace().apply(WatchedReplyTo.of(named.ref(), onReply)), "the message is null");
+            return new Letter(sender == null ? copy : new ClassicActor.Sent(copy, sender), sent, Until.NAMED_REPLY);
+        }
+        ReplyFields fields = ReplyFields.of(sent);
+        Object watched = fields.watch(sent, onReply);
+        if (sender != null) {
+            // Classic code gives every message a sender, so with a window only its replies show which ones are asks.
+            boolean isNamed = routee.repliesToSender() && !actor.inbox().hasWindow();
+            return new Letter(
+                    new ClassicActor.Sent(watched, WatchedReplyTo.of(sender, onReply)),
+                    sent,
+                    isNamed ? Until.NAMED_REPLY : Until.FOUND_REPLY);
+        }
+        if (fields.takeAdvice()) {
+            new ReplicaLog(context.replica().toString()).cannotWatch(sent.getClass());
+        }
+        return new Letter(watched, sent, watched == sent ? Until.END_OF_TURN : Until.FOUND_REPLY);
     }
 
     @Override
-    public void endAsk(RequestContext request) {
-        actor.endAsk(request);
+    public HostedActor<?> actor() {
+        return actor;
     }
 
     /** No handle knows the messages of group routers, so the drain has not waited for them. */

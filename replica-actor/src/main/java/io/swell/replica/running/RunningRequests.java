@@ -1,6 +1,7 @@
 package io.swell.replica.running;
 
 import akka.actor.typed.ActorRef;
+import io.swell.replica.pace.Overdue;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand.Abandon;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
@@ -13,11 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The running requests of a replica, and the ones that must not begin because their callers gave up while they were in
  * its mailbox.
+ *
+ * <p>A request that is <i>set aside</i> runs on without a slot, and can still be answered.
  */
 final class RunningRequests {
 
@@ -26,8 +30,19 @@ final class RunningRequests {
     /** Number of abandoned requests that are remembered. Few are needed, since most have been answered. */
     static final int MOST_GIVEN_UP = 1_000;
 
+    /** Callers also count the requests that are on their way, so they find the slots full before the replica does. */
+    private static final double SHORT_FROM_SHARE = 0.75;
+
+    /** An actor that is measured to need a single slot must not be stopped by fewer lost calls than a handler with its first slots. */
+    private static final int LOSSES_IN_A_ROW = 5;
+
     private final int limit;
-    private final boolean limitsSetAside;
+    private final Consumer<ActiveRequest> wasSetAside;
+    private final Overdue overdue = new Overdue();
+
+    /** Ends a call at its timeout, like an ask; null unless the handler is an actor. Others may hold a thread for it. */
+    private final @Nullable Consumer<ActiveRequest> endAsk;
+
     private final RequestGauge gauge;
     /** Oldest first. Changed only under its lock, which {@link #find} takes on other threads. */
     private final Map<Key, ActiveRequest> requests = new LinkedHashMap<>();
@@ -42,10 +57,15 @@ final class RunningRequests {
 
     private int setAside;
 
-    /** @param limitsSetAside whether requests without a slot count towards the limit, since each may hold a thread */
-    RunningRequests(int limit, boolean limitsSetAside, RequestGauge gauge, AbandonedRequests abandoned) {
+    RunningRequests(
+            int limit,
+            RequestGauge gauge,
+            AbandonedRequests abandoned,
+            Consumer<ActiveRequest> wasSetAside,
+            @Nullable Consumer<ActiveRequest> endAsk) {
         this.limit = limit;
-        this.limitsSetAside = limitsSetAside;
+        this.wasSetAside = wasSetAside;
+        this.endAsk = endAsk;
         this.gauge = gauge;
         this.abandoned = abandoned;
     }
@@ -65,13 +85,16 @@ final class RunningRequests {
 
     /** Within the limit that protects the host's processors, and what the handler's actor can begin soon. */
     int freeSlots() {
+        if (gauge.hasWindow()) {
+            return gauge.roomAtActor();
+        }
         int allowed = Math.min(gauge.allowed() - withSlots() - unsentAnswers, gauge.roomAtActor());
         return Math.min(freeOwnSlots(), allowed);
     }
 
     /** Without that limit, for calls in a cycle: the requests that have the slots wait for them. */
     int freeOwnSlots() {
-        return limit - (limitsSetAside ? requests.size() : withSlots()) - unsentAnswers;
+        return limit - (endAsk == null ? requests.size() : withSlots()) - unsentAnswers;
     }
 
     int slots() {
@@ -82,13 +105,60 @@ final class RunningRequests {
         return requests.size() - setAside;
     }
 
-    /** Oldest first. */
-    Stream<ActiveRequest> unanswered() {
-        return requests.values().stream().filter(request -> !request.isAnswered());
+    /** A call has been answered, here or by the deployment's other replicas. */
+    void succeeded(long begunNanos, long nowNanos) {
+        overdue.succeeded(
+                begunNanos, nowNanos, slots(), isMeasuredActor() ? Math.max(1, LOSSES_IN_A_ROW / slots()) : 1);
     }
 
-    /** Sets a running request aside, or gives it a slot again. */
-    void setHasSlot(ActiveRequest request, boolean hasSlot) {
+    boolean isMeasuredActor() {
+        return endAsk != null && gauge.measuredSlots() > 0;
+    }
+
+    /** A written {@code max-ongoing-requests} is a limit that user code may rely on, so only measured slots are freed early. */
+    boolean areMeasuredSlotsShort() {
+        return gauge.measuredSlots() > 0 && withSlots() >= SHORT_FROM_SHARE * slots();
+    }
+
+    /** Frees the slots of lost calls. One that still awaits its actor's turn is not lost. */
+    void freeLostCalls(boolean isDraining, long nowNanos) {
+        List<ActiveRequest> late = requests.values().stream()
+                .takeWhile(call -> overdue.isOverdue(call.begunNanos(), nowNanos))
+                .filter(call -> !call.isAnswered() && !call.awaitsActor())
+                .toList();
+        boolean areAll = late.stream().filter(WorkContext::hasSlot).count() >= slots();
+        boolean isUrgent = !isDraining && areMeasuredSlotsShort() && (endAsk != null || !gauge.areCallsComputing());
+        for (ActiveRequest call : late) {
+            boolean hasTimedOut = nowNanos - call.deadlineNanos() >= 0;
+            if (endAsk != null && (hasTimedOut || (call.isAbandoned() && !call.hasSlot()))) {
+                if (isDraining || isUrgent || !call.hasSlot() || overdue.takeAsLost(call.begunNanos(), true, areAll)) {
+                    setAside(call);
+                    endAsk.accept(call);
+                }
+            } else if (isUrgent && call.hasSlot() && overdue.takeAsLost(call.begunNanos(), hasTimedOut, areAll)) {
+                setAside(call);
+            }
+        }
+    }
+
+    void setAside(ActiveRequest request) {
+        if (request.hasSlot() && contains(request.execute())) {
+            setHasSlot(request, false);
+            wasSetAside.accept(request);
+        }
+    }
+
+    /** Ends a request that has not run. */
+    void withdraw(ActiveRequest request) {
+        setHasSlot(request, false);
+        end(request);
+    }
+
+    List<ActiveRequest> all() {
+        return List.copyOf(requests.values());
+    }
+
+    private void setHasSlot(ActiveRequest request, boolean hasSlot) {
         if (request.hasSlot() != hasSlot) {
             request.setHasSlot(hasSlot);
             setAside += hasSlot ? -1 : 1;
@@ -135,7 +205,8 @@ final class RunningRequests {
         if (wasRunning) {
             abandoned.ended(request);
             if (request.hasSlot()) {
-                gauge.ended(request.workBegunNanos());
+                Delivery delivery = request.delivery();
+                gauge.ended(request.workBegunNanos(), delivery == null ? 1 : delivery.taken());
             } else {
                 gauge.hasSetAside(--setAside);
             }

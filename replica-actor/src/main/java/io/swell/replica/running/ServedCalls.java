@@ -1,5 +1,6 @@
 package io.swell.replica.running;
 
+import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
@@ -15,6 +16,7 @@ import io.swell.shared.protocol.ReplicaCommand.DeclineSlot;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.TypedValue;
+import io.swell.shared.protocol.runs.RunReceipt;
 import io.swell.shared.protocol.service.ServiceCall.Returned;
 import io.swell.shared.protocol.service.StreamCall.Opened;
 import io.swell.shared.trace.CallChain;
@@ -25,11 +27,13 @@ import io.swell.shared.transport.StreamReader;
 import io.swell.shared.transport.StreamSender;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Serves the calls of one replica: admits requests, runs the handler, and answers each exactly once, unless the JVM dies. */
 final class ServedCalls implements Work {
@@ -38,8 +42,8 @@ final class ServedCalls implements Work {
         /** An answer that had to wait was sent. */
         ANSWER_SENT,
         HOLD_IS_OVER,
-        RECOVER_SLOTS,
-        /** The host has raised its limit, or the handler's actor has room again. */
+        REVIEW,
+        /** The host has raised its limit, or the handler's actor has news. */
         MORE_ALLOWED,
         /** Follows the messages that had arrived when a long call of the handler returned. */
         AFTER_LONG_CALL
@@ -89,6 +93,9 @@ final class ServedCalls implements Work {
     /** Callbacks for an abandoned request run on another thread if the replica's is blocked for so long. */
     private static final Duration BLOCKED = Duration.ofMillis(50);
 
+    /** How often it looks for what is overdue. */
+    private static final Duration REVIEW_INTERVAL = Duration.ofMillis(100);
+
     private final Site site;
     private final ReplicaId replica;
     private final ActorContext<ReplicaCommand> context;
@@ -99,7 +106,7 @@ final class ServedCalls implements Work {
     private final Consumer<ReplicaNews> host;
     private final ReplicaLog log;
     private final RunningRequests requests;
-    private final SlotRecovery recovery;
+
     private final BlockingCalls blockingCalls;
     private final LocalChecks localChecks;
     private final CallGraph graph;
@@ -110,9 +117,13 @@ final class ServedCalls implements Work {
 
     private final MessageDoor door;
 
+    /** Null unless the handler is an actor, and has started. */
+    private @Nullable ActorWatch actor;
+
     private boolean hasBegun;
+    private boolean isHurried;
     private boolean isDraining;
-    private boolean isRecoveryPlanned;
+    private boolean isReviewPlanned;
     private boolean hasReportedCycle;
 
     ServedCalls(
@@ -132,9 +143,13 @@ final class ServedCalls implements Work {
         this.fitness = fitness;
         this.host = host;
         this.log = new ReplicaLog(replica.toString());
-        this.requests = new RunningRequests(site.slots(), handler.asActor() == null, site.gauge(), site.abandoned());
-        this.recovery = new SlotRecovery(
-                requests, site.gauge(), handler.asActor(), request -> answers.setAside(request.execute()));
+        HostedActor<?> hosted = handler.asActor();
+        this.requests = new RunningRequests(
+                site.slots(),
+                site.gauge(),
+                site.abandoned(),
+                request -> answers.setAside(request.execute()),
+                hosted == null ? null : hosted::endAsk);
         this.blockingCalls = new BlockingCalls(
                 site.slots(),
                 () -> context.getSelf().tell(Signal.AFTER_LONG_CALL),
@@ -146,14 +161,19 @@ final class ServedCalls implements Work {
         this.graph = CallGraph.of(site.system());
         this.interceptors = Interceptors.get(site.system()).of(RequestInterceptor.class);
         this.streamThreads = handler.streamThreads();
-        this.door = new MessageDoor(timers, answers, handler.asActor() instanceof RouteeHandler);
+        this.door = new MessageDoor(timers, answers, handler.isRoutee());
     }
 
     @Override
     public void begin() {
         hasBegun = true;
         context.getSelf().tell(mailbox);
-        recovery.begin(System.nanoTime());
+        ActorInbox inbox = site.gauge().actor();
+        actor = inbox == null ? null : new ActorWatch(inbox, site, requests, door, answers);
+        if (requests.isMeasuredActor()
+                && site.gauge().expectedNanos() > 0) { // it may lose its first call, and its only slot
+            requests.succeeded(System.nanoTime() - site.gauge().expectedNanos(), System.nanoTime());
+        }
         site.gauge().whenAllowedMore(() -> context.getSelf().tell(Signal.MORE_ALLOWED));
     }
 
@@ -169,7 +189,9 @@ final class ServedCalls implements Work {
                 answers.doesNotHave(order);
             }
         } else if (message instanceof ReplicaCommand.Inquire question) {
-            if (!requests.contains(question.replyTo(), question.requestId())) {
+            if (actor != null && question.requestId() == 0) {
+                actor.answer(question, System.nanoTime());
+            } else if (!requests.contains(question.replyTo(), question.requestId())) {
                 door.answer(question);
             }
         } else if (message == MessageDoor.Signal.LINGERING_IS_OVER) {
@@ -190,22 +212,39 @@ final class ServedCalls implements Work {
             requests.answerSent();
             useFreeSlots();
         } else if (message == Signal.HOLD_IS_OVER || message == Signal.MORE_ALLOWED) {
+            followActor(System.nanoTime());
             useFreeSlots();
         } else if (message == Signal.AFTER_LONG_CALL) {
             blockingCalls.markerArrived();
-        } else if (message == Signal.RECOVER_SLOTS) {
-            isRecoveryPlanned = false;
-            recovery.check(isDraining, System.nanoTime());
-            useFreeSlots();
+        } else if (message == Signal.REVIEW) {
+            review(System.nanoTime());
         }
-        planRecovery();
+        if (!isReviewPlanned && needsReview()) {
+            isReviewPlanned = true;
+            timers.startSingleTimer(Signal.REVIEW, REVIEW_INTERVAL);
+        }
         return true;
     }
 
-    private void planRecovery() {
-        if (!isRecoveryPlanned && site.abandoned().hasLimit() && recovery.needsCheck()) {
-            isRecoveryPlanned = true;
-            timers.startSingleTimer(Signal.RECOVER_SLOTS, SlotRecovery.INTERVAL);
+    private boolean needsReview() {
+        return actor == null ? requests.areMeasuredSlotsShort() : actor.needsReview(System.nanoTime());
+    }
+
+    private void review(long nowNanos) {
+        isReviewPlanned = false;
+        if (actor != null) {
+            fitness.actorHangs(actor.review(host, nowNanos));
+        }
+        if (site.abandoned().hasLimit() && !handler.isRoutee()) {
+            requests.freeLostCalls(isDraining, nowNanos);
+        }
+        followActor(nowNanos);
+        useFreeSlots();
+    }
+
+    private void followActor(long nowNanos) {
+        if (actor != null) {
+            actor.follow(nowNanos);
         }
     }
 
@@ -217,10 +256,13 @@ final class ServedCalls implements Work {
         if (requests.wasGivenUp(execute)) {
             return; // its handle was told that it does not begin
         }
+        long nowNanos = System.nanoTime();
+        if (actor != null) {
+            actor.arrives(execute, nowNanos);
+        }
         if (door.refuses(execute)) {
             return;
         }
-        long nowNanos = System.nanoTime();
         CallChain chain = graph.add(execute.chain(), replica.deployment().name(), nowNanos);
         if (execute.routed().filter(ReplicaCommand.Routed::forced).isPresent()) {
             run(execute, nowNanos);
@@ -310,11 +352,14 @@ final class ServedCalls implements Work {
         boolean inLine = !isDraining && line.stands(request.execute());
         long nowNanos = System.nanoTime();
         if (outcome.failure() == null) {
-            recovery.succeeded(request, nowNanos);
+            requests.succeeded(request.begunNanos(), nowNanos);
         }
+        Optional<RunReceipt> receipt =
+                actor == null || outcome.failure() != null ? Optional.empty() : actor.receipt(request, nowNanos);
+        followActor(nowNanos);
         long waitedMicros = request.waits().end(nowNanos) / 1_000;
         Answers.Notes notes =
-                new Answers.Notes(inLine, streaming, waitedMicros, site.gauge().nodeLoad());
+                new Answers.Notes(inLine, streaming, waitedMicros, site.gauge().nodeLoad(), receipt);
         if (!answers.answer(request.execute(), outcome, notes)) {
             requests.answerWaits();
         }
@@ -395,13 +440,22 @@ final class ServedCalls implements Work {
     }
 
     @Override
+    public void hurry() {
+        isHurried = true;
+    }
+
+    @Override
     public boolean isIdle() {
-        return requests.isEmpty() && !door.lingers();
+        return requests.isEmpty() && !door.lingers() && !awaitsReplies();
     }
 
     @Override
     public boolean isAwaited() {
-        return requests.isAnyAwaited();
+        return requests.isAnyAwaited() || awaitsReplies();
+    }
+
+    private boolean awaitsReplies() {
+        return !isHurried && actor != null && actor.mayReply(System.nanoTime());
     }
 
     @Override
@@ -423,7 +477,24 @@ final class ServedCalls implements Work {
         failAll("failed while it had the request", true);
     }
 
+    /** What the actor has finished or not begun is not lost with the replica. */
+    private void endMessages(ActorWatch watch, Answers.Stopped why) {
+        watch.giveBack(true);
+        for (ActiveRequest request : requests.all()) {
+            Delivery delivery = request.delivery();
+            if (delivery != null && delivery.isOfRouter()) {
+                watch.abort(delivery, why);
+                if (!(delivery.failure() instanceof Answers.Stopped)) {
+                    end(request, new Outcome(Done.done(), delivery.failure()));
+                }
+            }
+        }
+    }
+
     private void failAll(String why, boolean crashed) {
+        if (actor != null && handler.isRoutee()) {
+            endMessages(actor, new Answers.Stopped("replica " + replica + " " + why));
+        }
         for (ActiveRequest request : requests.endAll()) {
             log.requestGivenUp(request.requestId(), why);
             answers.stopped(request.execute(), "replica " + replica + " " + why, crashed);

@@ -13,6 +13,8 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.factory.HandlerUnusableException;
+import io.swell.replica.pace.ReplicaState.Limit;
+import io.swell.replica.pace.ReplicaState.Terms;
 import io.swell.replica.threads.SpareThreads;
 import io.swell.shared.config.BatchConfig;
 import io.swell.shared.id.ReplicaId;
@@ -23,11 +25,13 @@ import io.swell.shared.trace.NestedCalls;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The {@link ReplicaContext} that a replica gives to its user code. */
 record SpawningContext(
         ReplicaId replica,
+        ReplicaSpec spec,
         AtomicReference<Config> latestConfig,
         BatchConfig batch,
         ActorSystem<?> system,
@@ -55,6 +59,7 @@ record SpawningContext(
         NestedCalls.of(actor.getSystem()).register(actor.getSelf(), origin);
         return new SpawningContext(
                 replica,
+                spec,
                 new AtomicReference<>(config),
                 new BatchConfig(Optional.of(batch.maxSize().orElse(spec.maxOngoingRequests())), batch.maxWait()),
                 actor.getSystem(),
@@ -64,6 +69,17 @@ record SpawningContext(
                 gauge,
                 origin,
                 actor);
+    }
+
+    /** Without a written number of slots, the actor of routers has a window. */
+    Terms termsOfActor(boolean isOfRouters) {
+        boolean isAuto = gauge.measuredSlots() > 0;
+        Limit slots = isAuto ? Limit.MEASURED_SLOTS : Limit.WRITTEN_SLOTS;
+        return new Terms(
+                isOfRouters && (isAuto || spec.hasDefaultSlots()) ? Limit.WINDOW : slots,
+                isAuto ? spec.maxOngoingRequests() : Integer.MAX_VALUE,
+                system.settings().config().getDuration("swell.handle.request-timeout", TimeUnit.NANOSECONDS),
+                gauge.expectedNanos());
     }
 
     @Override

@@ -1,38 +1,88 @@
 package io.swell.replica.running;
 
+import akka.actor.ActorPath;
 import akka.actor.InternalActorRef;
+import akka.actor.Status;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.internal.adapter.ActorRefAdapter;
 import akka.actor.typed.javadsl.Adapter;
+import akka.pattern.StatusReply;
+import akka.serialization.Serialization;
+import akka.serialization.Serialization$;
 import io.swell.shared.transport.ForwardingRef;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import scala.util.DynamicVariable;
 
 /**
- * Stands in for a message's {@code replyTo}, and notes the first reply. It passes on every reply for as long as somebody holds it.
+ * Stands in for a message's {@code replyTo}, and notes the first reply. It passes on every reply for as long as somebody holds it. If it
+ * is sent to another node or replica, that counts as the reply: the actor has done its part.
  *
  * <p>Akka's public API offers only an actor or an ask in between. Either would end at some time, and then lose replies.
  */
-@SuppressWarnings("serial") // never serialized by Java
+@SuppressWarnings("serial") // Java serializes the original
 final class WatchedReplyTo extends ForwardingRef {
 
     private final InternalActorRef original;
-    private final AtomicReference<@Nullable Runnable> onReply;
+    private volatile @Nullable Consumer<@Nullable Throwable> onReply;
 
-    private WatchedReplyTo(InternalActorRef original, Runnable onReply) {
+    private WatchedReplyTo(InternalActorRef original, Consumer<@Nullable Throwable> onReply) {
         this.original = original;
-        this.onReply = new AtomicReference<>(onReply);
+        this.onReply = onReply;
     }
 
-    static <R> ActorRef<R> of(ActorRef<R> original, Runnable onReply) {
-        return Adapter.toTyped(new WatchedReplyTo((InternalActorRef) Adapter.toClassic(original), onReply));
+    /** Whether it is an ordinary reference, typed or classic. */
+    static boolean canWatch(@Nullable Object ref) {
+        return ref instanceof ActorRefAdapter<?> || ref instanceof InternalActorRef;
+    }
+
+    /** @param onReply gets the error that a reply reports, or null; replies that come together may each call it */
+    static <R> ActorRef<R> of(ActorRef<R> original, Consumer<@Nullable Throwable> onReply) {
+        return Adapter.toTyped(of(Adapter.toClassic(original), onReply));
+    }
+
+    static akka.actor.ActorRef of(akka.actor.ActorRef original, Consumer<@Nullable Throwable> onReply) {
+        if (original instanceof WatchedReplyTo earlier) {
+            earlier.note(null);
+            return new WatchedReplyTo(earlier.original, onReply);
+        }
+        return new WatchedReplyTo((InternalActorRef) original, onReply);
     }
 
     @Override
     public void $bang(Object reply, akka.actor.ActorRef sender) {
         original.tell(reply, sender);
-        Runnable first = onReply.getAndSet(null);
+        if (reply instanceof StatusReply<?> status && status.isError()) {
+            note(status.getError());
+        } else {
+            note(reply instanceof Status.Failure failure ? failure.cause() : null);
+        }
+    }
+
+    /** Every serializer writes a reference by its path. */
+    @Override
+    public ActorPath path() {
+        DynamicVariable<Serialization.Information> serializing = Serialization$.MODULE$.currentTransportInformation();
+        if (onReply != null && serializing.value() != null) {
+            // A thread that starts meanwhile would inherit the variable.
+            serializing.withValue(null, () -> {
+                note(null);
+                return this;
+            });
+        }
+        return original.path();
+    }
+
+    private Object writeReplace() {
+        note(null);
+        return original;
+    }
+
+    private void note(@Nullable Throwable error) {
+        Consumer<@Nullable Throwable> first = onReply;
         if (first != null) {
-            first.run();
+            onReply = null;
+            first.accept(error);
         }
     }
 

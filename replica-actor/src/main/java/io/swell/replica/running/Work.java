@@ -39,6 +39,9 @@ public interface Work {
     /** Begins nothing more. May be called without {@link #begin}. */
     void drain();
 
+    /** Its drain has a deadline from now on. */
+    default void hurry() {}
+
     /** Whether a drain is complete. */
     boolean isIdle();
 

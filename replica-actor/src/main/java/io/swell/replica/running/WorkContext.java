@@ -107,7 +107,7 @@ public abstract class WorkContext extends ParentRequest implements RequestContex
         abandoned.complete(null);
     }
 
-    /** False while it is {@linkplain SlotRecovery set aside}. */
+    /** False while it is {@linkplain RunningRequests#setAside set aside}. */
     final boolean hasSlot() {
         return !isSetAside;
     }

@@ -30,7 +30,8 @@ final class ActorPaceTest {
 
         final ActorPace pace = new ActorPace();
         final SplittableRandom random;
-        private final ActorGauge gauge = new ActorGauge(pace);
+        private final ReplicaState state = new ReplicaState(
+                pace, new ReplicaState.Terms(ReplicaState.Limit.MEASURED_SLOTS, 200, Long.MAX_VALUE, 0), 0);
         private final PriorityQueue<Event> events =
                 new PriorityQueue<>(Comparator.comparingDouble(Event::at).thenComparingLong(Event::number));
         /** Takes a request, and runs it to reply. */
@@ -129,13 +130,14 @@ final class ActorPaceTest {
             while (queued > 0 && open < slots) {
                 queued--;
                 open++;
-                ActorGauge.Visit visit = gauge.deliver(nanos());
-                visit.turnBegins(nanos());
-                visit.turnEnds(0, nanos() + 20_000);
+                Visit visit = new Visit();
+                state.delivered(1, nanos());
+                state.turnBegins(visit, String.class, Visit.Until.RESPONSE, nanos());
+                state.turnEnds(visit, 0, nanos() + 20_000);
                 long sent = nanos();
                 actor.accept(() -> {
                     long nested = passesOn ? nanos() - sent - (long) (WORK * 1e9) : 0;
-                    measuredWait += visit.ends(true, nested, nanos()) / 1e9;
+                    measuredWait += state.ends(visit, false, nested, nanos()) / 1e9;
                     wasEverLimited |= pace.read().slots() > 0;
                     open--;
                     after(0.001, this::send);

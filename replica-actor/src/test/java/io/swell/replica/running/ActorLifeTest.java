@@ -196,8 +196,9 @@ final class ActorLifeTest {
 
         piped.replyTo().tell("survived");
         assertThat(fixture.expectResponse(1)).isEqualTo("survived");
-        fixture.time.timePasses(Duration.ofSeconds(20));
-        assertThat(fixture.expectFailure(2).message()).contains("failed while it had the request", "cannot parse");
+        fixture.whileTimersRun(
+                Duration.ofSeconds(1), () -> assertThat(fixture.expectFailure(2).message())
+                        .contains("failed while it had the request", "cannot parse"));
     }
 
     @Test

@@ -17,6 +17,8 @@ import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import io.swell.testsupport.Messages;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 
 /** A replica with probes as host and handle. */
 final class ReplicaFixture implements AutoCloseable {
@@ -113,6 +115,16 @@ final class ReplicaFixture implements AutoCloseable {
         return ((HandleCommand.RequestCompleted) answer)
                 .response()
                 .decode(akka.serialization.SerializationExtension.get(kit.system()));
+    }
+
+    /** For what a replica finds overdue by the real clock: its timers advance by a step again and again, until the checks are done. */
+    void whileTimersRun(Duration step, Runnable checks) {
+        CompletableFuture<Void> done = CompletableFuture.runAsync(checks, task -> new Thread(task).start());
+        while (!done.isDone()) {
+            time.timePasses(step);
+            LockSupport.parkNanos(20_000_000);
+        }
+        done.join();
     }
 
     /** Waits until the replica has processed all messages so far, and fails if the handle got any other message. */

@@ -14,9 +14,12 @@ public final class MessageArrivals<H> {
     /** The messages of a forgotten handle are refused until its open ones have ended. */
     private static final int MOST_HANDLES = 10_000;
 
-    /** @param closedId up to which messages have been declared missing */
-    private record Last(long takenId, long closedId) {
-        static final Last NONE = new Last(0, 0);
+    /**
+     * @param closedId up to which messages have been declared missing, or given back
+     * @param isCut whether the end of the taken run was given back, so that nothing may follow it
+     */
+    private record Last(long takenId, long closedId, boolean isCut) {
+        static final Last NONE = new Last(0, 0, false);
     }
 
     private final Map<H, Last> handles = new LinkedHashMap<>(16, 0.75f, true);
@@ -29,11 +32,21 @@ public final class MessageArrivals<H> {
     /** Whether the message may be taken. If not, it must be refused. */
     public boolean isInOrder(H handle, long id, long afterId) {
         Last last = handles.getOrDefault(handle, Last.NONE);
-        return last.takenId >= afterId && id > last.takenId && id > last.closedId;
+        return (last.isCut ? last.takenId > afterId : last.takenId >= afterId)
+                && id > last.takenId
+                && id > last.closedId;
     }
 
     public void taken(H handle, long id) {
-        put(handle, new Last(id, 0));
+        put(handle, new Last(id, 0, false));
+    }
+
+    /** A taken request returns to its handle, wholly or {@code inPart}, and so do all that were taken after it. */
+    public void givenBack(H handle, long id, boolean inPart) {
+        Last last = handles.getOrDefault(handle, Last.NONE);
+        if (id <= last.takenId) {
+            put(handle, new Last(inPart ? id : id - 1, Math.max(last.takenId, last.closedId), inPart));
+        }
     }
 
     /** Whether the message is known not to have been taken. It then never is. */
@@ -41,7 +54,7 @@ public final class MessageArrivals<H> {
         Last last = handles.getOrDefault(handle, Last.NONE);
         boolean isMissing = id > last.takenId && (last.takenId > 0 || !hasForgotten);
         if (isMissing) {
-            put(handle, new Last(last.takenId, Math.max(id, last.closedId)));
+            put(handle, new Last(last.takenId, Math.max(id, last.closedId), last.isCut));
         }
         return isMissing;
     }

@@ -70,6 +70,7 @@ class ArchitectureTest {
                 "io.swell.controller.pace",
                 "io.swell.controller.decision",
                 "io.swell.handle.routing",
+                "io.swell.replica.pace",
                 "io.swell.handle.statistics",
                 "io.swell.shared.load",
                 "io.swell.shared.measure",
@@ -112,6 +113,44 @@ class ArchitectureTest {
         doesNotDependOn("io.swell.controller..", "io.swell.handle..", "io.swell.replica..");
         doesNotDependOn("io.swell.handle..", "io.swell.controller..", "io.swell.replica..");
         doesNotDependOn("io.swell.replica..", "io.swell.controller..", "io.swell.handle..");
+    }
+
+    @Test
+    void oneClassOfTheReplicaDecidesWhatIsOverdue() {
+        assertThat(ALL.stream()
+                        .filter(type -> type.getPackageName().startsWith("io.swell.replica"))
+                        .filter(type -> type.getFields().stream()
+                                .anyMatch(field -> field.getName().startsWith("TIMES_THE")))
+                        .map(JavaClass::getSimpleName))
+                .containsExactly("Overdue");
+        noClasses()
+                .that()
+                .haveNameMatching(
+                        "io.swell.replica.running.(HostedActor|RouteeHandler|ActorInbox|ActorLife|ActorWatch).*")
+                .should()
+                .dependOnClassesThat()
+                .haveSimpleNameEndingWith("Scheduler")
+                .check(ALL);
+    }
+
+    /** The page on the architecture lists them, with their tests. */
+    @Test
+    void fewClassesOnAMessagesWayUseAkkasInternals() {
+        assertThat(ALL.stream()
+                        .filter(type -> type.getName().matches("io.swell.(replica|handle|shared.transport).*"))
+                        .filter(type -> type.getDirectDependenciesFromSelf().stream()
+                                .anyMatch(it -> it.getTargetClass()
+                                        .getName()
+                                        .matches(".*(typed.internal.*|InternalActorRef|ActorCell|ActorRefWithCell)")))
+                        .map(type -> type.getName().replaceAll(".*\\.|\\$.*", "")))
+                .containsOnly(
+                        "ActorLife",
+                        "ChildActors",
+                        "ClassicActor",
+                        "ForwardingRef",
+                        "ReplyRef",
+                        "Supervision",
+                        "WatchedReplyTo");
     }
 
     @Test

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A replica with four slots, which has answered twenty requests in 10 ms each. Callers wait for a minute. */
-final class SlotRecoveryTest {
+final class OverdueCallsTest {
 
     private static final int SLOTS = 4;
     private static final int UPPER_LIMIT = 10;
@@ -35,7 +35,7 @@ final class SlotRecoveryTest {
         final List<ActiveRequest> setAside = new ArrayList<>();
         final List<RequestContext> endedAsks = new ArrayList<>();
         final RunningRequests requests;
-        final SlotRecovery recovery;
+
         long now = -5_000_000_000L;
         long lastId;
         boolean isDraining;
@@ -43,8 +43,8 @@ final class SlotRecoveryTest {
         Replica(Code code, int limit) {
             var abandoned =
                     new AbandonedRequests(limit, Duration.ZERO, () -> now, (delay, task) -> task, gauge, why -> {});
-            requests = new RunningRequests(limit, code == Code.HANDLER, gauge, abandoned);
-            recovery = new SlotRecovery(requests, gauge, code == Code.ACTOR ? endedAsks::add : null, setAside::add);
+            requests = new RunningRequests(
+                    limit, gauge, abandoned, setAside::add, code == Code.ACTOR ? endedAsks::add : null);
             answer(20, 10);
         }
 
@@ -73,15 +73,13 @@ final class SlotRecoveryTest {
                 ActiveRequest request = begin();
                 pass(millis);
                 requests.end(request);
-                recovery.succeeded(request, now);
+                requests.succeeded(request.begunNanos(), now);
             }
         }
 
         void pass(long millis) {
             now += millis * 1_000_000;
-            if (recovery.needsCheck()) {
-                recovery.check(isDraining, now);
-            }
+            requests.freeLostCalls(isDraining, now);
         }
     }
 
@@ -118,6 +116,11 @@ final class SlotRecoveryTest {
         }
 
         assertThat(serial.setAside).hasSize(5);
+
+        serial.pass(60_000);
+        assertThat(serial.requests.freeSlots())
+                .as("after the timeout of the sixth")
+                .isOne();
     }
 
     @Test

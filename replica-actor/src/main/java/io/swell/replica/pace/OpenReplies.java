@@ -1,0 +1,216 @@
+package io.swell.replica.pace;
+
+import static java.util.Objects.requireNonNull;
+
+import io.swell.replica.pace.ReplicaState.Limit;
+import io.swell.replica.pace.ReplicaState.Terms;
+import io.swell.replica.pace.Visit.Until;
+import io.swell.replica.pace.Visit.Verdict;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The part of a {@link ReplicaState} that follows the messages which are unanswered after their turns. Nothing announces that a reply will
+ * not come, so an overdue one gives up its slot, and fails at the timeout only if its class is usually answered.
+ */
+final class OpenReplies {
+
+    /** Of the overdue ones, which hold memory here and at their routers. */
+    private static final int MOST_OVERDUE = 10_000;
+
+    /** A downscale waits so long for a reply that takes longer than any before it. */
+    private static final long LONGEST_SURPRISE_NANOS = 120_000_000_000L;
+
+    /** Replies that were piped to the actor survive a restart, and those in its state do not. */
+    private static final long AFTER_RESTART_NANOS = 1_000_000_000;
+
+    final Streak silence = new Streak(3);
+
+    private final ActorPace pace;
+    private final Terms terms;
+    private final InnerQueue.Line line = new InnerQueue.Line();
+
+    /** Both have the oldest first. */
+    private final Set<Visit> open = new LinkedHashSet<>();
+
+    private final Set<Visit> overdue = new LinkedHashSet<>();
+    private long repliedNanos;
+    private long widenedNanos;
+    private long longestNanos;
+
+    /** When the turn of the latest message ended that has its reply. */
+    private long overtakerNanos;
+
+    /** Messages whose classes are too new to tell whether they are answered, and until when one may still be. */
+    private long doubtful;
+
+    private long doubtfulUntilNanos;
+
+    /** How many times as long as an answered message the usual one stays open, and an unanswered one. */
+    private double usualStay = 1;
+
+    private double unansweredStay = 1;
+    private boolean hasNamed;
+
+    OpenReplies(ActorPace pace, Terms terms, long nowNanos) {
+        this.pace = pace;
+        this.terms = terms;
+        this.repliedNanos = nowNanos;
+        this.widenedNanos = nowNanos;
+        this.overtakerNanos = nowNanos;
+    }
+
+    /** Takes a visit at the end of its turn. Returns false if no reply is expected. */
+    boolean add(Visit visit, long nowNanos) {
+        Habits habits = requireNonNull(visit.habits);
+        if (visit.until == Until.FOUND_REPLY && !habits.mayReplyLater(nowNanos)) {
+            doubt(habits, nowNanos);
+            return false;
+        }
+        hasNamed |= visit.until == Until.NAMED_REPLY;
+        widenedNanos = open.isEmpty() ? nowNanos : widenedNanos;
+        visit.afterTurn = line.begin(nowNanos);
+        open.add(visit);
+        // A written number limits only what the program has named.
+        if (terms.limit() == Limit.WRITTEN_SLOTS ? visit.until == Until.FOUND_REPLY : isForgottenCall(visit)) {
+            visit.becomes(Verdict.SET_ASIDE);
+        }
+        return true;
+    }
+
+    private boolean isForgottenCall(Visit visit) {
+        return visit.until == Until.RESPONSE && pace.answersInItsTurn() && pace.hasLongTurns();
+    }
+
+    private void doubt(Habits habits, long nowNanos) {
+        if (nowNanos - habits.firstNanos < LONGEST_SURPRISE_NANOS) {
+            doubtful++;
+            doubtfulUntilNanos = nowNanos + LONGEST_SURPRISE_NANOS;
+        }
+    }
+
+    /** Returns how long the message has waited after its turn. */
+    long replied(Visit visit, long nestedNanos, long nowNanos) {
+        Habits habits = requireNonNull(visit.habits);
+        long tookNanos = nowNanos - visit.turnEndedNanos;
+        silence.add(false, habits.missing, nowNanos);
+        habits.laterReply.add((double) tookNanos);
+        double usual = Math.max(1, habits.laterReply.value());
+        unansweredStay = (double) Overdue.after(usual) / usual;
+        usualStay = habits.usuallyRepliesLater() ? 1 : 1 + habits.missing.share() * (unansweredStay - 1);
+        repliedNanos = nowNanos;
+        widenedNanos = nowNanos;
+        longestNanos = Math.max(longestNanos, tookNanos);
+        overtakerNanos += Math.max(0, visit.turnEndedNanos - overtakerNanos);
+        int together = open.size();
+        if (!open.remove(visit) && !overdue.remove(visit)) {
+            doubtful = Math.max(0, doubtful - 1);
+        }
+        return pace.replied(visit.afterTurn, together, tookNanos, nestedNanos, nowNanos);
+    }
+
+    void forget(Visit visit) {
+        if (open.remove(visit) || overdue.remove(visit)) {
+            InnerQueue.lost(requireNonNull(visit.afterTurn));
+        }
+    }
+
+    /** @param withCalls false if a supervisor may have kept the actor's state. A call that is failed in error would lose its response */
+    void endanger(Throwable cause, boolean withCalls, long nowNanos) {
+        Stream.concat(open.stream(), withCalls ? overdue.stream() : Stream.empty())
+                .filter(visit -> visit.endangeredBy == null && (withCalls || visit.until != Until.RESPONSE))
+                .forEach(visit -> {
+                    visit.endangeredBy = cause;
+                    visit.endangeredNanos = nowNanos;
+                });
+    }
+
+    /** Adds the visits that have a new verdict. */
+    void review(List<Visit> judged, long nowNanos) {
+        for (Iterator<Visit> all = open.iterator(); all.hasNext(); ) {
+            Visit visit = all.next();
+            if (isOverdue(visit, nowNanos)) {
+                all.remove();
+                overdue.add(visit);
+                if (visit.becomes(missed(visit, nowNanos))) {
+                    judged.add(visit);
+                }
+            }
+        }
+        for (Iterator<Visit> all = overdue.iterator(); all.hasNext(); ) {
+            Visit visit = all.next();
+            boolean isSurplus = overdue.size() > MOST_OVERDUE && visit.until != Until.RESPONSE;
+            if ((isSurplus || isLost(visit, nowNanos)) && visit.becomes(Verdict.LOST)) {
+                judged.add(visit);
+            }
+            if (isSurplus || (visit.verdict.compareTo(Verdict.DONE) >= 0 && !mayStillCome(visit, nowNanos))) {
+                all.remove();
+                InnerQueue.lost(requireNonNull(visit.afterTurn));
+            }
+        }
+        if (open.size() >= most(nowNanos) && nowNanos - widenedNanos > Habits.FIRST_REPLY_NANOS) {
+            widenedNanos = nowNanos;
+            pace.hasHeldBack();
+        }
+    }
+
+    /** While replies come in order, a message may only wait for those before it. */
+    private boolean isOverdue(Visit visit, long nowNanos) {
+        Habits habits = requireNonNull(visit.habits);
+        long age = nowNanos - visit.turnEndedNanos;
+        return (isOvertaken(visit) ? age : Math.min(age, nowNanos - repliedNanos))
+                > (habits.hasRepliedLater() ? Overdue.after(habits.laterReply.value()) : Habits.FIRST_REPLY_NANOS);
+    }
+
+    private boolean isOvertaken(Visit visit) {
+        return overtakerNanos - visit.turnEndedNanos > 0;
+    }
+
+    private Verdict missed(Visit visit, long nowNanos) {
+        Habits habits = requireNonNull(visit.habits);
+        if (habits.hasRepliedLater() && isOvertaken(visit)) {
+            habits.missing.add(true);
+        } else if (habits.hasRepliedLater()) {
+            silence.add(true, habits.missing, nowNanos);
+        }
+        return switch (visit.until) {
+            case RESPONSE -> Verdict.HOLDS_ITS_SLOT;
+            case NAMED_REPLY -> terms.limit() == Limit.WRITTEN_SLOTS ? Verdict.HOLDS_ITS_SLOT : Verdict.SET_ASIDE;
+            case FOUND_REPLY, END_OF_TURN -> habits.usuallyRepliesLater() ? Verdict.SET_ASIDE : Verdict.DONE;
+        };
+    }
+
+    private boolean isLost(Visit visit, long nowNanos) {
+        if (visit.endangeredBy != null
+                && nowNanos - visit.endangeredNanos
+                        > Math.max(AFTER_RESTART_NANOS, Overdue.after((double) longestNanos))) {
+            return true;
+        }
+        return visit.until != Until.RESPONSE && nowNanos - visit.turnEndedNanos > terms.replyTimeoutNanos();
+    }
+
+    private boolean mayStillCome(Visit visit, long nowNanos) {
+        Habits habits = requireNonNull(visit.habits);
+        boolean isExpected = visit.endangeredBy == null && (habits.usuallyRepliesLater() || !habits.hasRepliedLater());
+        return nowNanos - visit.turnEndedNanos
+                < Math.max(Overdue.after((double) longestNanos), isExpected ? LONGEST_SURPRISE_NANOS : 0);
+    }
+
+    int size() {
+        return open.size();
+    }
+
+    /** How many may be open. Those that stay unanswered must not leave the actor idle. */
+    int most(long nowNanos) {
+        double most = pace.mostOpen() * (silence.isSuspect(nowNanos) ? unansweredStay : usualStay);
+        return (int) Math.min(most, hasNamed ? terms.mostNamed() : ActorPace.MOST_OPEN);
+    }
+
+    /** Whether the actor may still answer a message, also one whose request is over. */
+    boolean mayCome(long nowNanos) {
+        return !open.isEmpty() || !overdue.isEmpty() || (doubtful > 0 && nowNanos - doubtfulUntilNanos < 0);
+    }
+}

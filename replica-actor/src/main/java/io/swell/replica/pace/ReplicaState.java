@@ -1,0 +1,306 @@
+package io.swell.replica.pace;
+
+import static java.util.Objects.requireNonNull;
+
+import io.swell.replica.pace.Visit.Until;
+import io.swell.replica.pace.Visit.Verdict;
+import io.swell.shared.protocol.hosts.ServingState;
+import io.swell.shared.protocol.hosts.Sickness;
+import io.swell.shared.protocol.runs.ReplicaPace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Follows the messages of one replica through its actor, and says how many more the actor may get, and in which {@link ServingState} it
+ * is. Further messages wait at their routers or handles, where any replica can take them.
+ *
+ * <pre>
+ * delivered ─► turnBegins ─► turnEnds ─► ends, with a reply or a failure; that may also come within the turn
+ *     └─► withdrawn              └─► {@link OpenReplies}
+ * </pre>
+ *
+ * <p>Callers hold the lock of its {@link ActorPace}, which it shares with its siblings. Times are in nanoseconds. The waits of nested calls
+ * are left out of the pace, or the queue of another deployment would look like one in this actor.
+ */
+public final class ReplicaState {
+
+    /** What limits the open requests. */
+    public enum Limit {
+        WRITTEN_SLOTS,
+        MEASURED_SLOTS,
+        WINDOW
+    }
+
+    /**
+     * The settings of a replica.
+     *
+     * @param mostNamed messages that may await a named reply
+     * @param expectedNanos the time of a call at other replicas; 0 if that is not known
+     */
+    public record Terms(Limit limit, int mostNamed, long replyTimeoutNanos, long expectedNanos) {}
+
+    /** What is over within this time is not worth another replica. */
+    private static final long LASTING_NANOS = 1_000_000_000;
+
+    /** Counts as usual until a turn was timed, so that a first long job is load. */
+    private static final long FIRST_TURN_NANOS = 60_000_000_000L;
+
+    /** Turns that follow each other within this time need no word from the replica in between. */
+    private static final long BURST_NANOS = 2_000_000;
+
+    private static final int FEW_TURNS = 8;
+
+    private final ActorPace pace;
+    private final Terms terms;
+    private final OpenReplies replies;
+    private final Mean ownTurn = new Mean(64);
+    private final Streak failures = new Streak(5);
+    private final Streak collapses = new Streak(5);
+
+    /** Messages whose turn has not ended. */
+    private int pending;
+
+    /** Whether the present turn is that of a call which has its response. */
+    private boolean hasResponded;
+
+    /** Whether the actor owes a turn, even if its messages were withdrawn. */
+    private boolean isAwaited;
+
+    private boolean isRestarting;
+    private long progressNanos;
+    private long unsuspectedNanos;
+    private int turnsWithoutReply = FEW_TURNS;
+    private long afterRepliesNanos;
+
+    public ReplicaState(ActorPace pace, Terms terms, long nowNanos) {
+        this.pace = pace;
+        this.terms = terms;
+        this.replies = new OpenReplies(pace, terms, nowNanos);
+        this.unsuspectedNanos = nowNanos;
+        pace.limitBy(terms);
+    }
+
+    public void delivered(int messages, long nowNanos) {
+        progressNanos = isAwaited || isRestarting ? progressNanos : nowNanos;
+        isAwaited = true;
+        pending += messages;
+    }
+
+    /** So many will have no turn. */
+    public void withdrawn(int messages) {
+        pending -= messages;
+    }
+
+    /** The actor has looked for a message, and found none. */
+    public void caughtUp() {
+        isAwaited = false;
+    }
+
+    /** Whether a supervisor keeps messages from the actor. */
+    public void setRestarting(boolean is, long nowNanos) {
+        isRestarting = is;
+        progressNanos = nowNanos;
+    }
+
+    /** The actor has thrown, and may have forgotten its open replies; it has if {@code isSetUpAgain}. */
+    public void hasThrown(Throwable cause, boolean isSetUpAgain, long nowNanos) {
+        replies.endanger(cause, isSetUpAgain, nowNanos);
+    }
+
+    /** Returns whether the visit would outlast its turn without a reply. */
+    public boolean turnBegins(Visit visit, Class<?> ofMessage, Until until, long nowNanos) {
+        Habits habits = pace.habitsOf(ofMessage, until == Until.NAMED_REPLY, nowNanos);
+        visit.habits = habits;
+        visit.until = until;
+        visit.begunNanos = nowNanos;
+        progressNanos = nowNanos;
+        return until == Until.FOUND_REPLY ? habits.mayReplyLater(nowNanos) : until != Until.END_OF_TURN;
+    }
+
+    public void turnEnds(Visit visit, long nestedNanos, long nowNanos) {
+        pending--;
+        isAwaited = pending > 0;
+        hasResponded = false;
+        progressNanos = nowNanos;
+        visit.turnEndedNanos = nowNanos;
+        visit.hasHadTurn = true;
+        visit.nestedInTurnNanos = nestedNanos;
+        boolean isOpen = !visit.hasEnded && visit.until != Until.END_OF_TURN && replies.add(visit, nowNanos);
+        if (!isOpen) {
+            visit.becomes(Verdict.DONE);
+            failures.add(visit.hasFailed, requireNonNull(visit.habits).failures, nowNanos);
+        }
+        learn(visit, isOpen, Math.max(0, nowNanos - visit.begunNanos - nestedNanos), nowNanos);
+    }
+
+    /** A quick turn without a reply is no evidence of health, and the time in which an actor was stuck is no load. */
+    private void learn(Visit visit, boolean isOpen, long tookNanos, long nowNanos) {
+        Habits habits = requireNonNull(visit.habits);
+        boolean isMute = !visit.hasEnded && !isOpen;
+        boolean isQuick = habits.isQuick(tookNanos);
+        turnsWithoutReply = isMute ? Math.min(FEW_TURNS, turnsWithoutReply + 1) : 0;
+        if (visit.hasFailed && isQuick && habits.hasSlowTurns(nowNanos)) {
+            return;
+        }
+        if (isMute && habits.hasSlowTurns(nowNanos)) {
+            collapses.add(isQuick, habits.quickTurns, nowNanos);
+        } else {
+            collapses.end();
+            habits.quickTurns.add(isQuick);
+        }
+        boolean isClipped = terms.limit() == Limit.WINDOW && ownTurn.samples() >= FEW_TURNS;
+        long nanos = isClipped ? Math.min(tookNanos, overdueNanos() + LASTING_NANOS) : tookNanos;
+        long afterReply =
+                visit.hasEnded && visit.until == Until.RESPONSE ? Math.max(0, nowNanos - visit.endedNanos) : 0;
+        afterRepliesNanos += afterReply;
+        if (!collapses.isSuspect(nowNanos)) {
+            ownTurn.add((double) nanos);
+            habits.turnTook(nanos, nowNanos);
+            pace.turnTook(nanos, !isOpen, afterReply);
+        }
+    }
+
+    /** The message was answered, passed on to another node, or has failed. Returns how long it has waited after its turn. */
+    public long ends(Visit visit, boolean hasFailed, long nestedNanos, long nowNanos) {
+        if (visit.hasEnded) {
+            visit.hasFailed |= hasFailed;
+            return 0;
+        }
+        visit.hasEnded = true;
+        visit.hasFailed = hasFailed;
+        visit.endedNanos = nowNanos;
+        if (visit.hasHadTurn) {
+            visit.becomes(Verdict.DONE);
+            failures.add(hasFailed, requireNonNull(visit.habits).failures, nowNanos);
+            return replies.replied(visit, nestedNanos - visit.nestedInTurnNanos, nowNanos);
+        }
+        if (visit.until == Until.RESPONSE) {
+            visit.becomes(Verdict.DONE);
+            hasResponded = true;
+        }
+        return 0;
+    }
+
+    /** Nobody waits for its reply any more. */
+    public void forget(Visit visit) {
+        visit.hasEnded = true;
+        visit.becomes(Verdict.LOST);
+        replies.forget(visit);
+    }
+
+    /** Returns the visits that time has given a new verdict. To be called several times a second, unless it {@link #isAtRest}. */
+    public List<Visit> review(long nowNanos) {
+        List<Visit> judged = new ArrayList<>(0);
+        unsuspectedNanos = suspicion(nowNanos).isEmpty() ? nowNanos : unsuspectedNanos;
+        replies.review(judged, nowNanos);
+        return judged;
+    }
+
+    public boolean isAtRest(long nowNanos) {
+        return !isAwaited && state(nowNanos) == ServingState.SERVING && !mayReply(nowNanos);
+    }
+
+    public boolean mayReply(long nowNanos) {
+        return replies.mayCome(nowNanos);
+    }
+
+    public ServingState state(long nowNanos) {
+        long overtime = overtimeNanos(nowNanos);
+        if (overtime >= 0) {
+            return overtime < LASTING_NANOS ? ServingState.FULL : ServingState.STUCK;
+        }
+        return suspicion(nowNanos).isEmpty() ? ServingState.SERVING : ServingState.SUSPECT;
+    }
+
+    /** Negative unless the actor is overdue or restarts. */
+    private long overtimeNanos(long nowNanos) {
+        if (isRestarting) {
+            return Math.max(0, nowNanos - progressNanos);
+        }
+        return isAwaited ? nowNanos - progressNanos - overdueNanos() : -1;
+    }
+
+    private long overdueNanos() {
+        double first = terms.expectedNanos() > 0 ? (double) terms.expectedNanos() : (double) FIRST_TURN_NANOS;
+        return Overdue.after(turnNanos() > 0 ? turnNanos() : first);
+    }
+
+    private double turnNanos() {
+        return ownTurn.samples() >= FEW_TURNS ? ownTurn.value() : pace.turnNanos();
+    }
+
+    /** Empty for none. */
+    private String suspicion(long nowNanos) {
+        if (failures.isSuspect(nowNanos)) {
+            return "its actor fails at each message";
+        } else if (replies.silence.isSuspect(nowNanos)) {
+            return "its actor has stopped replying";
+        }
+        return collapses.isSuspect(nowNanos) ? "its actor ends messages far quicker than usual, without a reply" : "";
+    }
+
+    /** What the controller should know. */
+    public Optional<Sickness> sickness(long nowNanos) {
+        if (state(nowNanos) == ServingState.STUCK) {
+            String why = isRestarting ? "its actor waits for its restart" : "its actor has not finished a message";
+            return Optional.of(new Sickness(ServingState.STUCK, why));
+        }
+        return Optional.of(suspicion(nowNanos))
+                .filter(why -> !why.isEmpty() && nowNanos - unsuspectedNanos >= LASTING_NANOS)
+                .map(why -> new Sickness(ServingState.SUSPECT, why));
+    }
+
+    /** For how long a turn has been overdue, or all replies have been missing. A back-off ends by itself. */
+    public long hangingNanos(long nowNanos) {
+        return isRestarting ? 0 : Math.max(overtimeNanos(nowNanos), replies.silence.suspectNanos());
+    }
+
+    /** The messages that the actor may get now; of later replies at most {@code allowed} may be open. */
+    public int room(int allowed, long nowNanos) {
+        if (overtimeNanos(nowNanos) >= 0) {
+            return 0;
+        }
+        if (terms.limit() == Limit.WINDOW) {
+            long open = (long) Math.min(allowed, replies.most(nowNanos)) + ahead(messageNanos()) - replies.size();
+            return allowed == 0 ? 0 : (int) Math.max(0, Math.min(open, 1 + ahead(turnNanos())) - pending);
+        }
+        if (hasResponded && !pace.worksAfterReplies() && pending == 1 && pace.turnNanos() > 0) {
+            return pace.mailboxDepth(); // its turn is about to end
+        }
+        boolean isInLongTurn = pending > 0 && nowNanos - progressNanos > ActorPace.AHEAD_NANOS;
+        return isInLongTurn ? 0 : Math.max(0, pace.mailboxDepth() - pending);
+    }
+
+    private static int ahead(double nanosOfEach) {
+        return nanosOfEach == 0 ? 0 : (int) Math.min(ActorPace.MOST_OPEN, ReplicaPace.MOST_AHEAD_NANOS / nanosOfEach);
+    }
+
+    /** For which a message fills the window; 0 while that is not known. */
+    private double messageNanos() {
+        return replies.size() > 0 && !pace.hasLaterReplies() ? 0 : Math.max(turnNanos(), pace.openNanos());
+    }
+
+    /** What routers should know. */
+    public ReplicaPace pace(int allowed, long nowNanos) {
+        double turns = pace.answersInItsTurn() || turnNanos() == 0 ? 1 : 1 + BURST_NANOS / turnNanos();
+        int lanes = (int) Math.max(1, Math.min(Math.min(allowed, replies.most(nowNanos)), replies.size() + turns));
+        return new ReplicaPace(
+                state(nowNanos),
+                (long) Math.ceil(messageNanos()),
+                terms.limit() == Limit.WINDOW ? lanes : 0,
+                turnsWithoutReply < FEW_TURNS);
+    }
+
+    /** Whether a handle that uses all these slots would have most of its requests refused, after each turn. */
+    public boolean takesFarFewerThan(int slots) {
+        return terms.limit() != Limit.WINDOW && slots > 5L * pace.mailboxDepth() && pace.hasEvenTurns();
+    }
+
+    /** The time for which turns have gone on after their responses, since the last call. */
+    public double takeSecondsAfterReplies() {
+        double seconds = afterRepliesNanos / 1e9;
+        afterRepliesNanos = 0;
+        return seconds;
+    }
+}

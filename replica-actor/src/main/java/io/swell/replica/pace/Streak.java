@@ -1,0 +1,68 @@
+package io.swell.replica.pace;
+
+/** The bad outcomes in a row of one actor. They make it suspect once chance does not explain them. Times are in nanoseconds. */
+final class Streak {
+
+    private static final double UNLIKELY = 2e-5;
+
+    /** A suspect gets few messages, and so few chances to clear itself. After this time, it takes one more bad outcome. */
+    private static final long MEMORY_NANOS = 20_000_000_000L;
+
+    /** How often about the latest 200 outcomes were bad, among sound actors. */
+    static final class Odds {
+        private static final int MEMORY = 200;
+
+        private double share;
+        private int samples;
+
+        /** Begins as if it had seen so many samples with this share. */
+        Odds(double share, int samples) {
+            this.share = share;
+            this.samples = samples;
+        }
+
+        void add(boolean isBad) {
+            samples = Math.min(MEMORY, samples + 1);
+            share = Math.max(1e-6, share + ((isBad ? 1 : 0) - share) / samples); // subnormal numbers are slow
+        }
+
+        double share() {
+            return share;
+        }
+    }
+
+    private final double leastShare;
+    private double chance = 1;
+    private long firstNanos;
+    private long latestNanos;
+
+    /** @param shortest streak that can make an actor suspect */
+    Streak(int shortest) {
+        this.leastShare = Math.pow(UNLIKELY / 2, 1.0 / shortest);
+    }
+
+    /** A suspect's bad outcomes do not become usual. */
+    void add(boolean isBad, Odds usual, long nowNanos) {
+        if (isBad) {
+            firstNanos = chance == 1 ? nowNanos : firstNanos;
+            latestNanos = nowNanos;
+        }
+        if (!isBad || chance > UNLIKELY) {
+            chance = isBad ? chance * Math.max(leastShare, usual.share()) : 1;
+            usual.add(isBad);
+        }
+    }
+
+    void end() {
+        chance = 1;
+    }
+
+    boolean isSuspect(long nowNanos) {
+        return chance <= UNLIKELY && nowNanos - latestNanos < MEMORY_NANOS;
+    }
+
+    /** The time from its first to its latest outcome; 0 while chance explains them. */
+    long suspectNanos() {
+        return chance <= UNLIKELY ? latestNanos - firstNanos : 0;
+    }
+}

@@ -1,0 +1,72 @@
+package io.swell.replica.pace;
+
+import org.jspecify.annotations.Nullable;
+
+/** One message at an actor, from the beginning of its turn. Its {@link ReplicaState} writes the fields, and a subclass carries out the verdicts. */
+public class Visit {
+
+    /** What ends it, apart from a failure. */
+    public enum Until {
+        END_OF_TURN,
+        /** A reply to a reference that Swell has found in the message. There may never be one. */
+        FOUND_REPLY,
+        /** A reply to a reference that the program has named. */
+        NAMED_REPLY,
+        /** The reply to a call, which has a deadline of its own. */
+        RESPONSE
+    }
+
+    /** What it means for its request. It only moves down this list. */
+    public enum Verdict {
+        HOLDS_ITS_SLOT,
+        /** It is no load, but its reply is still awaited. */
+        SET_ASIDE,
+        DONE,
+        /** Its reply is missing. */
+        LOST
+    }
+
+    Until until = Until.END_OF_TURN;
+    Verdict verdict = Verdict.HOLDS_ITS_SLOT;
+
+    @Nullable
+    Habits habits;
+
+    InnerQueue.@Nullable Request afterTurn;
+    long begunNanos;
+    long turnEndedNanos;
+    long endedNanos;
+    long nestedInTurnNanos;
+    volatile boolean hasHadTurn;
+    boolean hasEnded;
+    boolean hasFailed;
+
+    /** What the actor has thrown while this reply was open. */
+    @Nullable
+    Throwable endangeredBy;
+
+    long endangeredNanos;
+
+    public final boolean hasHadTurn() {
+        return hasHadTurn;
+    }
+
+    public final long turnEndedNanos() {
+        return turnEndedNanos;
+    }
+
+    public final Verdict verdict() {
+        return verdict;
+    }
+
+    public final @Nullable Throwable endangeredBy() {
+        return endangeredBy;
+    }
+
+    /** Returns whether that is news. */
+    final boolean becomes(Verdict next) {
+        boolean isNews = verdict.compareTo(next) < 0 && verdict != Verdict.DONE;
+        verdict = isNews ? next : verdict;
+        return isNews;
+    }
+}

@@ -1,0 +1,409 @@
+package io.swell.replica.running;
+
+import akka.Done;
+import io.swell.replica.RequestContext;
+import io.swell.replica.pace.ActorPace;
+import io.swell.replica.pace.ReplicaState;
+import io.swell.replica.pace.Visit;
+import io.swell.replica.processors.CallWaits;
+import io.swell.replica.processors.ChildActors;
+import io.swell.shared.text.Failures;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the requests that wait for one actor, gives each message its turn, and tells the {@link ReplicaState} what becomes of it. The
+ * actor's mailbox only has a signal to come here. So messages can be taken back from an actor that hangs, and never fill the stash of a
+ * supervisor.
+ *
+ * <p>Thread-safe, by the lock of the pace. Neither user code nor a callback runs under that.
+ */
+final class ActorInbox {
+
+    static final Throwable NO_REPLY = new TimeoutException("the actor has not replied");
+
+    static {
+        NO_REPLY.setStackTrace(new StackTraceElement[0]);
+    }
+
+    private final ActorLife<?> life;
+    private final ActorPace pace;
+    private final ReplicaState state;
+    private final boolean hasWindow;
+    private final Deque<Delivery> waiting = new ArrayDeque<>(2);
+    private final List<ActiveRequest> setAside = new ArrayList<>(0);
+    private @Nullable SpawningContext replica;
+    private @Nullable ChildActors children;
+    private @Nullable Delivery served;
+    private boolean isCalled;
+    private boolean isRestarting;
+    private boolean wasFull;
+
+    /** @param replica null in a test of the handler alone */
+    ActorInbox(ActorLife<?> life, @Nullable SpawningContext replica, boolean isOfRouters) {
+        ReplicaState.Terms terms = replica == null
+                ? new ReplicaState.Terms(ReplicaState.Limit.WRITTEN_SLOTS, 1, Long.MAX_VALUE, 0)
+                : replica.termsOfActor(isOfRouters);
+        this.life = life;
+        this.pace = replica == null ? new ActorPace() : replica.gauge().pace();
+        this.hasWindow = terms.limit() == ReplicaState.Limit.WINDOW;
+        synchronized (pace) {
+            this.state = new ReplicaState(pace, terms, System.nanoTime());
+        }
+    }
+
+    /** To be called once the actor is spawned, before its first request. */
+    void measureIn(SpawningContext own) {
+        children = new ChildActors(life.actor(), own.gauge().borrowed(), pace::childrenHaveWorked);
+        own.gauge().hostActor(this, children);
+        own.origin().hostActor();
+        replica = own;
+    }
+
+    boolean hasWindow() {
+        return hasWindow;
+    }
+
+    <T> T read(Function<ReplicaState, T> question) {
+        synchronized (pace) {
+            return question.apply(state);
+        }
+    }
+
+    /** If there is none, the replica is woken after the next turn. */
+    int room(int allowed, long nowNanos) {
+        synchronized (pace) {
+            int room = state.room(allowed, nowNanos);
+            wasFull |= room == 0;
+            return room;
+        }
+    }
+
+    CompletableFuture<Done> deliver(RequestContext context, int messages, Delivery.Letters letters) {
+        ActiveRequest request = context instanceof ActiveRequest own ? own : null;
+        Delivery delivery = new Delivery(request, messages, letters, System.nanoTime());
+        if (request != null) {
+            request.deliveredAs(delivery);
+        }
+        synchronized (pace) {
+            waiting.add(delivery);
+            state.delivered(messages, delivery.deliveredNanos);
+        }
+        callActor();
+        return delivery.end;
+    }
+
+    private void callActor() {
+        synchronized (pace) {
+            if (isCalled || isRestarting || waiting.isEmpty()) {
+                return;
+            }
+            isCalled = true;
+        }
+        life.call();
+    }
+
+    /** On the actor's thread: gives it the messages of the first request. Its other messages get their turn before the next one. */
+    void serve() throws Exception {
+        Delivery delivery;
+        synchronized (pace) {
+            delivery = isRestarting ? null : waiting.peek();
+            served = delivery;
+        }
+        try {
+            if (delivery != null && delivery.request != null) {
+                serve(delivery, delivery.request);
+            } else if (delivery != null) {
+                giveTurns(delivery);
+            }
+        } finally {
+            afterServing(delivery);
+        }
+    }
+
+    private void serve(Delivery delivery, ActiveRequest request) throws Exception {
+        request.waits().enter(System.nanoTime());
+        try {
+            new TurnOrigin(request, delivery.end)
+                    .asOriginOf(() -> request.step().withinTrace(() -> giveTurns(delivery)));
+        } finally {
+            request.waits().leave(read(any -> delivery.isFinished()), System.nanoTime());
+        }
+    }
+
+    private Done giveTurns(Delivery delivery) {
+        for (Turn turn = nextTurn(delivery); turn != null; turn = nextTurn(delivery)) {
+            turn.run();
+        }
+        return Done.done();
+    }
+
+    private @Nullable Turn nextTurn(Delivery delivery) {
+        synchronized (pace) {
+            if (delivery.waiting() == 0 || waiting.peek() != delivery || isRestarting || !life.takesMessages()) {
+                return null;
+            }
+            Turn turn = new Turn(delivery, delivery.beginNext());
+            if (delivery.waiting() == 0) {
+                waiting.remove();
+            }
+            return turn;
+        }
+    }
+
+    private void afterServing(@Nullable Delivery delivery) {
+        boolean hasNews;
+        synchronized (pace) {
+            served = null;
+            isCalled = false;
+            if (waiting.isEmpty()) {
+                state.caughtUp();
+            }
+            // The end of a run wakes the replica anyway.
+            hasNews = delivery != null && delivery.isOfRouter() && hasWindow ? !delivery.isFinished() : wasFull;
+            wasFull = false;
+            if (delivery != null && delivery.request != null) {
+                delivery.request.setAwaitsActor(delivery.waiting() > 0);
+            }
+        }
+        if (children != null) {
+            children.turnHasEnded();
+        }
+        if (delivery != null) {
+            settle(delivery, false);
+        }
+        if (hasNews) {
+            wakeReplica();
+        }
+        callActor();
+    }
+
+    private void settle(Delivery delivery, boolean mayEndInTurn) {
+        boolean isFinished;
+        boolean isSetAside;
+        synchronized (pace) {
+            isFinished = delivery.isFinished() && (mayEndInTurn || delivery != served);
+            isSetAside = delivery.request != null && delivery.takeSetAside() && setAside.add(delivery.request);
+        }
+        if (isFinished) {
+            delivery.complete();
+        } else if (isSetAside) {
+            wakeReplica();
+        }
+    }
+
+    private void wakeReplica() {
+        if (replica != null) {
+            replica.gauge().wakeReplica();
+        }
+    }
+
+    /** On the actor's thread. */
+    void setRestarting(boolean is) {
+        if (is != isRestarting) {
+            synchronized (pace) {
+                isRestarting = is;
+                state.setRestarting(is, System.nanoTime());
+                if (!isCalled && waiting.isEmpty()) {
+                    state.caughtUp();
+                }
+            }
+            wakeReplica();
+            callActor();
+        }
+    }
+
+    void hasThrown(Throwable cause, boolean isSetUpAgain) {
+        synchronized (pace) {
+            state.hasThrown(cause, isSetUpAgain, System.nanoTime());
+        }
+    }
+
+    /** Carries out what has become due. */
+    void review(long nowNanos) {
+        read(it -> it.review(nowNanos)).forEach(visit -> ((Turn) visit).carryOut());
+    }
+
+    /** The requests that have given up their slots since the last call, and the one in its turn if the actor {@code isStuck}. */
+    List<ActiveRequest> takeSetAside(boolean isStuck) {
+        synchronized (pace) {
+            if (isStuck && served != null && served.request != null && served.isOfRouter()) {
+                setAside.add(served.request);
+            }
+            List<ActiveRequest> taken = List.copyOf(setAside);
+            setAside.clear();
+            return taken;
+        }
+    }
+
+    /** Takes back the last messages of routers that have not begun, and returns their deliveries in order. */
+    List<Delivery> withdraw() {
+        Deque<Delivery> cut = new ArrayDeque<>();
+        synchronized (pace) {
+            while (!waiting.isEmpty() && waiting.getLast().mayBeGivenBack()) {
+                Delivery last = waiting.removeLast();
+                state.withdrawn(last.waiting());
+                last.cut();
+                cut.addFirst(last);
+            }
+        }
+        cut.forEach(each -> settle(each, false));
+        return List.copyOf(cut);
+    }
+
+    /** The replica ends the request now. Messages that have not begun never do. */
+    void abort(Delivery delivery, Throwable why) {
+        synchronized (pace) {
+            if (waiting.remove(delivery)) {
+                state.withdrawn(delivery.waiting());
+            }
+            delivery.failRest(delivery == served, NO_REPLY, why);
+        }
+    }
+
+    /** One message, from its turn to its end. It accepts the first reply. */
+    private final class Turn extends Visit implements Consumer<@Nullable Throwable> {
+        private final int index;
+
+        /** Null once it has finished: an actor may keep a {@code replyTo} for ever, which must not keep the whole run. */
+        private volatile @Nullable Delivery delivery;
+
+        private @Nullable InterceptedRequest intercepted;
+        private @Nullable Throwable failure;
+        private boolean isAsk;
+        private boolean isCall;
+        private long waitedNanos;
+
+        Turn(Delivery delivery, int index) {
+            this.delivery = delivery;
+            this.index = index;
+        }
+
+        void run() {
+            Delivery own = Objects.requireNonNull(delivery);
+            Delivery.Letter letter;
+            try {
+                letter = own.letters.open(index, this);
+                isCall = letter.until() == Until.RESPONSE;
+                intercepted =
+                        own.request != null && own.isOfRouter() && !isCall ? own.request.interceptMessage() : null;
+                if (intercepted != null) {
+                    intercepted.run("", new Object[] {letter.original()}, () -> this);
+                }
+            } catch (Throwable refused) {
+                synchronized (pace) {
+                    failure = refused;
+                    state.withdrawn(1);
+                    state.forget(this);
+                }
+                carryOut();
+                return;
+            }
+            begin(own, letter);
+            Throwable thrown = life.receive(letter.message(), intercepted);
+            long nowNanos = System.nanoTime();
+            long nestedNanos = own.nestedWaitNanos();
+            synchronized (pace) {
+                if (thrown != null) {
+                    life.requestHasFailed(delivery != null);
+                    failure = thrown;
+                    state.ends(this, true, nestedNanos, nowNanos);
+                }
+                state.turnEnds(this, nestedNanos, nowNanos);
+            }
+            carryOut();
+        }
+
+        private void begin(Delivery own, Delivery.Letter letter) {
+            long nowNanos = System.nanoTime();
+            synchronized (pace) {
+                waitedNanos = nowNanos - own.deliveredNanos;
+                isAsk = state.turnBegins(this, letter.original().getClass(), letter.until(), nowNanos)
+                        && delivery != null;
+            }
+            if (isAsk && replica != null) {
+                replica.origin().askBegins(own.chain());
+            }
+        }
+
+        @Override
+        public void accept(@Nullable Throwable error) {
+            Delivery own = delivery;
+            long nestedNanos = own == null ? 0 : own.nestedWaitNanos();
+            long nowNanos = System.nanoTime();
+            if (own != null && own.request != null && hasHadTurn() && replica != null) {
+                CallWaits waits = own.request.waits();
+                long nanos = Math.min(replica.origin().waitSince(turnEndedNanos()), nowNanos - turnEndedNanos());
+                waits.waitedForCall(nowNanos - nanos, nanos);
+                nestedNanos = waits.nestedNanos();
+            }
+            synchronized (pace) {
+                failure = failure == null ? error : failure;
+                if (isCall && (own == null || error == NO_REPLY)) {
+                    state.forget(this);
+                } else {
+                    waitedNanos += state.ends(this, error != null, nestedNanos, nowNanos);
+                }
+            }
+            carryOut();
+        }
+
+        /** Applies the state's verdict to the request. */
+        void carryOut() {
+            Delivery own;
+            boolean isOver;
+            boolean isInTurn;
+            synchronized (pace) {
+                own = delivery;
+                if (own == null || verdict() == Verdict.HOLDS_ITS_SLOT) {
+                    return;
+                }
+                isOver = verdict() != Verdict.SET_ASIDE;
+                isInTurn = own == served;
+                own.releaseSlot(index);
+                if (isOver) {
+                    delivery = null;
+                    failure = failure == null && verdict() == Verdict.LOST ? whyLost() : failure;
+                    own.finish(index, failure);
+                    if (index == 0 && own.request != null && waitedNanos > 0) {
+                        own.request.waitedInActor(waitedNanos);
+                    }
+                }
+            }
+            if (isOver) {
+                ended();
+            }
+            if (isCall || !isInTurn) {
+                settle(own, isCall);
+            }
+        }
+
+        private Throwable whyLost() {
+            Throwable cause = endangeredBy();
+            return cause == null
+                    ? NO_REPLY
+                    : new IllegalStateException(
+                            "the actor failed while it had the request: " + Failures.rootCause(cause));
+        }
+
+        private void ended() {
+            if (isAsk && replica != null) {
+                replica.origin().askEnds();
+            }
+            if (failure == null) {
+                life.hasAnswered();
+            }
+            if (intercepted != null) {
+                intercepted.end(failure);
+            }
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.swell.replica.running;
+
+import static java.util.Objects.requireNonNull;
+
+import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.ReplicaCommand.Inquire;
+import io.swell.shared.protocol.hosts.ServingState;
+import io.swell.shared.protocol.hosts.Sickness;
+import io.swell.shared.protocol.runs.ReplicaPace;
+import io.swell.shared.protocol.runs.RunReceipt;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Acts on the state of a replica's actor: tells routers and the host, gives messages back, and frees slots. The replica's thread only. */
+final class ActorWatch {
+
+    private final ActorInbox inbox;
+    private final Work.Site site;
+    private final RunningRequests requests;
+    private final MessageDoor door;
+    private final Answers answers;
+    private final PaceNews routers;
+    private Optional<Sickness> told = Optional.empty();
+
+    ActorWatch(ActorInbox inbox, Work.Site site, RunningRequests requests, MessageDoor door, Answers answers) {
+        this.inbox = inbox;
+        this.site = site;
+        this.requests = requests;
+        this.door = door;
+        this.answers = answers;
+        this.routers = new PaceNews(answers::paceChanged);
+    }
+
+    private static boolean readsPace(Execute execute) {
+        return execute.routed().isPresent() && execute.routed().get().messages() > 0;
+    }
+
+    private ReplicaPace pace(long nowNanos) {
+        return inbox.read(state -> state.pace(site.gauge().allowedByGuard(), nowNanos));
+    }
+
+    void arrives(Execute execute, long nowNanos) {
+        if (readsPace(execute)) {
+            routers.heardFrom(execute.replyTo(), pace(nowNanos), nowNanos);
+        }
+    }
+
+    void answer(Inquire question, long nowNanos) {
+        routers.tell(question.replyTo(), pace(nowNanos), nowNanos);
+    }
+
+    /** To be called after each event, and before each answer. */
+    void follow(long nowNanos) {
+        ReplicaPace pace = pace(nowNanos);
+        routers.publish(pace, nowNanos);
+        if (!pace.state().takesMessages()) {
+            giveBack(false);
+        }
+        inbox.takeSetAside(pace.state() == ServingState.STUCK).forEach(requests::setAside);
+    }
+
+    /** Returns the messages that the actor has not begun to their routers. */
+    void giveBack(boolean isEnding) {
+        for (Delivery cut : inbox.withdraw()) {
+            ActiveRequest request = requireNonNull(cut.request);
+            door.giveBack(request.execute(), cut.taken(), isEnding);
+            if (cut.taken() == 0) {
+                requests.withdraw(request);
+            }
+        }
+    }
+
+    /** Ends the messages of a request that have not finished. */
+    void abort(Delivery delivery, Throwable why) {
+        inbox.abort(delivery, why);
+    }
+
+    /** Empty unless a router reads it. */
+    Optional<RunReceipt> receipt(ActiveRequest succeeded, long nowNanos) {
+        Execute execute = succeeded.execute();
+        Delivery delivery = succeeded.delivery();
+        if (delivery == null || !readsPace(execute)) {
+            return Optional.empty();
+        }
+        ReplicaPace pace = pace(nowNanos);
+        routers.wasTold(execute.replyTo(), pace, nowNanos);
+        List<RunReceipt.FailedMessage> failures = delivery.failures().isEmpty()
+                ? List.of()
+                : delivery.failures().entrySet().stream()
+                        .map(each -> answers.describe(execute, each.getKey(), each.getValue()))
+                        .toList();
+        long heldNanos = nowNanos - succeeded.begunNanos() + succeeded.waits().queuedNanos();
+        return Optional.of(new RunReceipt(pace, heldNanos, delivery.taken(), failures));
+    }
+
+    /** Does what has become due, and returns why the replica must be replaced; empty if it need not be. */
+    String review(Consumer<ReplicaNews> host, long nowNanos) {
+        inbox.review(nowNanos);
+        Optional<Sickness> sickness = inbox.read(state -> state.sickness(nowNanos));
+        if (!sickness.equals(told)) {
+            told = sickness;
+            host.accept(new ReplicaNews.Condition(site.replica(), sickness));
+        }
+        long hangingNanos = inbox.read(state -> state.hangingNanos(nowNanos));
+        // A call may take as long as its caller waits.
+        return sickness.filter(any -> site.abandoned().isBeyondLimit(hangingNanos))
+                .filter(it -> it.state() == ServingState.SUSPECT || door.expectsMessages() || !requests.isAnyAwaited())
+                .map(it -> it.why() + " for longer than abandoned-request-timeout")
+                .orElse("");
+    }
+
+    boolean needsReview(long nowNanos) {
+        return told.isPresent() || !inbox.read(state -> state.isAtRest(nowNanos));
+    }
+
+    /** Whether the actor may still answer a router's message, also one that no longer counts. */
+    boolean mayReply(long nowNanos) {
+        return door.expectsMessages() && inbox.read(state -> state.mayReply(nowNanos));
+    }
+}

@@ -1,0 +1,219 @@
+package io.swell.replica.pace;
+
+import static io.swell.shared.protocol.hosts.ServingState.FULL;
+import static io.swell.shared.protocol.hosts.ServingState.SERVING;
+import static io.swell.shared.protocol.hosts.ServingState.STUCK;
+import static io.swell.shared.protocol.hosts.ServingState.SUSPECT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.replica.pace.ReplicaState.Limit;
+import io.swell.replica.pace.Visit.Until;
+import io.swell.replica.pace.Visit.Verdict;
+import io.swell.shared.protocol.hosts.ActorUse;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** The state of an actor behind routers, in virtual time. */
+final class WindowTest {
+
+    private static final long MILLI = 1_000_000;
+    private static final int ANY = Integer.MAX_VALUE;
+
+    private final ActorPace pace = new ActorPace();
+    private final SplittableRandom random = new SplittableRandom(1);
+    private long now = -7_000 * MILLI;
+    private ReplicaState state = replica(Limit.WINDOW);
+
+    private ReplicaState replica(Limit limit) {
+        return new ReplicaState(pace, new ReplicaState.Terms(limit, 200, 60_000 * MILLI, 0), now);
+    }
+
+    private Visit begin(Until until) {
+        Visit visit = new Visit();
+        state.delivered(1, now);
+        state.turnBegins(visit, String.class, until, now);
+        return visit;
+    }
+
+    private void work(int messages, long millis) {
+        for (int i = 0; i < messages; i++) {
+            Visit visit = begin(Until.END_OF_TURN);
+            now += millis * MILLI + 1_000;
+            state.turnEnds(visit, 0, now);
+        }
+    }
+
+    private Visit leaveOpen(Until until) {
+        Visit visit = begin(until);
+        now += 1_000;
+        state.turnEnds(visit, 0, now);
+        return visit;
+    }
+
+    private void replyLater(int messages, long millis) {
+        for (int i = 0; i < messages; i++) {
+            Visit visit = leaveOpen(Until.FOUND_REPLY);
+            pass(millis);
+            state.ends(visit, false, 0, now);
+        }
+    }
+
+    private void pass(long millis) {
+        now += millis * MILLI;
+        state.review(now);
+    }
+
+    @Test
+    void takesAnEighthOfASecondOfWork() {
+        work(10, 24);
+
+        assertThat(state.room(ANY, now)).isEqualTo(6);
+        assertThat(state.pace(ANY, now).lanes()).isOne();
+    }
+
+    @Test
+    void anOverdueTurnMakesItFullAndThenStuckAndIsNoLoad() {
+        work(100, 10);
+        Visit hung = begin(Until.END_OF_TURN);
+
+        assertThat(state.state(now + 200 * MILLI)).isEqualTo(SERVING);
+        assertThat(state.state(now + 300 * MILLI)).isEqualTo(FULL);
+        assertThat(state.state(now + 1_300 * MILLI)).isEqualTo(STUCK);
+
+        pass(100_000);
+        state.turnEnds(hung, 0, now);
+        assertThat(state.state(now)).isEqualTo(SERVING);
+        assertThat(pace.read().seconds()).isLessThan(0.03);
+    }
+
+    @Test
+    void longJobsAreNotStuck() {
+        for (int i = 0; i < 3; i++) {
+            Visit job = begin(Until.END_OF_TURN);
+            pass(100_000);
+            assertThat(state.state(now)).isEqualTo(SERVING);
+            state.turnEnds(job, 0, now);
+        }
+    }
+
+    @Test
+    void collapsedTurnsAreSuspectAndTeachNothing() {
+        work(100, 50);
+
+        work(1_000, 0);
+
+        assertThat(state.state(now)).isEqualTo(SUSPECT);
+        assertThat(pace.read().seconds()).isGreaterThan(0.04);
+    }
+
+    @Test
+    void workThatHasBecomeQuickEverywhereIsLearned() {
+        work(100, 50);
+        work(10, 0);
+        pass(6_000);
+
+        work(1_000, 0);
+
+        assertThat(state.state(now)).isEqualTo(SERVING);
+        assertThat(state.pace(ANY, now).turnNanos()).isLessThan(MILLI);
+    }
+
+    @Test
+    void aCacheThatAnswersNineOfTenIsNotSuspect() {
+        for (int i = 0; i < 5_000; i++) {
+            work(1, random.nextInt(10) == 0 ? 100 : 0);
+            assertThat(state.state(now)).isEqualTo(SERVING);
+        }
+    }
+
+    @Test
+    void aClassWithoutRepliesSoonHoldsNothing() {
+        Visit first = leaveOpen(Until.FOUND_REPLY);
+        pass(1_100);
+
+        assertThat(first.verdict()).isEqualTo(Verdict.DONE);
+        assertThat(leaveOpen(Until.FOUND_REPLY).verdict()).isEqualTo(Verdict.DONE);
+        assertThat(state.mayReply(now)).as("it may be a long job").isTrue();
+
+        pass(130_000);
+        leaveOpen(Until.FOUND_REPLY);
+        assertThat(state.isAtRest(now)).isTrue();
+    }
+
+    @Test
+    void aLateFirstReplyMakesItsClassCount() {
+        replyLater(1, 30_000);
+
+        assertThat(leaveOpen(Until.FOUND_REPLY).verdict()).isEqualTo(Verdict.HOLDS_ITS_SLOT);
+    }
+
+    @Test
+    void missingRepliesFreeTheirSlotsMakeItSuspectAndFailAtTheTimeout() {
+        replyLater(50, 100);
+        Visit first = leaveOpen(Until.FOUND_REPLY);
+        for (int i = 0; i < 4; i++) {
+            leaveOpen(Until.FOUND_REPLY);
+        }
+
+        pass(400);
+        assertThat(first.verdict()).isEqualTo(Verdict.SET_ASIDE);
+        assertThat(state.state(now)).isEqualTo(SUSPECT);
+        assertThat(state.room(ANY, now)).isPositive();
+
+        replyLater(1, 100);
+        assertThat(state.state(now)).isEqualTo(SERVING);
+        pass(60_000);
+        assertThat(first.verdict()).isEqualTo(Verdict.LOST);
+    }
+
+    @Test
+    void aWrittenNumberLimitsOnlyNamedReplies() {
+        state = replica(Limit.WRITTEN_SLOTS);
+
+        assertThat(leaveOpen(Until.FOUND_REPLY).verdict()).isEqualTo(Verdict.SET_ASIDE);
+        Visit named = leaveOpen(Until.NAMED_REPLY);
+        pass(59_000);
+        assertThat(named.verdict()).isEqualTo(Verdict.HOLDS_ITS_SLOT);
+        assertThat(state.pace(ANY, now).lanes()).isZero();
+    }
+
+    @Test
+    void findsAStashThatAnswersOnlySomeMessagesAndKeepsItBusy() {
+        Deque<Visit> stash = new ArrayDeque<>();
+        int idle = 0;
+        for (int i = 0; i < 300; i++) {
+            while (state.room(ANY, now) > 0) {
+                stash.add(leaveOpen(Until.FOUND_REPLY));
+            }
+            pass(200);
+            Visit next = stash.poll();
+            idle += next == null ? 1 : 0;
+            if (next != null && random.nextBoolean()) {
+                state.ends(next, false, 0, now);
+            }
+        }
+
+        assertThat(pace.read().kind()).isEqualTo(ActorUse.Kind.INNER_QUEUE);
+        assertThat(pace.read().seconds()).isBetween(0.15, 0.25);
+        assertThat(stash).hasSizeLessThan(10);
+        assertThat(idle).isLessThan(60);
+    }
+
+    @Test
+    void anActorWithoutAQueueSoonTakesThousands() {
+        Deque<Visit> futures = new ArrayDeque<>();
+        for (int round = 0; round < 6; round++) {
+            while (state.room(ANY, now) > 0) {
+                futures.add(leaveOpen(Until.FOUND_REPLY));
+            }
+            pass(500);
+            while (!futures.isEmpty()) {
+                state.ends(futures.remove(), false, 0, now += 1_000);
+            }
+        }
+
+        assertThat(state.room(ANY, now)).isGreaterThan(1_000);
+    }
+}

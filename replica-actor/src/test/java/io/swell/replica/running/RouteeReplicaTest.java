@@ -1,0 +1,307 @@
+package io.swell.replica.running;
+
+import static io.swell.replica.running.ReplicaFixture.REPLICA;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.AbstractActor;
+import akka.actor.Props;
+import akka.actor.Status;
+import akka.actor.testkit.typed.javadsl.LoggingTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.SupervisorStrategy;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.pattern.BackoffOpts;
+import akka.pattern.BackoffSupervisor;
+import akka.pattern.StatusReply;
+import akka.serialization.SerializationExtension;
+import io.swell.replica.Routee;
+import io.swell.replica.TestSystems;
+import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.HandleCommand.PaceChanged;
+import io.swell.shared.protocol.HandleCommand.RequestCompleted;
+import io.swell.shared.protocol.HandleCommand.RequestFailed;
+import io.swell.shared.protocol.HandleCommand.RequestRefused;
+import io.swell.shared.protocol.HandleCommand.RequestUnknown;
+import io.swell.shared.protocol.HostCommand.ReplicaSpec;
+import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.protocol.hosts.ServingState;
+import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.protocol.runs.MessageRun;
+import io.swell.shared.protocol.runs.RunReceipt;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Ordinary actors in a replica with a window. A probe plays the router's handle. */
+final class RouteeReplicaTest {
+
+    private static final Duration BACK_OFF = Duration.ofHours(1);
+
+    private record Ask(String text, ActorRef<Object> replyTo) {}
+
+    /** A copy would differ from it. */
+    private record Stamped(String text, ActorRef<Object> replyTo) {
+        Stamped {
+            text += "!";
+        }
+    }
+
+    private record Run(List<Object> messages) implements MessageRun {
+        @Override
+        public int size() {
+            return messages.size();
+        }
+
+        @Override
+        public Object message(int index) {
+            return messages.get(index);
+        }
+
+        @Override
+        public @Nullable ActorRef<Object> sender(int index) {
+            return null;
+        }
+    }
+
+    private final class Classic extends AbstractActor {
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder().matchAny(RouteeReplicaTest.this::work).build();
+        }
+    }
+
+    private final ReplicaFixture fixture = new ReplicaFixture();
+    private final TestProbe<Object> handled = fixture.kit.createTestProbe();
+    private final TestProbe<Object> caller = fixture.kit.createTestProbe();
+    private final CountDownLatch connection = new CountDownLatch(1);
+    private ActorRef<ReplicaCommand> replica = fixture.kit.system().ignoreRef();
+    private long lastId;
+
+    @AfterEach
+    void close() {
+        connection.countDown();
+        fixture.close();
+    }
+
+    private void work(Object message) throws InterruptedException {
+        if (message.equals("bad")) {
+            throw new IllegalArgumentException("bad");
+        } else if (message.equals("error")) {
+            throw new AssertionError("error");
+        }
+        handled.getRef().tell(message);
+        if (message.equals("hang")) {
+            connection.await();
+        }
+    }
+
+    private Behavior<Object> typed() {
+        return Behaviors.receiveMessage(message -> {
+            work(message);
+            return message.equals("stop") ? Behaviors.stopped() : Behaviors.same();
+        });
+    }
+
+    private Routee<Object> routee(String kind) {
+        Props classic = Props.create(Classic.class, Classic::new);
+        return switch (kind) {
+            case "classic" -> Routee.ofClassic(classic);
+            case "classic back-off" ->
+                Routee.ofClassic(
+                        BackoffSupervisor.props(BackoffOpts.onFailure(classic, "worker", BACK_OFF, BACK_OFF, 0)));
+            case "restart" -> supervised(SupervisorStrategy.restart());
+            case "resume" -> supervised(SupervisorStrategy.resume());
+            case "back-off" -> supervised(SupervisorStrategy.restartWithBackoff(BACK_OFF, BACK_OFF, 0));
+            default -> Routee.of(typed());
+        };
+    }
+
+    private Routee<Object> supervised(SupervisorStrategy strategy) {
+        return Routee.of(Behaviors.setup(context -> Behaviors.supervise(typed()).onFailure(strategy)));
+    }
+
+    private void start(Routee<Object> routee) {
+        replica = fixture.kit.spawn(
+                ReplicaActor.create(
+                        REPLICA,
+                        new ReplicaSpec("v1", "", "", 5, TestSystems.GRACE, 1, 0, Optional.empty(), true),
+                        TestSystems.factories(context -> new RouteeHandler<>(Object.class, routee, context.system())),
+                        fixture.host.getRef(),
+                        TestSystems.gauge(),
+                        new FailedStarts()),
+                ReplicaActor.props(TestSystems.DISPATCHER));
+        fixture.host.expectMessage(new ReplicaNews.Started(REPLICA));
+    }
+
+    private void send(Object... messages) {
+        replica.tell(new ReplicaCommand.Execute(
+                ++lastId,
+                Payload.of(messages.length == 1 ? messages[0] : new Run(List.of(messages))),
+                Duration.ofDays(1),
+                fixture.handle.getRef(),
+                1,
+                0,
+                CallContext.NONE,
+                CallChain.NONE,
+                Optional.of(new ReplicaCommand.Routed(0, false, Optional.empty(), messages.length))));
+    }
+
+    /** The next message to the handle, apart from news of the pace. */
+    private <T extends HandleCommand> T next(Class<T> type) {
+        return type.cast(Stream.generate(fixture.handle::receiveMessage)
+                .filter(message -> !(message instanceof PaceChanged))
+                .findFirst()
+                .orElseThrow());
+    }
+
+    private RunReceipt receipt() {
+        return next(RequestCompleted.class).receipt().orElseThrow();
+    }
+
+    private void awaitPace(ServingState state) {
+        while (fixture.handle.expectMessageClass(PaceChanged.class).pace().state() != state) {
+            Thread.onSpinWait();
+        }
+    }
+
+    private Behavior<Object> counting(int before) {
+        return Behaviors.receiveMessage(message -> {
+            handled.getRef().tell(before + 1);
+            return Behaviors.supervise(counting(before + 1)).onFailure(SupervisorStrategy.restart());
+        });
+    }
+
+    @Test
+    void aRunFollowsEachChangeOfBehaviorWithoutStackingSupervisors() {
+        start(Routee.of(counting(0)));
+
+        send(Stream.generate(() -> "a").limit(20_000).toArray());
+
+        assertThat(receipt().failures()).isEmpty();
+        assertThat(handled.receiveSeveralMessages(20_000)).startsWith(1, 2).endsWith(20_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bare", "restart", "resume", "classic"})
+    void aFailureCountsForItsMessageAlone(String kind) {
+        start(routee(kind));
+
+        send("a", "bad", "b", "error", "c");
+
+        assertThat(receipt().failures())
+                .containsExactly(
+                        new RunReceipt.FailedMessage(1, "IllegalArgumentException", "bad"),
+                        new RunReceipt.FailedMessage(3, "AssertionError", "error"));
+        assertThat(handled.receiveSeveralMessages(3)).containsExactly("a", "b", "c");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"back-off", "classic back-off"})
+    void anActorInBackOffGivesItsMessagesBackAndTakesOthersAfterwards(String kind) {
+        start(routee(kind));
+
+        send("a", "bad", "b");
+
+        awaitPace(ServingState.FULL);
+        assertThat(next(RequestRefused.class).kept()).isEqualTo(2);
+        assertThat(receipt().failures())
+                .extracting(RunReceipt.FailedMessage::index)
+                .containsExactly(1);
+
+        fixture.whileTimersRun(BACK_OFF, () -> awaitPace(ServingState.SERVING));
+        send("c");
+        assertThat(handled.receiveSeveralMessages(2)).containsExactly("a", "c");
+    }
+
+    @Test
+    void aHungActorGivesBackTheRestOfItsRunIsReportedAndMayStillFinish() {
+        start(routee("bare"));
+        send("a", "b", "hang", "c");
+        handled.receiveSeveralMessages(3);
+
+        fixture.whileTimersRun(Duration.ofSeconds(1), () -> {
+            assertThat(next(RequestRefused.class).kept()).isEqualTo(3);
+            assertThat(next(RequestUnknown.class).setAside()).isTrue();
+            assertThat(Stream.generate(fixture.host::receiveMessage).limit(2))
+                    .hasExactlyElementsOfTypes(ReplicaNews.Condition.class, ReplicaNews.NeedsReplacing.class);
+
+            connection.countDown();
+            assertThat(receipt().taken()).isEqualTo(3);
+            fixture.host.expectMessage(new ReplicaNews.Condition(REPLICA, Optional.empty()));
+        });
+        send("d");
+        handled.expectMessage("d");
+    }
+
+    @Test
+    void anActorThatStopsItselfLosesNoneOfItsRun() {
+        start(routee("bare"));
+
+        send("a", "stop", "b");
+
+        assertThat(next(RequestRefused.class)).isEqualTo(new RequestRefused(1, REPLICA, true, false, 2));
+        assertThat(receipt().failures()).isEmpty();
+    }
+
+    @Test
+    void aRecordsReplyToIsWatchedAndStillEqualsTheOriginal() {
+        start(routee("bare"));
+        Ask sent = new Ask("a", caller.getRef());
+
+        send(sent);
+
+        Ask received = handled.expectMessageClass(Ask.class);
+        assertThat(received).isEqualTo(sent).hasSameHashCodeAs(sent);
+        received.replyTo().tell(StatusReply.error("no partner"));
+        assertThat(next(RequestFailed.class).message()).isEqualTo("no partner");
+        caller.expectMessageClass(StatusReply.class);
+        caller.stop();
+        handled.expectTerminated(received.replyTo());
+    }
+
+    @Test
+    void aClassicFailureAsReplyCounts() {
+        start(routee("classic"));
+        send(new Ask("a", caller.getRef()));
+
+        handled.expectMessageClass(Ask.class).replyTo().tell(new Status.Failure(new IllegalStateException("down")));
+
+        assertThat(next(RequestFailed.class).message()).isEqualTo("down");
+    }
+
+    @Test
+    void aMessageIsOverWhenItsReplyToLeavesTheNode() {
+        start(Routee.of(typed()).withReplyTo(Ask.class, Ask::replyTo, (ask, to) -> new Ask(ask.text(), to)));
+        send(new Ask("a", caller.getRef()));
+
+        SerializationExtension.get(fixture.kit.system())
+                .serialize(handled.expectMessageClass(Ask.class).replyTo())
+                .get();
+
+        assertThat(receipt().taken()).isOne();
+    }
+
+    @Test
+    void aClassThatCannotBeCopiedArrivesAsItIsAndIsNamedOnce() {
+        start(routee("bare"));
+        Stamped sent = new Stamped("a", caller.getRef());
+
+        LoggingTestKit.warn("withReplyTo").expect(fixture.kit.system(), () -> {
+            send(sent, sent);
+            return receipt();
+        });
+
+        assertThat(handled.receiveMessage()).isSameAs(sent);
+    }
+}
