@@ -1,0 +1,22 @@
+package io.swell.stories;
+
+import akka.actor.typed.ActorRef;
+
+/** What the actors of a story receive. A reply is the job's number. */
+interface Message {
+
+    sealed interface Job extends Message {
+        int number();
+    }
+
+    record Ask(int number, ActorRef<Integer> replyTo) implements Job {}
+
+    /** Is answered to its classic sender. */
+    record Question(int number) implements Job {}
+
+    /** Has no reply. */
+    record Note(int number) implements Job {}
+
+    /** The result of a future. */
+    record Finished(Job job) implements Message {}
+}

@@ -1,0 +1,226 @@
+package io.swell.stories;
+
+import static org.awaitility.Awaitility.await;
+
+import akka.actor.ExtendedActorSystem;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.AskPattern;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Routers;
+import akka.actor.typed.receptionist.Receptionist;
+import akka.actor.typed.receptionist.ServiceKey;
+import akka.routing.RoundRobinGroup;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.swell.NodeBuilder;
+import io.swell.Swell;
+import io.swell.replica.RequestHandler;
+import io.swell.replica.Routee;
+import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.stories.Message.Ask;
+import io.swell.stories.Message.Job;
+import io.swell.stories.Message.Note;
+import io.swell.stories.Message.Question;
+import io.swell.stories.Story.Api;
+import io.swell.stories.Story.Arrival;
+import io.swell.stories.Story.Caller;
+import io.swell.stories.Story.Replies;
+import io.swell.stories.Story.Trouble;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
+
+/** One story, played twice at once: behind Swell, and behind a group router as the control. */
+final class Play {
+
+    /** Longer than a back-off. */
+    private static final double QUIET_SECONDS = 4;
+
+    private final Story story;
+    private final List<Arrival> arrivals;
+    private final Side swell;
+    private final Side control;
+    private final ServiceKey<Message> key;
+    private final List<IntConsumer> senders = new ArrayList<>();
+    private final List<Outcome.Seen> statuses = new ArrayList<>();
+    private final AtomicInteger sent = new AtomicInteger();
+
+    Play(Story story) {
+        this.story = story;
+        this.arrivals = story.arrivals();
+        this.swell = new Side(story);
+        this.control = new Side(story);
+        this.key = ServiceKey.create(Message.class, story.deployment());
+    }
+
+    /** With one replica at least, these are the README's. */
+    String settings() {
+        return """
+                swell.deployments.%s {
+                  max-ongoing-requests = auto
+                  autoscaling { min-replicas = %d, max-replicas = 10, slo.wait = 500ms }
+                }
+                """
+                .formatted(story.deployment(), story.load().minReplicas());
+    }
+
+    void register(NodeBuilder node) {
+        String name = story.deployment();
+        if (story.caller() == Caller.HANDLE) {
+            node.handler(
+                    name,
+                    replica -> isTyped()
+                            ? RequestHandler.ofBehavior(
+                                    Integer.class, Integer.class, TypedClerk.create(swell), Ask::new)
+                            : RequestHandler.ofRoutee(
+                                    Integer.class,
+                                    Integer.class,
+                                    Routee.ofClassic(ClassicClerk.props(swell)),
+                                    Ask::new));
+        } else if (isTyped()) {
+            node.actor(name, Job.class, () -> TypedClerk.create(swell));
+        } else {
+            node.actor(name, Job.class, ClassicClerk.props(swell));
+        }
+    }
+
+    /** The first node sends. */
+    void prepare(List<Swell> nodes) {
+        Swell home = nodes.get(0);
+        ActorSystem<?> system = home.system();
+        String name = story.deployment();
+        if (story.caller() == Caller.HANDLE) {
+            var handle = home.handle(name, Integer.class, Integer.class);
+            senders.add(number -> handle.call(number).thenAccept(swell.ledger::done));
+        } else {
+            senders.add(sender(swell, system.systemActorOf(home.router(name, Job.class), name, Props.empty()), system));
+        }
+        senders.add(sender(control, groupRouter(nodes).narrow(), system));
+        if (story.trouble() == Trouble.DOWNSCALE) {
+            await().atMost(Stage.PATIENCE).ignoreExceptions().untilAsserted(() -> home.orders()
+                    .scale(name, firstReplicas(), Optional.empty())
+                    .toCompletableFuture()
+                    .join());
+        }
+    }
+
+    private ActorRef<Message> groupRouter(List<Swell> nodes) {
+        List<String> paths = new ArrayList<>();
+        for (int i = 0; i < story.load().routees(); i++) {
+            ActorSystem<?> node = nodes.get(i % nodes.size()).system();
+            String name = story.deployment() + "-routee-" + i;
+            ActorRef<Message> routee = isTyped()
+                    ? node.systemActorOf(TypedClerk.create(control), name, DispatcherSelector.blocking())
+                    : spawnClassic(node, ClassicClerk.routee(control), name);
+            node.receptionist().tell(Receptionist.register(key, routee));
+            paths.add(routee.path().toStringWithAddress(node.address()));
+        }
+        ActorSystem<?> home = nodes.get(0).system();
+        String name = story.deployment() + "-group";
+        // The typed router would drop a classic sender.
+        return isTyped()
+                ? home.systemActorOf(Routers.group(key).withRoundRobinRouting(), name, Props.empty())
+                : spawnClassic(home, new RoundRobinGroup(paths).props(), name);
+    }
+
+    private static ActorRef<Message> spawnClassic(ActorSystem<?> node, akka.actor.Props props, String name) {
+        return Adapter.toTyped(((ExtendedActorSystem) node.classicSystem()).systemActorOf(props, name));
+    }
+
+    private IntConsumer sender(Side side, ActorRef<Job> router, ActorSystem<?> home) {
+        Behavior<Integer> noting = Behaviors.receiveMessage(number -> {
+            side.ledger.done(number);
+            return Behaviors.same();
+        });
+        ActorRef<Integer> replyTo = home.systemActorOf(noting, router.path().name() + "-replies", Props.empty());
+        return number -> {
+            if (!arrivals.get(number).isAnswered() && story.kind().replies() != Replies.SOME) {
+                router.tell(new Note(number));
+            } else if (isTyped()) {
+                router.tell(new Ask(number, replyTo));
+            } else {
+                Adapter.toClassic(router).tell(new Question(number), Adapter.toClassic(replyTo));
+            }
+        };
+    }
+
+    boolean isReady(List<DeploymentStatus> all, ActorSystem<?> home) {
+        CompletionStage<Receptionist.Listing> routees =
+                AskPattern.ask(home.receptionist(), to -> Receptionist.find(key, to), Stage.PATIENCE, home.scheduler());
+        return own(all).anyMatch(status -> status.running() >= firstReplicas())
+                && routees.toCompletableFuture().join().getServiceInstances(key).size()
+                        == story.load().routees();
+    }
+
+    /** The clock must have a single thread, so that messages leave in the order of their numbers. */
+    void start(ScheduledExecutorService clock, Swell home) {
+        swell.ledger.start();
+        control.ledger.start();
+        arrivals.forEach(arrival -> at(clock, arrival.at(), this::sendNext));
+        if (story.trouble() == Trouble.DOWNSCALE) {
+            Duration lasting = Duration.ofSeconds(
+                    (long) Math.max(Story.TROUBLE_SECONDS, story.load().meanWork()));
+            at(clock, story.troubleAt(), () -> home.orders()
+                    .scale(story.deployment(), firstReplicas() / 2, Optional.of(lasting)));
+        }
+    }
+
+    private static void at(ScheduledExecutorService clock, double time, Runnable step) {
+        var unused = clock.schedule(step, (long) (time * 1e9), TimeUnit.NANOSECONDS);
+    }
+
+    private void sendNext() {
+        int number = sent.getAndIncrement();
+        swell.ledger.sent(number);
+        control.ledger.sent(number);
+        senders.forEach(sender -> sender.accept(number));
+    }
+
+    void note(List<DeploymentStatus> all) {
+        own(all).forEach(status -> statuses.add(new Outcome.Seen(swell.ledger.now(), status)));
+    }
+
+    /** What is not done within {@code grace} of the time when all could have been is lost. */
+    boolean isOver(Duration grace) {
+        double overtime = swell.ledger.now()
+                - arrivals.stream().mapToDouble(it -> it.at() + it.work()).max().orElseThrow();
+        boolean isSettled = swell.ledger.isQuietFor(QUIET_SECONDS)
+                && control.ledger.isQuietFor(QUIET_SECONDS)
+                && !Outcome.losesMore(swell, control);
+        return sent.get() == arrivals.size() && overtime > (isSettled ? QUIET_SECONDS : (double) grace.toSeconds());
+    }
+
+    Outcome outcome(MeterRegistry meters) {
+        return new Outcome(swell, control, Outcome.Counts.of(meters, story.deployment()), statuses);
+    }
+
+    void end() {
+        swell.end();
+        control.end();
+    }
+
+    private Stream<DeploymentStatus> own(List<DeploymentStatus> all) {
+        return all.stream().filter(it -> it.deployment().name().equals(story.deployment()));
+    }
+
+    private int firstReplicas() {
+        return story.trouble() == Trouble.DOWNSCALE
+                ? story.load().routees()
+                : story.load().minReplicas();
+    }
+
+    private boolean isTyped() {
+        return story.kind().api() == Api.TYPED;
+    }
+}

@@ -1,0 +1,104 @@
+package io.swell.stories;
+
+import akka.actor.typed.ActorSystem;
+import io.swell.stories.Message.Ask;
+import io.swell.stories.Message.Finished;
+import io.swell.stories.Message.Job;
+import io.swell.stories.Story.Arrival;
+import io.swell.stories.Story.Origin;
+import io.swell.stories.Story.Trouble;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** The work and the trouble that the actors meet on one side of a story: behind Swell, or behind the group router. */
+final class Side {
+
+    /** Longer than any story. */
+    private static final double FOREVER = 3600;
+
+    final Story story;
+    final Ledger ledger;
+
+    private final List<Arrival> arrivals;
+    private final int badMessage;
+    private final CountDownLatch over = new CountDownLatch(1);
+    private volatile String brokenActor = "";
+
+    Side(Story story) {
+        this.story = story;
+        this.arrivals = story.arrivals();
+        this.ledger = new Ledger(arrivals.size());
+        this.badMessage = firstFrom(story.troubleAt());
+    }
+
+    /** The number of the first message that is due at this time or later. */
+    int firstFrom(double time) {
+        return (int) arrivals.stream().takeWhile(it -> it.at() < time).count();
+    }
+
+    /** Throws if the story says so, and returns false if the actor is to stop itself. */
+    boolean begin(String actor, Job job) {
+        ledger.begun(job.number());
+        if (brings(job, Trouble.BROKEN_ACTOR)) {
+            brokenActor = actor;
+        }
+        if (brings(job, Trouble.ERROR)) {
+            throw new AssertionError("the trouble of " + story.deployment());
+        }
+        if (brings(job, Trouble.EXCEPTION) || actor.equals(brokenActor) || restOf(Trouble.PARTNER_FAILS) > 0) {
+            throw new IllegalStateException("the trouble of " + story.deployment());
+        }
+        return !brings(job, Trouble.STOPS_ITSELF);
+    }
+
+    void work(Job job, ActorSystem<?> node) throws InterruptedException {
+        if (!over.await(timeOf(job).toNanos(), TimeUnit.NANOSECONDS)) {
+            finish(job, node);
+        }
+    }
+
+    CompletionStage<Finished> workLater(Job job) {
+        return new CompletableFuture<Finished>()
+                .completeOnTimeout(new Finished(job), timeOf(job).toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    void finish(Job job, ActorSystem<?> node) {
+        if (!(job instanceof Ask ask) || !arrivals.get(job.number()).isAnswered()) {
+            ledger.done(job.number());
+        } else if (story.kind().origin() == Origin.OTHER_NODE) {
+            Stage.otherReplier(node).tell(ask, akka.actor.ActorRef.noSender());
+        } else {
+            ask.replyTo().tell(ask.number());
+        }
+    }
+
+    /** Frees the threads that hang. */
+    void end() {
+        ledger.close();
+        over.countDown();
+    }
+
+    private Duration timeOf(Job job) {
+        double seconds = arrivals.get(job.number()).work() + restOf(Trouble.PARTNER_STALLS);
+        if (brings(job, Trouble.HANG)) {
+            seconds = FOREVER;
+        } else if (brings(job, Trouble.BLOCK)) {
+            seconds = Story.TROUBLE_SECONDS;
+        }
+        ledger.takes(job.number(), seconds);
+        return Duration.ofNanos((long) (seconds * 1e9));
+    }
+
+    private boolean brings(Job job, Trouble trouble) {
+        return story.trouble() == trouble && job.number() == badMessage;
+    }
+
+    private double restOf(Trouble outage) {
+        double now = ledger.now();
+        return story.trouble() == outage && now >= story.troubleAt() ? Math.max(0, story.calmFrom() - now) : 0;
+    }
+}

@@ -1,0 +1,190 @@
+package io.swell.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import akka.actor.ActorSelection;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import com.typesafe.config.ConfigFactory;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.swell.NodeBuilder;
+import io.swell.Swell;
+import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.stories.Message.Ask;
+import io.swell.testsupport.DelayingProxy;
+import io.swell.testsupport.FreePorts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
+
+/** Two real nodes in this JVM, on which stories play at the same time. Both run actors. */
+final class Stage implements AutoCloseable {
+
+    static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** The actors only sleep, so a node has room and threads for all stories. No node crashes, and none needs to drain. */
+    private static final String SETTINGS =
+            """
+            akka.remote.artery { bind.port = %d, canonical.port = %d }
+            akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s] }
+            stories.other-replier = "akka://swell@127.0.0.1:%d/system/replier"
+            akka.actor.serialization-bindings { "io.swell.stories.Message" = jackson-cbor }
+            akka.actor.default-blocking-io-dispatcher.thread-pool-executor { fixed-pool-size = 200, keep-alive-time = 1m }
+            akka.remote.default-remote-dispatcher.fork-join-executor.parallelism-min = 3
+            akka.remote.artery.advanced.outbound-message-queue-size = 30000
+            akka.cluster.failure-detector.acceptable-heartbeat-pause = 60s
+            akka.coordinated-shutdown { run-by-actor-system-terminate = off, exit-jvm = off }
+            swell.cluster.state-folder = null
+            swell.replica-host { resources.cpu = 1000 }
+            """;
+
+    private final List<Play> plays;
+    private final List<Swell> nodes = new ArrayList<>();
+    private final List<DelayingProxy> proxies = new ArrayList<>();
+    private final MeterRegistry meters = new SimpleMeterRegistry();
+    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+    private final Map<Logger, Level> silenced = new HashMap<>();
+
+    /** If these come near {@link Ledger#LATE_SECONDS}, the machine was too busy to judge waits. */
+    private final List<Long> tripMillis = new CopyOnWriteArrayList<>();
+
+    private Stage(List<Story> stories) {
+        plays = stories.stream().map(Play::new).toList();
+    }
+
+    /**
+     * Plays the stories, or only the one that {@code -Dstory} names, which then prints its log and its timeline.
+     * {@code -Dstories.round-trip} puts so many milliseconds between the nodes.
+     *
+     * @param grace how long the last messages may wait
+     */
+    static List<Outcome> play(List<Story> stories, Duration grace) {
+        Integer only = Integer.getInteger("story");
+        try (Stage stage = new Stage(stories.stream()
+                .filter(it -> only == null || it.number() == only)
+                .toList())) {
+            assertThat(stage.plays).as("stories to play").isNotEmpty();
+            if (only == null) {
+                stage.silenceLogs();
+            }
+            stage.startNodes(Duration.ofMillis(Long.getLong("stories.round-trip", 0)));
+            List<Outcome> outcomes = stage.run(grace);
+            if (only != null) {
+                outcomes.forEach(outcome -> System.out.println(outcome.timeline() + outcome));
+            }
+            return outcomes;
+        }
+    }
+
+    /** The troubles would print thousands of stack traces. */
+    private void silenceLogs() {
+        for (String name : List.of("akka", "io.swell")) {
+            Logger logger = (Logger) LoggerFactory.getLogger(name);
+            silenced.put(logger, logger.getLevel());
+            logger.setLevel(Level.OFF);
+        }
+    }
+
+    private void startNodes(Duration roundTrip) {
+        List<Integer> bound = FreePorts.several(2);
+        List<Integer> ports = bound;
+        if (!roundTrip.isZero()) {
+            bound.forEach(port -> proxies.add(new DelayingProxy(port, roundTrip.dividedBy(2))));
+            ports = proxies.stream().map(DelayingProxy::port).toList();
+        }
+        String deployments = plays.stream().map(Play::settings).collect(Collectors.joining());
+        for (int i = 0; i < 2; i++) {
+            String roles = i == 0 ? "controller, handle, replica" : "replica";
+            NodeBuilder node = Swell.node(ConfigFactory.parseString(
+                    SETTINGS.formatted(bound.get(i), ports.get(i), ports.get(0), roles, ports.get(1 - i))
+                            + deployments));
+            plays.forEach(play -> play.register(node));
+            nodes.add((i == 0 ? node.metrics(meters) : node).start());
+            nodes.get(i).system().systemActorOf(replier(), "replier", Props.empty());
+        }
+    }
+
+    private static Behavior<Ask> replier() {
+        return Behaviors.receiveMessage(ask -> {
+            ask.replyTo().tell(ask.number());
+            return Behaviors.same();
+        });
+    }
+
+    private List<Outcome> run(Duration grace) {
+        Swell home = nodes.get(0);
+        plays.forEach(play -> play.prepare(nodes));
+        await().atMost(PATIENCE)
+                .until(this::statuses, all -> plays.stream().allMatch(play -> play.isReady(all, home.system())));
+        plays.forEach(play -> play.start(clock, home));
+        await().forever()
+                .dontCatchUncaughtExceptions()
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> {
+                    List<DeploymentStatus> all = statuses();
+                    timeATrip(home.system());
+                    plays.forEach(play -> play.note(all));
+                    return plays.stream().allMatch(play -> play.isOver(grace));
+                });
+        var trips = tripMillis.stream().mapToLong(it -> it).summaryStatistics();
+        System.out.printf(
+                "played %d stories; a trip to the other node took %.0f ms, at most %d%n",
+                plays.size(), trips.getAverage(), trips.getMax());
+        return plays.stream().map(play -> play.outcome(meters)).toList();
+    }
+
+    static ActorSelection otherReplier(ActorSystem<?> node) {
+        return node.classicSystem().actorSelection(node.settings().config().getString("stories.other-replier"));
+    }
+
+    private void timeATrip(ActorSystem<?> home) {
+        long start = System.nanoTime();
+        otherReplier(home)
+                .resolveOne(PATIENCE)
+                .thenRun(() -> tripMillis.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start)));
+    }
+
+    /** Empty while the controller does not answer. */
+    private List<DeploymentStatus> statuses() {
+        return nodes.get(0)
+                .status(Duration.ofSeconds(5))
+                .thenApply(it -> it.deployments())
+                .exceptionally(silent -> List.of())
+                .toCompletableFuture()
+                .join();
+    }
+
+    @Override
+    public void close() {
+        clock.shutdownNow();
+        plays.forEach(Play::end);
+        try {
+            List<ActorSystem<?>> systems =
+                    nodes.stream().<ActorSystem<?>>map(Swell::system).toList();
+            systems.forEach(ActorSystem::terminate);
+            // A deadlocked actor keeps its system from ending, which must not hide the outcomes that show it.
+            systems.forEach(system -> system.getWhenTerminated()
+                    .thenApply(done -> true)
+                    .toCompletableFuture()
+                    .completeOnTimeout(false, 3, TimeUnit.SECONDS)
+                    .join());
+        } finally {
+            proxies.forEach(DelayingProxy::close);
+            silenced.forEach(Logger::setLevel);
+        }
+    }
+}

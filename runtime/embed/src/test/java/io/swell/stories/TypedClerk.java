@@ -1,0 +1,96 @@
+package io.swell.stories;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.SupervisorStrategy;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.StashBuffer;
+import io.swell.stories.Message.Finished;
+import io.swell.stories.Message.Job;
+import io.swell.stories.Story.Work;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A story's typed actor. It knows nothing of Swell. */
+final class TypedClerk extends AbstractBehavior<Message> {
+
+    private final Side side;
+    private final String name;
+    private final StashBuffer<Message> stash;
+    private final List<ActorRef<Job>> children = new ArrayList<>();
+    private Optional<Job> awaited = Optional.empty();
+    private int passedOn;
+
+    static Behavior<Message> create(Side side) {
+        Behavior<Message> clerk = Behaviors.setup(context ->
+                Behaviors.withStash(side.story.load().messages(), stash -> new TypedClerk(context, stash, side)));
+        return switch (side.story.kind().supervisor()) {
+            case NONE -> clerk;
+            case RESTART -> Behaviors.supervise(clerk).onFailure(SupervisorStrategy.restart());
+            case RESUME -> Behaviors.supervise(clerk).onFailure(SupervisorStrategy.resume());
+            case BACK_OFF ->
+                Behaviors.supervise(clerk)
+                        .onFailure(SupervisorStrategy.restartWithBackoff(Story.BACK_OFF, Story.BACK_OFF, 0));
+        };
+    }
+
+    private TypedClerk(ActorContext<Message> context, StashBuffer<Message> stash, Side side) {
+        super(context);
+        this.side = side;
+        this.stash = stash;
+        this.name =
+                context.getSelf().path().toStringWithAddress(context.getSystem().address());
+        side.ledger.started(name);
+        while (side.story.kind().work() == Work.CHILDREN && children.size() < Story.CHILDREN) {
+            children.add(context.spawnAnonymous(child(side), DispatcherSelector.blocking()));
+        }
+    }
+
+    private static Behavior<Job> child(Side side) {
+        return Behaviors.receive((context, job) -> {
+            side.work(job, context.getSystem());
+            return Behaviors.same();
+        });
+    }
+
+    @Override
+    public Receive<Message> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(Job.class, this::onJob)
+                .onMessage(Finished.class, this::onFinished)
+                .build();
+    }
+
+    private Behavior<Message> onJob(Job job) throws InterruptedException {
+        side.ledger.received(name, job.number());
+        if (awaited.isPresent()) {
+            stash.stash(job);
+            return this;
+        }
+        if (!side.begin(name, job)) {
+            return Behaviors.stopped();
+        }
+        Work work = side.story.kind().work();
+        switch (work) {
+            case RECEIVE -> side.work(job, getContext().getSystem());
+            case FUTURE, STASH -> getContext().pipeToSelf(side.workLater(job), (finished, never) -> finished);
+            case CHILDREN -> children.get(passedOn++ % children.size()).tell(job);
+        }
+        awaited = work == Work.STASH ? Optional.of(job) : Optional.empty();
+        return this;
+    }
+
+    private Behavior<Message> onFinished(Finished finished) {
+        side.finish(finished.job(), getContext().getSystem());
+        if (!awaited.equals(Optional.of(finished.job()))) {
+            return this;
+        }
+        awaited = Optional.empty();
+        return stash.unstashAll(this);
+    }
+}
