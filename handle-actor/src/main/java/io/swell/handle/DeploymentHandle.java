@@ -18,6 +18,7 @@ import io.swell.shared.trace.CallOrigin;
 import io.swell.shared.trace.Interceptors;
 import io.swell.shared.trace.NestedCall;
 import io.swell.shared.trace.ParentRequest;
+import io.swell.shared.trace.ThreadContext;
 import io.swell.shared.trace.Tracing;
 import io.swell.shared.transport.StreamReader;
 import java.io.NotSerializableException;
@@ -237,7 +238,9 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
                 ? new StreamFormat<>(deployment, answer.requestId(), content, answer.intercepted())
                 : new StreamFormat<>(deployment, "", content, null);
         if (link.isPaused()) {
-            var unused = link.resumed().thenRun(() -> StreamReader.start(link.system(), call, format, subscriber));
+            ThreadContext thread = ThreadContext.current();
+            var unused = link.resumed()
+                    .thenRun(() -> thread.run(() -> StreamReader.start(link.system(), call, format, subscriber)));
         } else {
             StreamReader.start(link.system(), call, format, subscriber);
         }
@@ -356,8 +359,11 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         }
         step.endsWith(outcome, DeploymentHandle::problem);
         outcome.whenCompleteAsync(
-                (arrived, error) -> StreamReader.discard(
-                        answer.arrive(() -> response(arrived, error, context.requestId(), expected)), link.system()),
+                (arrived, error) -> step.context()
+                        .thread()
+                        .run(() -> StreamReader.discard(
+                                answer.arrive(() -> response(arrived, error, context.requestId(), expected)),
+                                link.system())),
                 code -> HandleThreads.runAfterTurn(code, HandleThreads.threadsOf(link.system())));
         return answer;
     }

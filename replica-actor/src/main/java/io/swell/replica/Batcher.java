@@ -2,6 +2,7 @@ package io.swell.replica;
 
 import io.swell.replica.threads.SpareThreads;
 import io.swell.shared.config.BatchConfig;
+import io.swell.shared.trace.ThreadContext;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -69,6 +70,7 @@ public final class Batcher<Q, A> {
         private final Object key;
         private final @Nullable RequestContext context;
         private final long dueNanos;
+        private final ThreadContext thread = ThreadContext.current();
         private final CompletableFuture<A> answer = new CompletableFuture<>();
 
         private Item(Q request, Object key, @Nullable RequestContext context, long dueNanos) {
@@ -83,11 +85,11 @@ public final class Batcher<Q, A> {
         }
 
         public void answer(A value) {
-            answer.complete(value);
+            thread.run(() -> answer.complete(value));
         }
 
         public void fail(Throwable failure) {
-            answer.completeExceptionally(failure);
+            thread.run(() -> answer.completeExceptionally(failure));
         }
 
         /** Whether nobody waits for its answer any more. */
@@ -175,7 +177,7 @@ public final class Batcher<Q, A> {
         Object key = Objects.requireNonNull(keyOf.apply(request), "the key of a batch must not be null");
         Item<Q, A> item = new Item<>(request, key, context, System.nanoTime() + waitNanos);
         if (add(item)) {
-            executor.execute(this::runBatches);
+            executor.execute(() -> ThreadContext.NONE.run(this::runBatches));
         }
         if (context != null) {
             context.onAbandoned(() -> withdraw(item));
@@ -295,7 +297,7 @@ public final class Batcher<Q, A> {
             work.answer(batch);
             for (Item<Q, A> item : batch) {
                 if (item.isAbandoned() && !item.answer.isDone()) {
-                    item.answer.cancel(false);
+                    item.thread.run(() -> item.answer.cancel(false));
                 } else if (!item.answer.isDone()) {
                     item.fail(new IllegalStateException("its batch ended without answering it"));
                 }

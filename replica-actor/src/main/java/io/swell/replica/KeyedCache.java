@@ -1,6 +1,7 @@
 package io.swell.replica;
 
 import io.swell.replica.threads.SpareThreads;
+import io.swell.shared.trace.ThreadContext;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -71,6 +72,10 @@ public final class KeyedCache<K, V> implements AutoCloseable {
         static final int WITHOUT_LEASES = 2;
 
         final K key;
+
+        /** Of the request that has asked first. */
+        final ThreadContext thread = ThreadContext.current();
+
         final CompletableFuture<V> value = new CompletableFuture<>();
 
         /** Its leases, the loader while that runs, and the cache while that keeps it. */
@@ -135,7 +140,12 @@ public final class KeyedCache<K, V> implements AutoCloseable {
 
     /** The same for code that must not block: the key is loaded on another thread. */
     public CompletionStage<Lease<V>> getAsync(K key) {
-        return lease(key, SpareThreads.of(replica)).minimalCompletionStage();
+        CompletableFuture<Lease<V>> own = new CompletableFuture<>();
+        ThreadContext thread = ThreadContext.current(); // the load may be another request's
+        var unused = lease(key, SpareThreads.of(replica))
+                .handle((lease, failure) ->
+                        thread.get(() -> failure == null ? own.complete(lease) : own.completeExceptionally(failure)));
+        return own.minimalCompletionStage();
     }
 
     private CompletableFuture<Lease<V>> lease(K key, Executor threads) {
@@ -163,7 +173,7 @@ public final class KeyedCache<K, V> implements AutoCloseable {
         replica.countKey(known != null);
         CompletableFuture<Lease<V>> lease = entry.value.thenApply(value -> new Lease<>(value, () -> release(entry)));
         if (begins) {
-            threads.execute(() -> load(entry));
+            threads.execute(() -> entry.thread.run(() -> load(entry)));
         } else if (isQueued) {
             RequestContext.current().ifPresent(request -> request.onAbandoned(() -> withdraw(entry, lease)));
         }
@@ -220,7 +230,7 @@ public final class KeyedCache<K, V> implements AutoCloseable {
     private void beginNextLoad() {
         Entry<K, V> next = takeTurn();
         if (next != null) {
-            SpareThreads.of(replica).execute(() -> load(next));
+            SpareThreads.of(replica).execute(() -> next.thread.run(() -> load(next)));
         }
     }
 

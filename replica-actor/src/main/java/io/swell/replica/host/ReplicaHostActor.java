@@ -43,6 +43,7 @@ import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.removal.RemovedDeployments;
 import io.swell.shared.text.Failures;
+import io.swell.shared.trace.ThreadContext;
 import io.swell.shared.transport.ServiceKeys;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -284,7 +285,9 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             if (order.measuredSlots() > 0) { // the host reports one number for all
                 inventory.setMeasuredSlots(replica.deployment(), order.measuredSlots());
             }
-            inventory.add(new HostedEntry(replica, order.spec(), spawn(order, gauge), gauge, warmUp));
+            // The order may have the context of any caller, which the replica's timers would keep.
+            ActorRef<ReplicaCommand> ref = ThreadContext.NONE.get(() -> spawn(order, gauge));
+            inventory.add(new HostedEntry(replica, order.spec(), ref, gauge, warmUp));
         }
         return reportChange(replica);
     }

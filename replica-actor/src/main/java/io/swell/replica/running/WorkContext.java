@@ -277,7 +277,7 @@ public abstract class WorkContext extends ParentRequest implements RequestContex
         CompletionStage<Void> left = abandoned;
         left.thenRun(() -> {
             try {
-                callback.run();
+                step.context().thread().run(callback);
             } catch (Throwable e) {
                 new ReplicaLog(replica.toString()).abandonedCallbackFailed(requestId(), e);
             }

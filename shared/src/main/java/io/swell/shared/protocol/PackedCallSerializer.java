@@ -14,6 +14,7 @@ import io.swell.shared.protocol.payload.PackedInput;
 import io.swell.shared.protocol.payload.PackedOutput;
 import io.swell.shared.protocol.runs.ReplicaPace;
 import io.swell.shared.protocol.runs.RunReceipt;
+import io.swell.shared.trace.ThreadContext;
 import java.io.NotSerializableException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -124,6 +125,7 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         out.textsByName(request.callerHeaders());
         out.flag(request.routed().isPresent());
         request.routed().ifPresent(routed -> writeRouted(routed, out));
+        out.textsByName(request.thread().toWire());
     }
 
     private Execute readRequest(PackedInput in) {
@@ -145,7 +147,8 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
                 /* baggage= */ in.textsByName(),
                 /* callerName= */ in.text(),
                 /* callerHeaders= */ in.textsByName(),
-                /* routed= */ in.flag() ? Optional.of(readRouted(in)) : Optional.empty());
+                /* routed= */ in.flag() ? Optional.of(readRouted(in)) : Optional.empty(),
+                /* thread= */ in.hasMore() ? ThreadContext.fromWire(in.textsByName()) : ThreadContext.NONE);
     }
 
     private void writeRouted(Routed routed, PackedOutput out) {

@@ -12,6 +12,7 @@ import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.OutsideCaller;
+import io.swell.shared.trace.ThreadContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ public sealed interface ReplicaCommand {
      * @param nextWaitedMicros how long the next request of the process has waited; 0 if none waits
      * @param callId the id for people, see {@link CallContext#requestId()}
      * @param routed empty unless it is a router's message
+     * @param thread empty from a node of 0.9
      */
     record Execute(
             long requestId,
@@ -52,7 +54,8 @@ public sealed interface ReplicaCommand {
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> baggage,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String callerName,
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> callerHeaders,
-            @JsonInclude(Include.NON_ABSENT) Optional<Routed> routed)
+            @JsonInclude(Include.NON_ABSENT) Optional<Routed> routed,
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) ThreadContext thread)
             implements ReplicaCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
@@ -109,13 +112,20 @@ public sealed interface ReplicaCommand {
                     context.baggage(),
                     context.caller().name(),
                     context.caller().headers(),
-                    routed);
+                    routed,
+                    context.thread());
         }
 
         /** The caller's context. */
         public CallContext context() {
             return new CallContext(
-                    callId, traceparent, tracestate, method, baggage, new OutsideCaller(callerName, callerHeaders));
+                    callId,
+                    traceparent,
+                    tracestate,
+                    method,
+                    baggage,
+                    new OutsideCaller(callerName, callerHeaders),
+                    thread);
         }
 
         public CallChain chain() {
@@ -141,7 +151,8 @@ public sealed interface ReplicaCommand {
                     baggage,
                     callerName,
                     callerHeaders,
-                    routed);
+                    routed,
+                    thread);
         }
     }
 

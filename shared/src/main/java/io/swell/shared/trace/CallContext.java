@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param method of a service; empty for a call of a handler
  * @param baggage texts of the application, within the limits of {@link Baggage}
  * @param caller the client of an HTTP port for which the call is made
+ * @param thread the context of the thread that has made the call
  */
 public record CallContext(
         String requestId,
@@ -24,7 +25,8 @@ public record CallContext(
         String tracestate,
         String method,
         Map<String, String> baggage,
-        OutsideCaller caller) {
+        OutsideCaller caller,
+        ThreadContext thread) {
 
     /** For a call without a context. */
     public static final CallContext NONE = new CallContext("", "", "");
@@ -49,27 +51,45 @@ public record CallContext(
         this(requestId, traceparent, tracestate, method, baggage, OutsideCaller.NONE);
     }
 
+    public CallContext(
+            String requestId,
+            String traceparent,
+            String tracestate,
+            String method,
+            Map<String, String> baggage,
+            OutsideCaller caller) {
+        this(requestId, traceparent, tracestate, method, baggage, caller, ThreadContext.NONE);
+    }
+
+    /** For a call that this thread makes. */
+    CallContext fromThisThread() {
+        ThreadContext own = ThreadContext.currentOr(thread);
+        return own.equals(thread)
+                ? this
+                : new CallContext(requestId, traceparent, tracestate, method, baggage, caller, own);
+    }
+
     public CallContext withTrace(String parent, String state) {
-        return new CallContext(requestId, parent, state, method, baggage, caller);
+        return new CallContext(requestId, parent, state, method, baggage, caller, thread);
     }
 
     public CallContext withCaller(OutsideCaller other) {
-        return new CallContext(requestId, traceparent, tracestate, method, baggage, other);
+        return new CallContext(requestId, traceparent, tracestate, method, baggage, other, thread);
     }
 
     public CallContext withMethod(String other) {
         return other.equals(method)
                 ? this
-                : new CallContext(requestId, traceparent, tracestate, other, baggage, caller);
+                : new CallContext(requestId, traceparent, tracestate, other, baggage, caller, thread);
     }
 
     public CallContext withBaggage(Map<String, String> other) {
-        return new CallContext(requestId, traceparent, tracestate, method, other, caller);
+        return new CallContext(requestId, traceparent, tracestate, method, other, caller, thread);
     }
 
-    /** The bytes of its texts that can be long. */
+    /** The bytes of its texts that can be long, in a message to another node. */
     public int bytes() {
-        return Baggage.bytesOf(baggage) + Baggage.bytesOf(caller.headers());
+        return Baggage.bytesOf(baggage) + Baggage.bytesOf(caller.headers()) + Baggage.bytesOf(thread.toWire());
     }
 
     /** What is called, as in {@code search.find}. */
@@ -107,7 +127,8 @@ public record CallContext(
                         current.tracestate(),
                         "",
                         current.baggage(),
-                        current.caller());
+                        current.caller(),
+                        current.thread());
     }
 
     /** The trace it belongs to; empty for none. */

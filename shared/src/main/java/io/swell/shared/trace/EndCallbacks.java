@@ -22,10 +22,11 @@ public final class EndCallbacks {
     /** Runs it immediately if the call has ended. */
     public void add(Consumer<@Nullable Throwable> callback) {
         Objects.requireNonNull(callback, "a callback must not be null");
+        ThreadContext thread = ThreadContext.current();
         Throwable known;
         synchronized (this) {
             if (!hasEnded) {
-                callbacks.push(callback);
+                callbacks.push(cause -> thread.run(() -> callback.accept(cause)));
                 return;
             }
             known = failure;

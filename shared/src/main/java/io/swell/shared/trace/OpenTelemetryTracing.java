@@ -62,12 +62,14 @@ final class OpenTelemetryTracing implements Tracing {
 
     @Override
     public boolean isOn() {
-        return tracer() != null;
+        return Tracing.super.isOn() || tracer() != null;
     }
 
     @Override
-    public Step call(DeploymentId deployment, CallContext context) {
-        return guarded(Untraced.NOTHING.call(deployment, context), tracer -> {
+    public Step call(DeploymentId deployment, CallContext inherited) {
+        Step untraced = Untraced.NOTHING.call(deployment, inherited);
+        CallContext context = untraced.context();
+        return guarded(untraced, tracer -> {
             Context current = Context.current();
             Context parent = Span.fromContext(current).getSpanContext().isValid() ? current : extracted(context);
             return begin(
@@ -144,22 +146,24 @@ final class OpenTelemetryTracing implements Tracing {
                 .setAttribute("swell.deployment", deployment.name())
                 .setAttribute("swell.request.id", context.requestId())
                 .startSpan();
-        Context within = parent.with(span);
+
         String[] headers = {"", ""};
         W3CTraceContextPropagator.getInstance()
-                .inject(within, headers, (values, key, value) -> values[key.equals(PARENT) ? 0 : 1] = value);
-        return new Traced(span, within, context.withTrace(headers[0], headers[1]));
+                .inject(parent.with(span), headers, (values, key, value) -> values[key.equals(PARENT) ? 0 : 1] = value);
+        return new Traced(span, context.withTrace(headers[0], headers[1]));
     }
 
     private static Context extracted(CallContext context) {
-        return W3CTraceContextPropagator.getInstance().extract(Context.root(), context, HEADERS);
+        return W3CTraceContextPropagator.getInstance()
+                .extract(context.thread().get(Context::current), context, HEADERS);
     }
 
-    private record Traced(Span span, Context within, CallContext context) implements Step {
+    private record Traced(Span span, CallContext context) implements Step {
 
         @Override
-        public <T extends @Nullable Object> T within(Callable<T> work) throws Exception {
-            return within.wrap(() -> context.within(work)).call();
+        public <T extends @Nullable Object> T withinTrace(Callable<T> turn) throws Exception {
+            return context.thread()
+                    .call(() -> Context.current().with(span).wrap(turn).call());
         }
 
         @Override

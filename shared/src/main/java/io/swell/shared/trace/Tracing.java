@@ -17,14 +17,14 @@ public interface Tracing {
         /** The context for everything that belongs to this step. */
         CallContext context();
 
-        /** Runs work that belongs to it, as {@link CallContext#within} does. */
+        /** Runs work that belongs to it, in its trace and as {@link CallContext#within} does. */
         default <T extends @Nullable Object> T within(Callable<T> work) throws Exception {
-            return context().within(work);
+            return withinTrace(() -> context().within(work));
         }
 
-        /** Runs an actor's turn in its trace. Calls that the actor makes inherit nothing else of the request. */
+        /** Runs an actor's turn in its trace, under its sender's {@link ThreadContext}. Calls that the actor makes inherit nothing else of the request. */
         default <T extends @Nullable Object> T withinTrace(Callable<T> turn) throws Exception {
-            return turn.call();
+            return context().thread().call(turn);
         }
 
         /**
@@ -47,10 +47,10 @@ public interface Tracing {
 
     /** Whether each call needs a {@link Step} of its own. Otherwise messages can share one. */
     default boolean isOn() {
-        return false;
+        return ThreadContext.followsMessages();
     }
 
-    /** Begins a call, which lasts until its caller has an answer. */
+    /** Begins a call, which lasts until its caller has an answer. Takes this thread's context along. */
     Step call(DeploymentId deployment, CallContext context);
 
     /**

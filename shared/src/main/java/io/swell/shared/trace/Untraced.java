@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The tracing of a process without OpenTelemetry: it creates no spans, but passes trace contexts on to other processes. */
+/** The tracing of a process without a recent API of OpenTelemetry: it creates no spans, but passes contexts on. */
 final class Untraced implements Tracing {
 
     static final Tracing NOTHING = new Untraced();
@@ -28,7 +28,7 @@ final class Untraced implements Tracing {
 
     @Override
     public Step call(DeploymentId deployment, CallContext context) {
-        return new Passed(context);
+        return new Passed(context.fromThisThread());
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.swell.shared.protocol.service.StreamCall.Part;
 import io.swell.shared.text.Failures;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.ThreadContext;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -70,6 +71,7 @@ public final class StreamReader<T> extends AbstractBehavior<Object> {
     private final CompletableFuture<?> opening;
     private final Format<T> format;
     private final Flow.Subscriber<? super T> subscriber;
+    private final ThreadContext thread;
     private final PayloadChannel channel;
     private final Serialization serialization;
     private final Deque<T> buffer = new ArrayDeque<>();
@@ -86,8 +88,9 @@ public final class StreamReader<T> extends AbstractBehavior<Object> {
             CompletableFuture<?> opening,
             Format<T> format,
             Flow.Subscriber<? super T> subscriber) {
+        ThreadContext thread = ThreadContext.current();
         system.systemActorOf(
-                Forgetful.setup(context -> new StreamReader<>(context, opening, format, subscriber)),
+                Forgetful.setup(context -> new StreamReader<>(context, opening, format, subscriber, thread)),
                 "swell-stream-" + COUNT.incrementAndGet(),
                 Props.empty());
     }
@@ -103,8 +106,10 @@ public final class StreamReader<T> extends AbstractBehavior<Object> {
             ActorContext<Object> context,
             CompletableFuture<?> opening,
             Format<T> format,
-            Flow.Subscriber<? super T> subscriber) {
+            Flow.Subscriber<? super T> subscriber,
+            ThreadContext thread) {
         super(context);
+        this.thread = thread;
         this.opening = opening;
         this.format = format;
         this.subscriber = subscriber;
@@ -134,8 +139,8 @@ public final class StreamReader<T> extends AbstractBehavior<Object> {
     @Override
     public Receive<Object> createReceive() {
         return newReceiveBuilder()
-                .onAnyMessage(this::onMessage)
-                .onSignal(PostStop.class, signal -> onPostStop())
+                .onAnyMessage(message -> thread.get(() -> onMessage(message)))
+                .onSignal(PostStop.class, signal -> thread.get(this::onPostStop))
                 .build();
     }
 

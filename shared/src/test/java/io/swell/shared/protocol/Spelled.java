@@ -14,6 +14,7 @@ import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.routes.RoutesPiece;
+import io.swell.shared.trace.ThreadContext;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -35,6 +36,9 @@ public final class Spelled {
         }
         if (value instanceof Payload payload) {
             return out(payload.toWire());
+        }
+        if (value instanceof ThreadContext thread) {
+            return out(thread.toWire());
         }
         if (value instanceof RoutesPiece piece) {
             return out(piece.content());

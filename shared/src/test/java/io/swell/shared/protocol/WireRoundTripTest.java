@@ -94,7 +94,8 @@ class WireRoundTripTest {
                             "cycle",
                             "repeated",
                             "priority",
-                            "routed")),
+                            "routed",
+                            "thread")),
             Map.entry(ReplicaCommand.Abandon.class, List.of("superseded")),
             Map.entry(NotableRequests.class, List.of("waits", "counts")),
             Map.entry(ControllerCommand.HostReport.class, List.of("node", "handlers")),
@@ -219,7 +220,7 @@ class WireRoundTripTest {
                         prefix
                                 + "ReplicaCommand$Execute[requestId, request, remaining, replyTo, waitedMicros,"
                                 + " nextWaitedMicros, callId, traceparent, tracestate, method, callers, cycle, repeated, priority,"
-                                + " baggage, callerName, callerHeaders, routed]",
+                                + " baggage, callerName, callerHeaders, routed, thread]",
                         prefix + "ReplicaCommand$Inquire[requestId, replyTo]",
                         prefix + "ReplicaCommand$Abandon[requestId, replyTo, superseded]",
                         prefix + "SeedCommand$AskCluster[asker, members, replyTo, founded, standing]",

@@ -53,6 +53,7 @@ import io.swell.shared.protocol.runs.RunReceipt;
 import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.ThreadContext;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.util.List;
@@ -326,7 +327,8 @@ final class WireSamples {
                         Map.of("tenant", "acme"),
                         "shop",
                         Map.of("accept-language", "de"),
-                        Optional.of(new ReplicaCommand.Routed(5, true, Optional.of(handle.unsafeUpcast()), 3))),
+                        Optional.of(new ReplicaCommand.Routed(5, true, Optional.of(handle.unsafeUpcast()), 3)),
+                        ThreadContext.fromWire(Map.of("baggage", "tenant=acme"))),
                 new ReplicaCommand.Inquire(6, handle),
                 new ReplicaCommand.Abandon(7, handle, true),
                 new SeedCommand.AskCluster(
