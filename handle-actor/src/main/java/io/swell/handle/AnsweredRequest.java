@@ -14,6 +14,7 @@ import io.swell.shared.trace.CallContext;
  * @param tookNanos from its arrival to the answer; 0 if it was refused at once
  * @param isLate whether it waited longer than the deployment's {@code slo.wait}
  * @param isUnexplained whether it is not late, but would be if its time beyond the usual one were a wait
+ * @param count how many requests have fared so: the messages of a run, or else 1
  */
 @InternalApi
 public record AnsweredRequest(
@@ -24,7 +25,21 @@ public record AnsweredRequest(
         long waitedNanos,
         long tookNanos,
         boolean isLate,
-        boolean isUnexplained) {
+        boolean isUnexplained,
+        int count) {
+
+    /** A single one. */
+    public AnsweredRequest(
+            DeploymentId deployment,
+            boolean isDeployed,
+            CallContext context,
+            RequestOutcome outcome,
+            long waitedNanos,
+            long tookNanos,
+            boolean isLate,
+            boolean isUnexplained) {
+        this(deployment, isDeployed, context, outcome, waitedNanos, tookNanos, isLate, isUnexplained, 1);
+    }
 
     /** One whose time is explained. */
     public AnsweredRequest(

@@ -28,14 +28,21 @@ record CallReporter(DeploymentId deployment, HandleRegistry registry, Supplier<R
         RunningReplicas running = replicas.get();
         Optional<Duration> goal = running.limits().sloWait();
         String route = context.method().isEmpty()
-                ? RoutedMessage.requestOf(call.content()).getClass().getSimpleName()
+                ? (call.isMessage() ? call.run().first().content() : call.content())
+                        .getClass()
+                        .getSimpleName()
                 : context.method();
-        boolean isUnexplained = goal.isPresent()
-                && registry.judge(
-                        deployment,
-                        new RouteTimes.Ended(
-                                route, waitedNanos, tookNanos, outcome instanceof RequestOutcome.Completed),
-                        TimeUnit.NANOSECONDS.convert(goal.get()));
+        boolean isUnexplained = false;
+        if (goal.isPresent()) {
+            RouteTimes.Ended ended =
+                    new RouteTimes.Ended(route, waitedNanos, tookNanos, outcome instanceof RequestOutcome.Completed);
+            long lateAfterNanos = TimeUnit.NANOSECONDS.convert(goal.get());
+            isUnexplained = registry.judge(deployment, ended, lateAfterNanos);
+            // A usual run is one sample, but unexplained messages are counted.
+            for (int i = 1; isUnexplained && i < call.size(); i++) {
+                registry.judge(deployment, ended, lateAfterNanos);
+            }
+        }
         registry.answered(new AnsweredRequest(
                 deployment,
                 running.isOfDeployment(),
@@ -44,7 +51,8 @@ record CallReporter(DeploymentId deployment, HandleRegistry registry, Supplier<R
                 waitedNanos,
                 tookNanos,
                 running.isOverSlo(waitedNanos),
-                isUnexplained));
+                isUnexplained,
+                call.size()));
     }
 
     /** Names that the controller has not confirmed are not counted: callers can use any number of them. */
@@ -56,9 +64,9 @@ record CallReporter(DeploymentId deployment, HandleRegistry registry, Supplier<R
     }
 
     @Override
-    public void slotUsed(long forNanos) {
+    public void slotUsed(long forNanos, int requests) {
         if (replicas.get().isOfDeployment()) {
-            registry.slotUsed(deployment, forNanos);
+            registry.slotUsed(deployment, forNanos, requests);
         }
     }
 

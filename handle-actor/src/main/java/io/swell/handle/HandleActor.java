@@ -48,7 +48,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one caller's calls to a deployment.
+ * Takes one caller's calls to a deployment, or the messages of a {@link RouterGroup}.
  *
  * <ol>
  *   <li><b>Queue.</b> A call waits here until a replica has a free slot.
@@ -126,7 +126,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     private final OngoingRequests ongoing;
     private final RequestDispatcher dispatcher;
     private final ReplicaReplies replies;
-    /** Null unless it is the handle of a router. */
+    /** Null unless it is the handle of routers. */
     private @Nullable RouterHandle router;
 
     private boolean hasOwner;
@@ -290,8 +290,8 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             expect(reply.requestId(), replies.unknown(reply, now));
         } else if (command instanceof SlotOffered offer) {
             dispatcher.slotOffered(offer.replica(), offer.othersWait(), now);
-        } else if (command instanceof HandleCommand.PaceChanged) {
-            dispatcher.dispatch(now);
+        } else if (command instanceof HandleCommand.PaceChanged changed) {
+            replies.paceChanged(changed.replica(), changed.pace(), now);
         } else {
             return false;
         }
@@ -299,10 +299,10 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     }
 
     private boolean onLocal(HandleCommand command, long now) {
-        if (command instanceof RouterHandle.Command routed) {
-            if (router == null) {
-                router = new RouterHandle(getContext(), ongoing, dispatcher);
-            }
+        if (command instanceof RouterHandle.Open open) {
+            router = new RouterHandle(getContext(), ongoing, dispatcher, open);
+            hasOwner = open.traits().owner() != null;
+        } else if (router != null && command instanceof RouterHandle.Command routed) {
             router.onCommand(routed, refusal(), now);
         } else if (command instanceof HandOver order) {
             if (router == null) {

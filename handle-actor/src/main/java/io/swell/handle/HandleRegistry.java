@@ -38,8 +38,8 @@ public interface HandleRegistry {
     /** A caller has been answered. Called on the handle's thread for each request; must return at once. */
     default void answered(AnsweredRequest request) {}
 
-    /** An attempt has had a slot for this long. Called on the handle's thread; must return at once. */
-    default void slotUsed(DeploymentId deployment, long nanos) {}
+    /** Each of so many requests has had a slot for this long. Called on the handle's thread; must return at once. */
+    default void slotUsed(DeploymentId deployment, long nanos, int requests) {}
 
     /** A request was retried, hedged or refused. Called on the handle's thread; must return at once. */
     default void happened(DeploymentId deployment, CallEvent event) {}

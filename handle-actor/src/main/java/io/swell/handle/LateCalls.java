@@ -55,6 +55,9 @@ final class LateCalls implements Extension {
     private Behavior<DeadLetter> onDeadLetter(DeadLetter letter) {
         if (letter.message() instanceof ActorHandle.Call<?, ?> call) {
             Optional.ofNullable(spawned.get(letter.recipient())).ifPresent(deployment -> refuse(call, deployment));
+        } else if (letter.message() instanceof MessageBatch batch) {
+            RequestOutcome why = new RequestOutcome.NotRunning(batch.deployment, "the handle has stopped");
+            batch.take().forEach(message -> message.end(why));
         } else if (letter.message() instanceof HandleActor.StopAccepting stop) {
             stop.replyTo().tell(Done.getInstance());
         } else if (letter.message() instanceof HandleActor.HandOver order) {

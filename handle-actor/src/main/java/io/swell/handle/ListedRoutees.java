@@ -9,6 +9,7 @@ import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import io.swell.handle.routing.OtherRoutees;
+import io.swell.handle.routing.RoutedMessage;
 import io.swell.shared.protocol.payload.WireFormat;
 import java.util.HashSet;
 import java.util.List;
@@ -70,10 +71,8 @@ final class ListedRoutees implements OtherRoutees {
     }
 
     @Override
-    public void tell(Object content) {
-        RoutedMessage routed = (RoutedMessage) content;
-        ActorRef<Object> sender = routed.sender();
+    public void tell(RoutedMessage message) {
         staying.get(Math.floorMod(next++, staying.size()))
-                .tell(routed.message(), sender == null ? akka.actor.ActorRef.noSender() : Adapter.toClassic(sender));
+                .tell(message.content(), (akka.actor.ActorRef) message.sender());
     }
 }

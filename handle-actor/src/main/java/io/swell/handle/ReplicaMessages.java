@@ -8,6 +8,7 @@ import io.swell.handle.directory.Routes;
 import io.swell.handle.routing.Attempt;
 import io.swell.handle.routing.Call;
 import io.swell.handle.routing.ReplicaSender;
+import io.swell.handle.routing.RoutedMessage;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand;
@@ -17,6 +18,7 @@ import io.swell.shared.protocol.ReplicaCommand.Routed;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
+import io.swell.shared.protocol.payload.PackedRun;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.ValueTooLarge;
@@ -24,9 +26,11 @@ import io.swell.shared.protocol.payload.WireFormat;
 import io.swell.shared.transport.PayloadChannel;
 import java.io.NotSerializableException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Sends a handle's messages to replicas and decodes their answers. Only messages to other JVMs are encoded. */
 final class ReplicaMessages implements ReplicaSender {
@@ -41,6 +45,9 @@ final class ReplicaMessages implements ReplicaSender {
     private final LongSupplier nanoTime;
     private final ActorRef<HandleCommand> self;
     private Routes routes = Routes.NOT_KNOWN_YET;
+
+    /** What {@link #pack} has made for the next request. */
+    private @Nullable Payload packed;
 
     ReplicaMessages(ActorContext<HandleCommand> context, HandleId id, LongSupplier nanoTime) {
         this.id = id;
@@ -60,17 +67,15 @@ final class ReplicaMessages implements ReplicaSender {
         ActorRef<ReplicaCommand> replica =
                 routes.find(attempt.replica().replica()).orElseThrow();
         Call call = attempt.call();
+        Payload ready = packed;
+        packed = null;
         if (!channel.takes(attempt.encodedBytes(), replica)) {
             return noRoom();
         }
         try {
-            Object request = RoutedMessage.requestOf(call.content());
-            Payload payload = Payload.of(request);
+            Payload payload = ready != null ? ready : payloadOf(call, replica);
             int bytes = 0;
-            if (replica.path().address().hasLocalScope()) {
-                payload = format.local(request);
-            } else {
-                payload = payload.encode(serialization, WireFormat.ofReplica(replica));
+            if (!isLocal(replica)) {
                 bytes = payload.encodedSize() + call.context().bytes();
                 Optional<String> tooLarge = channel.whyTooLarge("request", bytes);
                 if (tooLarge.isPresent()) {
@@ -83,17 +88,16 @@ final class ReplicaMessages implements ReplicaSender {
                     return noRoom();
                 }
             }
-            Payload content = payload;
+
             long requestId = attempt.id();
-            Optional<Routed> routed = call.content() instanceof RoutedMessage message
-                    ? Optional.of(
-                            new Routed(attempt.afterId(), attempt.isForced(), Optional.ofNullable(message.sender())))
+            Optional<Routed> routed = call.isMessage()
+                    ? Optional.of(new OutgoingRun(call.run().messages()).routed(attempt.afterId(), attempt.isForced()))
                     : Optional.empty();
             BooleanSupplier withdraw = channel.send(
                     bytes,
                     () -> new Execute(
                             requestId,
-                            content,
+                            payload,
                             routed.isEmpty()
                                     ? Duration.ofNanos(call.remainingNanos(nanoTime.getAsLong()))
                                     : NO_DEADLINE,
@@ -109,13 +113,49 @@ final class ReplicaMessages implements ReplicaSender {
             }
             return Optional.empty();
         } catch (Throwable e) { // also from the request's own methods, such as equals: the handle must go on
-            String why = message(e);
-            HandleLog.unsendable(id, why);
-            return Optional.of(new HandlerFailed(
-                    id.deployment(),
-                    e instanceof ValueTooLarge ? HandlerFailed.REQUEST_TOO_LARGE : HandlerFailed.REQUEST_UNSENDABLE,
-                    why));
+            return Optional.of(unsendable(e));
         }
+    }
+
+    HandlerFailed unsendable(Throwable e) {
+        String why = message(e);
+        HandleLog.unsendable(id, why);
+        return new HandlerFailed(
+                id.deployment(),
+                e instanceof ValueTooLarge ? HandlerFailed.REQUEST_TOO_LARGE : HandlerFailed.REQUEST_UNSENDABLE,
+                why);
+    }
+
+    private Payload payloadOf(Call single, ActorRef<ReplicaCommand> replica) throws NotSerializableException {
+        Object request = single.isMessage() ? single.run().first().content() : single.content();
+        if (request instanceof Payload encoded) {
+            return encoded;
+        }
+        return isLocal(replica)
+                ? format.local(request)
+                : Payload.of(request).encode(serialization, WireFormat.ofReplica(replica));
+    }
+
+    private static boolean isLocal(ActorRef<ReplicaCommand> replica) {
+        return replica.path().address().hasLocalScope();
+    }
+
+    @Override
+    public int pack(List<RoutedMessage> messages, ReplicaId replica) {
+        boolean staysHere =
+                isLocal(routes.find(replica).orElseThrow()) && !(messages.get(0).content() instanceof Payload);
+        try {
+            PackedRun.Front front = format.pack(new OutgoingRun(messages), staysHere);
+            packed = front.payload();
+            return front.size();
+        } catch (Throwable failsAgainWhenSentAlone) {
+            return 1;
+        }
+    }
+
+    @Override
+    public void askForPace(ReplicaId replica) {
+        routes.find(replica).ifPresent(ref -> channel.sendIfRoom(new ReplicaCommand.Inquire(0, self), ref));
     }
 
     private Optional<RequestOutcome.Failure> noRoom() {

@@ -7,40 +7,29 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import akka.pattern.Patterns;
-import io.swell.handle.routing.Call;
 import io.swell.handle.routing.MessageRouting;
 import io.swell.handle.routing.OngoingRequests;
 import io.swell.handle.routing.RequestDispatcher;
+import io.swell.handle.routing.RoutedMessage;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
-import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
-import io.swell.shared.trace.NestedCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
-/** The part of a {@link HandleActor} that only the handle of a {@link SpawnedRouter} has. It connects {@link MessageRouting} with Akka. */
+/** The part of a {@link HandleActor} that only the handle of a {@link RouterGroup} has. It connects {@link MessageRouting} with Akka. */
 final class RouterHandle {
 
-    sealed interface Command extends HandleCommand.Local {}
+    interface Command extends HandleCommand.Local {}
 
-    /** @param ending runs on the handle's thread */
-    record Route(
-            RoutedMessage message,
-            CallContext context,
-            @Nullable NestedCall nested,
-            long timeoutNanos,
-            Consumer<RequestOutcome> ending)
-            implements Command {}
+    /** The first message of the handle. Routers join and leave the set later. */
+    record Open(RouterGroup.Traits traits, Set<akka.actor.ActorRef> routers) implements HandleCommand.Local {}
 
-    /** The first message of a router. */
-    record Open(akka.actor.ActorRef router, Optional<ServiceKey<?>> key) implements Command {}
-
-    /** All that was told to the router before this order has arrived. */
+    /** All that was told to the routers before this order has arrived. */
     private record CaughtUp(HandleActor.HandOver order) implements Command {}
 
     private record Listed(ListedRoutees routees) implements Command {}
@@ -60,15 +49,21 @@ final class RouterHandle {
     private final MessageRouting routing;
     private final List<ActorRef<Done>> awaitingHandOver = new ArrayList<>(0);
 
-    private akka.actor.@Nullable ActorRef router;
+    private final Set<akka.actor.ActorRef> routers;
     private boolean isHandingOver;
     private boolean triesAgain;
     private int catchingUp;
 
-    RouterHandle(ActorContext<HandleCommand> context, OngoingRequests ongoing, RequestDispatcher dispatcher) {
+    RouterHandle(
+            ActorContext<HandleCommand> context, OngoingRequests ongoing, RequestDispatcher dispatcher, Open open) {
         this.context = context;
         this.ongoing = ongoing;
-        this.routing = new MessageRouting(dispatcher);
+        this.routing = new MessageRouting(dispatcher, open.traits().timeoutNanos(), CallContext::random);
+        this.routers = open.routers();
+        ServiceKey<?> key = open.traits().key();
+        if (key != null) {
+            subscribe(key);
+        }
     }
 
     MessageRouting routing() {
@@ -77,16 +72,10 @@ final class RouterHandle {
 
     /** @param refusal why the handle takes no messages; empty if it does */
     void onCommand(Command command, Optional<RequestOutcome.Failure> refusal, long now) {
-        if (command instanceof Route route) {
-            CallChain chain =
-                    route.nested() == null ? CallChain.NONE : route.nested().chain();
-            Call message = routing.newMessage(
-                    route.message(), route.context(), chain, route.ending(), now, route.timeoutNanos());
-            message.countAs(route.nested());
-            refusal.ifPresentOrElse(why -> routing.reject(message, why, now), () -> routing.route(message, now));
-        } else if (command instanceof Open open) {
-            router = open.router();
-            open.key().ifPresent(this::subscribe);
+        if (command instanceof MessageBatch batch) {
+            List<RoutedMessage> messages = batch.take();
+            refusal.ifPresentOrElse(
+                    why -> routing.reject(messages, why, now), () -> routing.route(messages, batch.nested, now, now));
         } else if (command instanceof CaughtUp caughtUp) {
             onCaughtUp(caughtUp.order());
         } else if (command instanceof Listed listed) {
@@ -105,15 +94,15 @@ final class RouterHandle {
         context.getSystem().receptionist().tell(Receptionist.subscribe(key, subscriber));
     }
 
-    /** Messages may still be in the router's mailbox. Akka answers an {@link Identify} behind them, or at once if the router has stopped. */
+    /** Messages may still be in a router's mailbox. Akka answers an {@link Identify} behind them, or at once if the router has stopped. */
     void handOver(HandleActor.HandOver order) {
         catchingUp++;
-        if (router == null) { // a handle that was started again after the end of its owner
-            onCaughtUp(order);
-            return;
-        }
         context.pipeToSelf(
-                Patterns.ask(router, new Identify(this), LONGEST_MAILBOX), (identity, failure) -> new CaughtUp(order));
+                CompletableFuture.allOf(routers.stream()
+                        .map(router -> Patterns.ask(router, new Identify(this), LONGEST_MAILBOX)
+                                .toCompletableFuture())
+                        .toArray(CompletableFuture[]::new)),
+                (identity, failure) -> new CaughtUp(order));
     }
 
     private void onCaughtUp(HandleActor.HandOver order) {

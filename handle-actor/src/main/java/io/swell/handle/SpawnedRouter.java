@@ -1,100 +1,82 @@
 package io.swell.handle;
 
-import akka.actor.DeadLetter;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.PreRestart;
-import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
-import io.swell.handle.routing.Nanos;
+import io.swell.handle.routing.RoutedMessage;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.input.TraceLimit;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Failure;
-import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.text.Failures;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.Interceptors;
 import io.swell.shared.trace.Tracing;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The actor that takes the place of a group router. It passes each message on to a {@link HandleActor} of its own. That is no child: like
+ * The actor that takes the place of a group router. It passes each message on to the {@link HandleActor} of its group. That is no child: like
  * a group router's, the messages must still arrive if this actor stops right after them.
  */
 @InternalApi
-public final class SpawnedRouter {
+public final class SpawnedRouter extends RoutedMessage.Source {
 
     private static final Tracing TRACING = Tracing.ofProcess();
 
-    /** With any other error, the actor has had the message. */
-    private static final Set<String> UNDELIVERED = Set.of(
-            HandlerFailed.REQUEST_UNSENDABLE,
-            HandlerFailed.REQUEST_TOO_LARGE,
-            HandlerFailed.REQUEST_UNREADABLE,
-            HandlerFailed.REPLICA_STOPPED,
-            HandlerFailed.TRY_AGAIN);
-
     private final ActorSystem<?> system;
-    private final akka.actor.ActorRef self;
-    private final DeploymentId deployment;
-    private final HandleLink link;
+    private final ActorRef<?> self;
+    private final RouterGroup group;
     private final List<CallInterceptor> interceptors;
-    private final long timeoutNanos;
-    private final TraceLimit warnings = new TraceLimit();
 
-    private SpawnedRouter(ActorContext<?> context, DeploymentHandle<?, ?> handle, RouterOptions options) {
+    private SpawnedRouter(ActorContext<?> context, RouterGroup group) {
         this.system = context.getSystem();
-        this.self = Adapter.toClassic(context.getSelf());
-        this.deployment = handle.deployment();
-        this.link = handle.link();
-        link.belongTo(context.getSelf());
+        this.self = context.getSelf();
+        this.group = group;
         this.interceptors = Interceptors.get(system).of(CallInterceptor.class);
-        this.timeoutNanos = Nanos.of(Objects.requireNonNullElse(options.timeout, ChronoUnit.FOREVER.getDuration()));
-        LateCalls.get(system);
-        link.actor().tell(new RouterHandle.Open(self, Optional.ofNullable(options.key)));
     }
 
-    /** Each actor with this behavior opens one handle. When it stops, that handle still delivers its messages. */
-    public static <M> Behavior<M> create(Supplier<DeploymentHandle<M, ?>> handles, RouterOptions options) {
+    /** It can be spawned any number of times. */
+    public static <M> Behavior<M> create(RouterGroups groups, DeploymentId deployment, RouterOptions options) {
         return Behaviors.setup(context -> {
-            SpawnedRouter router = new SpawnedRouter(context, handles.get(), options);
+            SpawnedRouter router = new SpawnedRouter(context, groups.join(context.getSelf(), deployment, options));
             return Behaviors.receive(
                     (same, message) -> {
                         router.onMessage(message, Adapter.toClassic(context).sender());
                         return Behaviors.same();
                     },
                     (same, signal) -> {
-                        router.onSignal(signal);
+                        if (signal instanceof PostStop || signal instanceof PreRestart) {
+                            groups.leave(router.self, router.group);
+                        }
                         return Behaviors.same();
                     });
         });
     }
 
-    private void onMessage(Object message, akka.actor.ActorRef sender) {
-        boolean hasSender = !sender.equals(system.classicSystem().deadLetters());
-        RoutedMessage routed = new RoutedMessage(message, hasSender ? Adapter.toTyped(sender) : null);
-        CallContext context = CallContext.random();
-        if (interceptors.isEmpty()) {
-            var unused = send(routed, context);
-            return;
+    private void onMessage(Object message, akka.actor.ActorRef from) {
+        Object sender = from.equals(system.classicSystem().deadLetters()) ? null : from;
+        if (!interceptors.isEmpty()) {
+            intercept(message, sender);
+        } else if (TRACING.isOn()) {
+            var unused = send(message, sender, CallContext.random());
+        } else {
+            group.send(new RoutedMessage(message, sender, this, null));
         }
-        InterceptedCall call = InterceptedCall.run(interceptors, deployment, context);
+    }
+
+    private void intercept(Object message, @Nullable Object sender) {
+        InterceptedCall call = InterceptedCall.run(interceptors, group.traits.deployment(), CallContext.random());
         call.refusal()
-                .ifPresent(refusal -> giveUp(routed, "an interceptor has refused it: " + Failures.message(refusal)));
-        var unused = call.send(changed -> send(routed, changed)
+                .ifPresent(refusal -> group.giveUp(
+                        message, sender, self, system, "an interceptor has refused it: " + Failures.message(refusal)));
+        var unused = call.send(changed -> send(message, sender, changed)
                 .thenApplyAsync(
                         outcome -> {
                             if (outcome instanceof Failure failure) {
@@ -105,45 +87,18 @@ public final class SpawnedRouter {
                         HandleThreads.threadsOf(system)));
     }
 
-    private CompletableFuture<RequestOutcome> send(RoutedMessage routed, CallContext context) {
-        Tracing.Step step = TRACING.call(deployment, context);
+    private CompletableFuture<RequestOutcome> send(Object message, @Nullable Object sender, CallContext context) {
+        Tracing.Step step = TRACING.call(group.traits.deployment(), context);
         CompletableFuture<RequestOutcome> ended = new CompletableFuture<>();
         step.endsWith(ended, outcome -> outcome instanceof Failure failure ? failure.message() : null);
-        link.actor()
-                .tell(new RouterHandle.Route(
-                        routed, step.context(), link.nest(null, deployment, false), timeoutNanos, outcome -> {
-                            if (outcome instanceof Failure failure && isGivenUp(failure)) {
-                                giveUp(routed, failure.message());
-                            }
-                            ended.complete(outcome);
-                        }));
+        group.send(new RoutedMessage(message, sender, this, new RoutedMessage.Own(step.context(), ended::complete)));
         return ended;
     }
 
-    /** A message that a replica has still runs when its handle stops. */
-    private static boolean isGivenUp(Failure failure) {
-        return failure instanceof HandlerFailed failed
-                ? UNDELIVERED.contains(failed.errorType())
-                : !(failure instanceof RequestOutcome.NotRunning && failure.begun());
-    }
-
-    /** Runs on the handle's thread too. */
-    private void giveUp(RoutedMessage routed, String why) {
-        akka.actor.ActorRef deadLetters = system.classicSystem().deadLetters();
-        ActorRef<Object> sender = routed.sender();
-        deadLetters.tell(
-                new DeadLetter(routed.message(), sender == null ? deadLetters : Adapter.toClassic(sender), self),
-                akka.actor.ActorRef.noSender());
-        nextWarning().ifPresent(leftOut -> HandleLog.deadLetter(deployment, routed.message(), why, leftOut));
-    }
-
-    private synchronized OptionalLong nextWarning() {
-        return warnings.next(System.nanoTime());
-    }
-
-    private void onSignal(Signal signal) {
-        if (signal instanceof PostStop || signal instanceof PreRestart) {
-            link.close();
+    @Override
+    public void failed(RoutedMessage message, Failure why) {
+        if (RouterGroup.isGivenUp(why)) {
+            group.giveUp(message.content(), message.sender(), self, system, why.message());
         }
     }
 }

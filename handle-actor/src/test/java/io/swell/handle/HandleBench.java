@@ -289,7 +289,7 @@ final class HandleBench implements AutoCloseable {
         }
 
         @Override
-        public void slotUsed(DeploymentId deployment, long nanos) {
+        public void slotUsed(DeploymentId deployment, long nanos, int requests) {
             slotsUsed.add(Duration.ofNanos(nanos));
         }
 

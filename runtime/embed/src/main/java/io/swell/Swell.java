@@ -11,6 +11,7 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.handle.ActorHandle;
 import io.swell.handle.CallOptions;
 import io.swell.handle.DeploymentHandle;
+import io.swell.handle.RouterGroups;
 import io.swell.handle.RouterOptions;
 import io.swell.handle.SpawnedHandle;
 import io.swell.handle.SpawnedRouter;
@@ -92,6 +93,7 @@ public final class Swell implements Extension, AutoCloseable {
     private final Rejoining rejoining;
     private final SwellSettings settings;
     private final ControllerLine line;
+    private final RouterGroups routers;
     private final KnownServices services;
     private final Set<DeploymentId> withRawTypes = ConcurrentHashMap.newKeySet();
     private final ScalingOrders orders;
@@ -104,6 +106,7 @@ public final class Swell implements Extension, AutoCloseable {
         this.rejoining = Rejoining.get(system);
         Libraries.requireWorking(system);
         this.parts = startParts(system);
+        this.routers = new RouterGroups(node, deployment -> parts.spawnHandle(deployment));
         this.line = new ControllerLine(node, this::controller);
         this.orders = new ScalingOrders(line);
         this.services = parts.services();
@@ -284,7 +287,10 @@ public final class Swell implements Extension, AutoCloseable {
     public <M> Behavior<M> router(String deployment, Class<M> messageType, RouterOptions options) {
         DeploymentId checked = new DeploymentId(deployment);
         Objects.requireNonNull(options, "the options must not be null");
-        return SpawnedRouter.create(() -> handle(checked.name(), messageType, Object.class), options);
+        WebStarter.refuse("a client of " + deployment);
+        PayloadFormat.get(node.system()).declare(messageType);
+        parts.handlers().noteHandle(checked, messageType, Object.class);
+        return SpawnedRouter.create(routers, checked, options);
     }
 
     /**

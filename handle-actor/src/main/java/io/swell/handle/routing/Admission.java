@@ -2,6 +2,7 @@ package io.swell.handle.routing;
 
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a new call may join the queue, or is rejected. If there is no room, it takes the place of calls of a lower rank or
@@ -17,10 +18,7 @@ final class Admission {
 
     /** Queues or refuses the call, and returns whether it waits. */
     static boolean admit(Call call, OngoingRequests ongoing, WaitingMemory memory, long nowNanos) {
-        // A router's messages come in bursts that the provisional limit would cut.
-        int max = call.isMessage() && ongoing.replicas().version() == 0
-                ? -1
-                : ongoing.replicas().limits().maxQueuedRequests();
+        int max = ongoing.replicas().limits().maxQueuedRequests();
         if (max >= 0 && ongoing.attempts.queue().size() >= max && !displace(call, ongoing, nowNanos)) {
             ongoing.listener.happened(CallEvent.REFUSED_QUEUE_FULL);
             ongoing.reject(call, rejection(ongoing, "", nowNanos), nowNanos);
@@ -38,6 +36,28 @@ final class Admission {
         return true;
     }
 
+    /**
+     * Why a message may not wait; null if it may, and its memory is held.
+     *
+     * @param ahead the waiting messages of its router
+     */
+    static @Nullable Rejected refusalOf(
+            RoutedMessage message, int ahead, OngoingRequests ongoing, WaitingMemory memory, long nowNanos) {
+        // Messages come in bursts that the provisional limit would cut.
+        int max = ongoing.replicas().version() == 0
+                ? -1
+                : ongoing.replicas().limits().maxQueuedRequests();
+        if (max >= 0 && ahead >= max && message.source.hasQueueLimit()) {
+            ongoing.listener.happened(CallEvent.REFUSED_QUEUE_FULL);
+            return rejection(ongoing, "", nowNanos);
+        }
+        if (!memory.hold(ongoing.deployment, message)) {
+            ongoing.listener.happened(CallEvent.REFUSED_MEMORY);
+            return rejection(ongoing, NO_MEMORY, nowNanos);
+        }
+        return null;
+    }
+
     private static boolean displace(Call call, OngoingRequests ongoing, long nowNanos) {
         Attempt displaced = ongoing.attempts.queue().displacedBy(call.rank());
         if (displaced != null) {
@@ -52,9 +72,6 @@ final class Admission {
         RunningReplicas running = ongoing.replicas();
         running.history().reviewIfDue(running, nowNanos, ongoing.listener::happened);
         return new Rejected(
-                ongoing.deployment,
-                running.limits().maxQueuedRequests(),
-                why,
-                running.timeFor(ongoing.attempts.queue().size()));
+                ongoing.deployment, running.limits().maxQueuedRequests(), why, running.timeFor(ongoing.waiting()));
     }
 }

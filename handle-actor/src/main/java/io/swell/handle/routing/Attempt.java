@@ -58,6 +58,7 @@ public final class Attempt {
     private boolean isSetAside;
     private boolean isForced;
     private long afterId;
+    private long ownNanos;
     private int encodedBytes;
     private @Nullable ReplicaLoad replica;
     private RequestOutcome.@Nullable Failure failure;
@@ -159,6 +160,16 @@ public final class Attempt {
     /** When it last got a slot. */
     long sentNanos() {
         return sentNanos;
+    }
+
+    /** For how long each of its requests has used the replica. */
+    long serviceNanos(long nowNanos) {
+        return ownNanos > 0 ? ownNanos : nowNanos - sentNanos;
+    }
+
+    /** Within a window, a message uses no capacity while it travels or waits for its turn. */
+    void servedIn(long nanosEach) {
+        ownNanos = Math.max(1, nanosEach);
     }
 
     /** Whether it has had a slot, also one that it gave back. */

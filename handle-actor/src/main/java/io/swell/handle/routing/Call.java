@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A caller's request, from its arrival at the handle until its one answer. It has one {@link Attempt}, and one more for each
+ * A caller's request or a {@link Run} of messages, from its arrival at the handle until its one answer. It has one {@link Attempt}, and one more for each
  * retry or hedge.
  */
 public final class Call {
@@ -86,16 +86,49 @@ public final class Call {
     public void countAs(@Nullable NestedCall ofCaller) {
         nested = ofCaller;
         if (ofCaller != null) {
-            ofCaller.began(arrivedNanos);
+            ofCaller.began(arrivedNanos, 1);
         }
     }
 
-    void orderedBy(MessageOrder ofRouter, long place) {
-        order = ofRouter;
-        number = place;
+    /** The call for messages that have been counted as arrived. Its times are those of the first. */
+    static Call of(Run run, CallContext context, MessageOrder order, long timeoutNanos) {
+        RoutedMessage first = run.first();
+        Call call = new Call(run, context, first.chain(), false, run::end, first.arrivedNanos, timeoutNanos);
+        call.order = order;
+        call.number = first.number;
+        call.nested = first.nesting == null ? null : first.nesting.call();
+        return call;
     }
 
-    /** Whether it is a router's message; see {@link MessageRouting}. */
+    /** A call with the same past, for messages that leave its run. */
+    Call part(List<RoutedMessage> messages) {
+        Call part = of(run().part(messages), context, Objects.requireNonNull(order), timeoutNanos());
+        part.queuedNanos = queuedNanos;
+        part.countedLate = countedLate;
+        part.waitedAtReplicaNanos = waitedAtReplicaNanos;
+        return part;
+    }
+
+    /** Keeps so many messages, and returns a call that waits with the others. */
+    Call splitAfter(int kept) {
+        List<RoutedMessage> all = run().messages();
+        Call tail = part(all.subList(kept, all.size()));
+        tail.returnsToQueue();
+        run().carry(all.subList(0, kept));
+        return tail;
+    }
+
+    /** Only if it {@link #isMessage}. */
+    public Run run() {
+        return (Run) content;
+    }
+
+    /** As how many requests it counts. */
+    public int size() {
+        return isMessage() ? run().messages().size() : 1;
+    }
+
+    /** Whether it carries messages of routers; see {@link MessageRouting}. */
     public boolean isMessage() {
         return order != null;
     }
@@ -105,7 +138,7 @@ public final class Call {
         return order;
     }
 
-    /** A message's place among those of its router, from 1. */
+    /** The place of its first message among those of its handle, from 1. */
     long number() {
         return number;
     }
@@ -117,7 +150,7 @@ public final class Call {
 
     /** As its caller has seen it. */
     long tookNanos(long nowNanos) {
-        return waitedAtPortNanos + ageNanos(nowNanos);
+        return waitedAtPortNanos + Math.max(0, ageNanos(nowNanos));
     }
 
     public Object content() {
@@ -311,7 +344,7 @@ public final class Call {
             whenAnswered.run();
         }
         if (nested != null) {
-            nested.ended(arrivedNanos, Math.max(0, waitedNanos(nowNanos)) + waitedAtReplicaNanos, nowNanos);
+            nested.ended(arrivedNanos, Math.max(0, waitedNanos(nowNanos)) + waitedAtReplicaNanos, nowNanos, size());
         }
         caller.accept(outcome);
     }

@@ -31,6 +31,7 @@ public final class CallHistory {
     private final RetryBudget budget = new RetryBudget();
     private final ResponseTimes times = new ResponseTimes();
     private final Overload overload = new Overload(times);
+    private final SuspectShares suspects = new SuspectShares();
     private final Outliers outliers = new Outliers();
     private List<ReplicaLoad> described = List.of();
     private volatile long reviewedSecond = Long.MIN_VALUE;
@@ -52,6 +53,10 @@ public final class CallHistory {
         return batch;
     }
 
+    SuspectShares suspects() {
+        return suspects;
+    }
+
     RetryBudget budget() {
         return budget;
     }
@@ -71,22 +76,27 @@ public final class CallHistory {
 
     /** Counts how an attempt ended at its replica: for a canary, the response times, overload and outliers. */
     void record(Attempt attempt, Result result, long nowNanos) {
+        record(attempt, result, attempt.call().size(), nowNanos);
+    }
+
+    /** The same for so many of its messages. */
+    void record(Attempt attempt, Result result, int messages, long nowNanos) {
         long took = nowNanos - attempt.sentNanos();
         ReplicaScore score = attempt.replica().score();
         if (result == Result.ANSWERED
                 || result == Result.FAILED
                 || !attempt.replica().isWarming()) {
-            attempt.replica().ended(result != Result.ANSWERED);
+            attempt.replica().ended(result != Result.ANSWERED, messages);
         }
         if (result != Result.ANSWERED) {
             attempt.replica().destination().failed();
         }
         switch (result) {
             case ANSWERED -> {
-                score.answered(Outliers.isSlow(took, times.medianNanos()));
+                score.answered(Outliers.isSlow(took, times.medianNanos()), messages);
                 times.answered(took, nowNanos);
             }
-            case FAILED -> score.failed(times.answers());
+            case FAILED -> score.failed(times.answers(), messages);
             case TIMED_OUT -> {
                 score.unanswered();
                 overload.timedOut(attempt, nowNanos);

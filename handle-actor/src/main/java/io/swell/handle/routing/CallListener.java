@@ -17,7 +17,7 @@ public interface CallListener {
     void answered(Call call, RequestOutcome outcome, long queuedNanos, long atReplicaNanos, long tookNanos);
 
     /** An attempt has left its replica. With streams, or if the caller gave up, that is later than the answer. */
-    default void slotUsed(long forNanos) {}
+    default void slotUsed(long forNanos, int requests) {}
 
     default void happened(CallEvent event) {}
 

@@ -6,17 +6,20 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the messages of one router in order at each replica, although replicas refuse some. Akka's typed messages have no sender, so all
- * count as from one.
+ * Keeps the messages of each router in order at each replica, although replicas refuse some. A handle numbers the messages of all its
+ * routers in one sequence, and a run counts as one message here.
  *
  * <ol>
- *   <li>A message goes only to a replica that has not had a later one.
+ *   <li>A message goes only to a replica that has not had a later one, unless no later one of its routers has been sent at all.
  *   <li>It names the open message before it at that replica, which refuses it unless it has taken that one (go-back-N, as in TCP).
  *   <li>A replica that has refused a message is its <i>keeper</i>: it gets no later one until that message has been sent again. So one
  *       replica always remains for it, even if all others have moved on.
@@ -26,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageOrder {
 
-    /** What a replica gets before it could have refused any. Each that it refuses may have to wait for this replica alone. */
+    /** What a replica without a window gets before it could have refused any. Each that it refuses may have to wait for this replica alone. */
     private static final int FIRST_BURST = 4;
 
     private static final int LONGEST_BURST = 1 << 20;
@@ -34,7 +37,10 @@ final class MessageOrder {
     /** The messages for one replica. */
     private static final class Track {
         final ReplicaLoad replica;
-        final NavigableSet<Attempt> open = new TreeSet<>(Comparator.comparingLong(Attempt::id));
+
+        /** Each with the highest number among it and the open ones before it. */
+        final NavigableMap<Attempt, Long> open = new TreeMap<>(Comparator.comparingLong(Attempt::id));
+
         final NavigableSet<Attempt> kept = new TreeSet<>(Comparator.comparingLong(MessageOrder::numberOf));
 
         /** The number of the latest message that has ended there. */
@@ -44,6 +50,10 @@ final class MessageOrder {
         long refusedId;
 
         long doomedId;
+
+        /** A run whose tail was given back. The replica refuses what follows it, until it has ended. */
+        @Nullable
+        Attempt cut;
 
         /** How many messages may be under way that the replica has had no time to refuse, and how many are. */
         int burst = FIRST_BURST;
@@ -56,19 +66,32 @@ final class MessageOrder {
         }
 
         boolean awaitsRefusals() {
-            Attempt doomed = open.isEmpty() ? null : open.last();
+            Attempt doomed = open.isEmpty() ? null : open.lastKey();
             return doomed != null && doomed.id() > refusedId && doomed.id() <= doomedId;
         }
 
         /** The latest message that it has or may have taken. */
         long latest() {
-            long latest = ended;
-            for (Attempt attempt : open.descendingSet()) {
-                if (attempt.id() <= refusedId || attempt.id() > doomedId) {
-                    return Math.max(latest, numberOf(attempt));
+            for (var entry = open.lastEntry(); entry != null; entry = open.lowerEntry(entry.getKey())) {
+                if (entry.getKey().id() <= refusedId || entry.getKey().id() > doomedId) {
+                    return Math.max(ended, entry.getValue());
                 }
             }
-            return latest;
+            return ended;
+        }
+
+        boolean hasHadLaterThan(Call message) {
+            return latest() > message.number() && message.run().isOvertaken();
+        }
+
+        void refusesAfter(Attempt attempt) {
+            refusedId = awaitsRefusals() ? Math.min(refusedId, attempt.id()) : attempt.id();
+            doomedId = open.lastKey().id();
+        }
+
+        void close(Attempt attempt) {
+            open.remove(attempt);
+            cut = cut == attempt ? null : cut;
         }
 
         boolean hasSettled(long nowNanos) {
@@ -87,7 +110,8 @@ final class MessageOrder {
     boolean allows(Call message, ReplicaLoad replica, long nowNanos) {
         Track track = tracks.get(replica.replica());
         return track == null
-                || (isNextAt(message, replica) && (track.recent < track.burst || track.hasSettled(nowNanos)));
+                || (isNextAt(message, replica)
+                        && (replica.window().size() > 0 || track.recent < track.burst || track.hasSettled(nowNanos)));
     }
 
     /** Whether the message would arrive in order if it were sent now. */
@@ -95,7 +119,8 @@ final class MessageOrder {
         Track track = tracks.get(replica.replica());
         return track == null
                 || (!track.awaitsRefusals()
-                        && track.latest() < message.number()
+                        && track.cut == null
+                        && (keepers.get(message) == track || !track.hasHadLaterThan(message))
                         && (track.kept.isEmpty() || numberOf(track.kept.first()) >= message.number()));
     }
 
@@ -123,7 +148,7 @@ final class MessageOrder {
     /** Makes the replica the keeper of a waiting message, unless it has had a later one. Returns whether it did. */
     boolean keepAt(Attempt waiting, ReplicaLoad replica) {
         Track track = trackOf(replica);
-        if (track.latest() > numberOf(waiting)) {
+        if (track.hasHadLaterThan(waiting.call())) {
             return false;
         }
         release(waiting);
@@ -141,20 +166,31 @@ final class MessageOrder {
         }
         track.recent++;
         track.sentNanos = nowNanos;
-        long after = track.open.isEmpty() ? 0 : track.open.last().id();
-        track.open.add(attempt);
+        long after = track.open.isEmpty() ? 0 : track.open.lastKey().id();
+        track.open.put(attempt, Math.max(track.latest(), numberOf(attempt)));
+        attempt.call().run().sent();
         return after;
     }
 
     /** The replica has not taken the attempt, which is about to wait again. */
     void refused(Attempt attempt) {
         Track track = trackOf(attempt.replica());
-        track.refusedId = track.awaitsRefusals() ? Math.min(track.refusedId, attempt.id()) : attempt.id();
-        track.doomedId = track.open.last().id();
-        track.open.remove(attempt);
+        track.refusesAfter(attempt);
+        track.close(attempt);
         track.burst = 1;
         track.recent = 0;
         keep(attempt, track);
+    }
+
+    /** The tail of a run waits by itself: its replica has given it back, or the run was too long for the next one. */
+    void split(Attempt front, Attempt tail) {
+        Track track = keepers.get(front.call());
+        if (front.hasReplica()) {
+            track = trackOf(front.replica());
+            track.refusesAfter(front);
+            track.cut = front;
+        }
+        keep(tail, Objects.requireNonNull(track));
     }
 
     /** The attempt ends, in any stage. */
@@ -162,7 +198,7 @@ final class MessageOrder {
         release(attempt);
         if (attempt.hasReplica()) {
             Track track = trackOf(attempt.replica());
-            track.open.remove(attempt);
+            track.close(attempt);
             if (!attempt.neverBegan()) {
                 track.ended = Math.max(track.ended, numberOf(attempt));
             }

@@ -3,15 +3,16 @@ package io.swell.handle.routing;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Failure;
 import io.swell.shared.protocol.RequestOutcome.NotRunning;
-import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.NestedCall;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the handle of a router does beyond its {@link RequestDispatcher}. A message is a {@link Call} that is never repeated, keeps its
+ * What the handle of routers does beyond its {@link RequestDispatcher}. Messages wait in a {@link Backlog}. A run of them is never repeated, keeps its
  * {@linkplain MessageOrder order}, and has no deadline once a replica has it. It has two more ways out of the queue than a free slot:
  *
  * <ul>
@@ -31,64 +32,79 @@ public final class MessageRouting {
     private final RequestDispatcher dispatcher;
     private final OngoingRequests ongoing;
     private final CallQueue queue;
+    private final Backlog backlog;
     private final MessageOrder order = new MessageOrder();
 
     private OtherRoutees others = OtherRoutees.NONE;
     private double credit;
     private long latestAtOthers;
-    private long lastNumber;
+
     private long lastInCycle;
-    private long lastArrivalNanos;
+
     private boolean isHandingOver;
 
-    public MessageRouting(RequestDispatcher dispatcher) {
+    /** @param contexts makes the context of a run whose messages have none */
+    public MessageRouting(RequestDispatcher dispatcher, long timeoutNanos, Supplier<CallContext> contexts) {
         this.dispatcher = dispatcher;
         this.ongoing = dispatcher.ongoing;
         this.queue = ongoing.attempts.queue();
-        ongoing.routesMessages();
+        this.backlog = new Backlog(dispatcher, order, timeoutNanos, contexts);
+        ongoing.routesMessages(backlog);
     }
 
     public void shareWith(OtherRoutees routees) {
         others = routees;
     }
 
-    /** The next message. It has no priority, and arrives later than the one before it, since the queue is sorted by both. */
-    public Call newMessage(
-            Object content,
-            CallContext context,
-            CallChain chain,
-            Consumer<RequestOutcome> ending,
-            long now,
-            long timeoutNanos) {
-        lastArrivalNanos = lastNumber > 0 && now - lastArrivalNanos <= 0 ? lastArrivalNanos + 1 : now;
-        Call message = new Call(content, context, chain, false, ending, lastArrivalNanos, timeoutNanos);
-        message.orderedBy(order, ++lastNumber);
-        lastInCycle = chain.spareSlots() > 0 ? lastNumber : lastInCycle;
-        return message;
+    /**
+     * Sends, queues or refuses new messages. {@link #advance} must follow.
+     *
+     * @param nested null unless a replica sends them
+     */
+    public void route(List<RoutedMessage> messages, @Nullable NestedCall nested, long arrivedNanos, long now) {
+        double share = others.share();
+        if (share > 0 && messages.size() > 1) { // the credit is earned and spent one by one
+            messages.forEach(message -> route(List.of(message), nested, arrivedNanos, now));
+            return;
+        }
+        credit = Math.min(MOST_CREDIT, credit + share);
+        backlog.add(messages, nested, arrivedNanos, now);
+        RoutedMessage last = messages.get(messages.size() - 1);
+        lastInCycle = last.chain().spareSlots() > 0 ? last.number : lastInCycle;
+        dispatcher.dispatch(now);
+        advance(now);
+        if (ongoing.hasWaiting()) {
+            int before = queue.size();
+            backlog.admit(messages, now);
+            ongoing.askForReplicas();
+            if (queue.size() != before) {
+                dispatcher.dispatch(now);
+            }
+        }
     }
 
-    /** Sends, queues or refuses a new message. {@link #advance} must follow. */
-    public void route(Call message, long now) {
-        credit = Math.min(MOST_CREDIT, credit + others.share());
-        dispatcher.call(message, now);
-    }
-
-    /** Gives a new message that Swell cannot take to another routee, or else refuses it. */
-    public void reject(Call message, Failure why, long now) {
-        if (others.share() > 0) {
-            passOn(message, now);
-        } else {
-            ongoing.reject(message, why, now);
+    /** Gives new messages that Swell cannot take to other routees, or else refuses them. */
+    public void reject(List<RoutedMessage> messages, Failure why, long now) {
+        for (RoutedMessage message : messages) {
+            backlog.number(message, now);
+            Call call = backlog.callOf(List.of(message));
+            if (others.share() > 0) {
+                passOn(call, now);
+            } else {
+                ongoing.reject(call, why, now);
+            }
         }
     }
 
     /** The same for the waiting messages. */
     public void rejectWaiting(Failure why, long now) {
-        for (Attempt first = queue.first(); first != null; first = queue.first()) {
-            if (others.share() == 0 || !passOn(first, now)) {
+        for (Attempt first = queue.first(); first != null && others.share() > 0; first = queue.first()) {
+            if (!passOn(first, now)) {
                 ongoing.fail(first, why, now);
             }
+            backlog.moveUp(now);
         }
+        ongoing.failWaiting(why, now);
     }
 
     /** From now on, messages wait for no slot. */
@@ -108,7 +124,7 @@ public final class MessageRouting {
 
     /** Takes the messages out of the queue that need not, or cannot, wait for a slot. To be called after each event. */
     public void advance(long now) {
-        int before = queue.size();
+        int before = ongoing.waiting();
         boolean hasNewKeepers = false;
         for (Attempt stranded : order.stranded()) {
             hasNewKeepers |= rescue(stranded, now);
@@ -119,9 +135,10 @@ public final class MessageRouting {
         }
         Attempt next = queue.next();
         while (next != null && (shareOut(next, now) || (skipsSlots(next) && forceAnywhere(next, now)))) {
+            backlog.moveUp(now);
             next = queue.next();
         }
-        if (hasNewKeepers || queue.size() != before) {
+        if (hasNewKeepers || ongoing.waiting() != before) {
             dispatcher.slotFreed(now);
         }
     }
@@ -170,7 +187,7 @@ public final class MessageRouting {
 
     private void passOn(Call message, long now) {
         latestAtOthers = message.number();
-        others.tell(message.content());
+        message.run().messages().forEach(others::tell);
         message.answer(PASSED_ON, now);
     }
 
@@ -185,13 +202,14 @@ public final class MessageRouting {
     private @Nullable ReplicaLoad leastBusyFor(Call message) {
         return ongoing.replicas().replicas().stream()
                 .filter(it -> it.isUsable() && it.isConnectionFree() && order.isNextAt(message, it))
-                .min(Comparator.comparingInt(ReplicaLoad::reserved))
+                .min(Comparator.comparing((ReplicaLoad it) -> it.isSuspect() || !it.takesMessages())
+                        .thenComparingInt(ReplicaLoad::reserved))
                 .orElse(null);
     }
 
     private void force(Attempt waiting, ReplicaLoad replica, long now) {
         waiting.force();
-        replica.reserveAgain();
+        replica.reserveAgain(1);
         dispatcher.send(waiting, replica, now);
     }
 }

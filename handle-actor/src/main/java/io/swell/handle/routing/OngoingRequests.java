@@ -37,14 +37,16 @@ public final class OngoingRequests {
     private final LoadMeter meter;
     private RunningReplicas running = RunningReplicas.NOT_KNOWN_YET;
     private int unanswered;
-    private boolean isOfRouter;
+
+    /** Null unless it is the handle of routers. */
+    private @Nullable Backlog backlog;
 
     public OngoingRequests(DeploymentId deployment, LoadMeter meter, CallListener listener) {
         this.deployment = deployment;
         this.meter = meter;
         this.attempts = new OpenAttempts(meter, (attempt, nanos) -> {
             running.history().slotUsed(attempt, nanos);
-            listener.slotUsed(nanos);
+            listener.slotUsed(nanos, attempt.call().size());
         });
         this.listener = listener;
     }
@@ -58,13 +60,18 @@ public final class OngoingRequests {
         attempts.queue().unpark();
     }
 
-    void routesMessages() {
-        isOfRouter = true;
+    void routesMessages(Backlog waiting) {
+        backlog = waiting;
+    }
+
+    @Nullable
+    Backlog backlog() {
+        return backlog;
     }
 
     /** Why requests should not wait for a replica; empty if they should. No sender of a message could try again, so it outwaits failing starts. */
     public Optional<String> whyNotRunning() {
-        return isOfRouter && running.isOfDeployment() ? Optional.empty() : running.whyNotRunning();
+        return backlog != null && running.isOfDeployment() ? Optional.empty() : running.whyNotRunning();
     }
 
     /** Calls whose callers still wait. */
@@ -73,7 +80,12 @@ public final class OngoingRequests {
     }
 
     public boolean hasWaiting() {
-        return attempts.queue().size() > 0;
+        return waiting() > 0;
+    }
+
+    /** Calls and messages without a replica. A run that was refused counts once. */
+    int waiting() {
+        return attempts.queue().size() + (backlog == null ? 0 : backlog.size());
     }
 
     /** Whether streams of responses still count as load. */
@@ -84,12 +96,12 @@ public final class OngoingRequests {
     /** About how many calls and streams have been open for at least so long. Those whose callers have given up do not count. */
     public int openFor(long nanos, boolean withStreams, long nowNanos) {
         Attempt waiting = attempts.queue().first();
-        int open = waiting != null && waiting.call().ageNanos(nowNanos) >= nanos
-                ? attempts.queue().size()
-                : 0;
+        int open = waiting != null && waiting.call().ageNanos(nowNanos) >= nanos ? waiting() : 0;
         for (Attempt attempt : attempts.withSlots()) {
             boolean counts = attempt.stage() == Stage.SENT || (withStreams && attempt.stage() == Stage.STREAMING);
-            open += counts && attempt.call().ageNanos(nowNanos) >= nanos ? 1 : 0;
+            open += counts && attempt.call().ageNanos(nowNanos) >= nanos
+                    ? attempt.call().size()
+                    : 0;
         }
         return open;
     }
@@ -104,6 +116,25 @@ public final class OngoingRequests {
     Attempt accept(Call call, long nowNanos) {
         unanswered++;
         return attempts.begin(call, nowNanos);
+    }
+
+    /** Accepts messages, which wait in the backlog. */
+    void acceptMessages(int count, long nowNanos) {
+        unanswered += count;
+        meter.queued(nowNanos, count);
+    }
+
+    /** Ends messages that have no attempt: they have waited in the backlog, or have left a run at its replica. */
+    void failMessages(Call messages, Failure why, boolean wereSent, long nowNanos) {
+        attempts.count(why, wereSent, messages.size(), nowNanos);
+        unanswered -= messages.size();
+        answer(messages, why, nowNanos);
+    }
+
+    /** Ends messages of the backlog without counting an outcome, since they are served elsewhere. */
+    void withdrawMessages(int count, long nowNanos) {
+        meter.superseded(nowNanos, false, count);
+        unanswered -= count;
     }
 
     /** Accepts a new call that has to wait. */
@@ -122,7 +153,7 @@ public final class OngoingRequests {
         }
     }
 
-    private void askForReplicas() {
+    void askForReplicas() {
         if (running.isEmpty() || meter.isPastEdge()) {
             listener.needsReplicas();
         }
@@ -191,7 +222,7 @@ public final class OngoingRequests {
             Call call = attempt.call();
             long nanos = Math.min(TimeUnit.MICROSECONDS.toNanos(micros), nowNanos - attempt.sentNanos());
             if (call.waitedAtReplica(nanos, running.isOverSlo(call.waitedNanos(nowNanos) + nanos))) {
-                meter.late(nowNanos);
+                meter.late(nowNanos, call.size());
             }
         }
     }
@@ -331,13 +362,16 @@ public final class OngoingRequests {
     /** Ends a waiting attempt without an outcome, since its call is served elsewhere. */
     void withdraw(Attempt waiting, long nowNanos) {
         attempts.end(waiting, nowNanos);
-        unanswered--;
+        unanswered -= waiting.call().size();
     }
 
     public void failWaiting(Failure why, long nowNanos) {
         CallQueue queue = attempts.queue();
         for (Attempt attempt = queue.first(); attempt != null; attempt = queue.first()) {
             fail(attempt, why, nowNanos);
+        }
+        if (backlog != null) {
+            backlog.failAll(why, nowNanos);
         }
     }
 
@@ -398,7 +432,7 @@ public final class OngoingRequests {
             }
             attempts.keepSlot(loser, Stage.ORPHANED, nowNanos);
         }
-        unanswered--;
+        unanswered -= winner.call().size();
         answer(winner.call(), overall, nowNanos);
     }
 

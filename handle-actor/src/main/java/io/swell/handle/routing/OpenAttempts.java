@@ -7,6 +7,7 @@ import io.swell.shared.protocol.RequestOutcome;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,7 @@ final class OpenAttempts {
         Attempt attempt = call.newAttempt();
         if (attempt.isRepeat()) {
             meter.repeated(nowNanos);
-        } else {
+        } else if (!call.isMessage()) { // messages are counted as they join the backlog
             meter.queued(nowNanos);
         }
         schedule(attempt, Due.DEADLINE, call.deadlineNanos());
@@ -66,7 +67,7 @@ final class OpenAttempts {
             queue.remove(attempt);
         }
         withSlots.put(attempt.id(), attempt);
-        meter.assigned(nowNanos, late);
+        meter.assigned(nowNanos, late, attempt.call().size());
         MessageOrder order = attempt.call().order();
         if (order != null) {
             attempt.follows(order.sent(attempt, nowNanos));
@@ -78,8 +79,8 @@ final class OpenAttempts {
     void setAside(Attempt attempt, long nowNanos) {
         if (!attempt.isSetAside()) {
             attempt.setAside(true);
-            attempt.replica().release();
-            meter.superseded(nowNanos, true);
+            attempt.replica().release(attempt.call().size());
+            meter.superseded(nowNanos, true, attempt.call().size());
         }
     }
 
@@ -87,9 +88,9 @@ final class OpenAttempts {
     void restoreSlot(Attempt attempt, long nowNanos) {
         if (attempt.isSetAside()) {
             attempt.setAside(false);
-            attempt.replica().reserveAgain();
-            meter.repeated(nowNanos);
-            meter.assigned(nowNanos, false);
+            attempt.replica().reserveAgain(attempt.call().size());
+            meter.repeated(nowNanos, attempt.call().size());
+            meter.assigned(nowNanos, false, attempt.call().size());
         }
     }
 
@@ -104,7 +105,20 @@ final class OpenAttempts {
         attempt.waitsAgain();
         schedule(attempt, Due.DEADLINE, attempt.call().deadlineNanos());
         queue.add(attempt);
-        meter.returned(nowNanos);
+        meter.returned(nowNanos, attempt.call().size());
+    }
+
+    /** A run keeps so many messages, whether it waits or was sent. The others wait as a run of their own. */
+    void split(Attempt attempt, int kept, long nowNanos) {
+        Attempt tail = begin(attempt.call().splitAfter(kept), nowNanos);
+        queue.add(tail);
+        Objects.requireNonNull(attempt.call().order()).split(attempt, tail);
+        if (attempt.isSetAside()) {
+            meter.repeated(nowNanos, tail.call().size());
+        } else if (attempt.stage() == Stage.SENT) {
+            attempt.replica().resize(-tail.call().size());
+            meter.returned(nowNanos, tail.call().size());
+        }
     }
 
     /** The attempt keeps its slot, as {@code STREAMING} or {@code ORPHANED}, though no caller waits for it any more. */
@@ -132,9 +146,9 @@ final class OpenAttempts {
             queue.remove(attempt);
         }
         if (hasServiceTime) {
-            slotUsed.accept(attempt, nowNanos - attempt.sentNanos());
+            slotUsed.accept(attempt, attempt.serviceNanos(nowNanos));
         }
-        count(attempt.outcome(), hadSlot, nowNanos);
+        count(attempt.outcome(), hadSlot, attempt.call().size(), nowNanos);
         if (peak > TRIMMED_ABOVE && queue.size() + withSlots.size() == 0) {
             withSlots = new HashMap<>();
             dueTimes.trim();
@@ -171,22 +185,23 @@ final class OpenAttempts {
         return dueTimes.next();
     }
 
-    private void count(@Nullable RequestOutcome outcome, boolean hadSlot, long nowNanos) {
+    /** Counts the end of so many requests; without an outcome, they are decided elsewhere. */
+    void count(@Nullable RequestOutcome outcome, boolean hadSlot, int requests, long nowNanos) {
         if (outcome == null) {
-            meter.superseded(nowNanos, hadSlot);
+            meter.superseded(nowNanos, hadSlot, requests);
         } else if (hadSlot && outcome instanceof RequestOutcome.Completed) {
-            meter.completed(nowNanos);
+            meter.completed(nowNanos, requests);
         } else if (hadSlot) {
-            meter.failed(nowNanos);
+            meter.failed(nowNanos, requests);
         } else if (outcome instanceof RequestOutcome.Rejected) {
-            meter.displaced(nowNanos);
+            meter.displaced(nowNanos, requests);
         } else {
-            meter.failedInQueue(nowNanos);
+            meter.failedInQueue(nowNanos, requests);
         }
     }
 
     private void releaseSlot(Attempt attempt) {
         withSlots.remove(attempt.id());
-        attempt.replica().release();
+        attempt.replica().release(attempt.call().size());
     }
 }

@@ -10,7 +10,7 @@ public interface OtherRoutees {
         }
 
         @Override
-        public void tell(Object content) {
+        public void tell(RoutedMessage message) {
             throw new IllegalStateException("there is no other routee");
         }
     };
@@ -19,5 +19,5 @@ public interface OtherRoutees {
     double share();
 
     /** Only if {@link #share} has just been positive. */
-    void tell(Object content);
+    void tell(RoutedMessage message);
 }

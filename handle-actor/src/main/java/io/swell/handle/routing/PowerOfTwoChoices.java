@@ -52,9 +52,8 @@ final class PowerOfTwoChoices {
             if (chosen == null) {
                 chosen = search(replicas, fits, random);
             }
-            if (chosen != null && chosen.destination().mayBeBusy(nowNanos)) {
-                int idler = chosen.destination().idlerAmong(new Fitting(replicas, fits), nowNanos, random);
-                chosen = idler == Destination.STAY ? chosen : replicas.get(idler);
+            if (chosen != null) {
+                chosen = orIdler(chosen, replicas, fits, nowNanos, random);
             }
             if (chosen == null || chosen.tryReserve(max)) {
                 return chosen;
@@ -62,6 +61,19 @@ final class PowerOfTwoChoices {
             // another handle took the slot in between: try again
         }
         return null;
+    }
+
+    /** The chosen replica, unless its node is busy and one on an idler node fits. */
+    static ReplicaLoad orIdler(
+            ReplicaLoad chosen,
+            List<ReplicaLoad> replicas,
+            Predicate<ReplicaLoad> fits,
+            long nowNanos,
+            RandomGenerator random) {
+        int idler = chosen.destination().mayBeBusy(nowNanos)
+                ? chosen.destination().idlerAmong(new Fitting(replicas, fits), nowNanos, random)
+                : Destination.STAY;
+        return idler == Destination.STAY ? chosen : replicas.get(idler);
     }
 
     private static @Nullable ReplicaLoad draw(

@@ -7,9 +7,12 @@ import io.swell.shared.balancing.NodeLoads;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.probes.NodeState;
 import io.swell.shared.probes.NodeTraffic;
+import io.swell.shared.protocol.hosts.ServingState;
+import io.swell.shared.protocol.runs.ReplicaPace;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Slots are reserved before a request is sent, and released exactly once when it has ended. A replica may still be
  * full with requests of other processes; it then refuses the request, and this process {@linkplain ReplicaPause pauses}.
+ *
+ * <p>Each message of a run counts. Once an actor has told its pace, its {@link Window} takes the place of the slots.
  *
  * <p>Requests also wait while as much is under way to the replica's process as may be.
  *
@@ -31,6 +36,10 @@ public final class ReplicaLoad {
 
     final AtomicInteger keyedCalls = new AtomicInteger();
 
+    /** For {@link SuspectShares}: how many messages the process must have sent before it gets another. */
+    final AtomicLong nextShare = new AtomicLong();
+
+    private final AtomicLong askedInPeriod = new AtomicLong(Long.MIN_VALUE);
     private final ReplicaId replica;
     private final String node;
     private final AtomicInteger reserved = new AtomicInteger();
@@ -38,6 +47,8 @@ public final class ReplicaLoad {
     private final ReplicaPause pause = new ReplicaPause();
     private volatile BooleanSupplier connectionHasRoom = () -> true;
     private volatile NodeState nodeState = NodeState.REACHABLE;
+    private volatile Window window = Window.UNKNOWN;
+    private volatile boolean hasCollapsed;
     private volatile boolean draining;
     private volatile boolean ended;
     private volatile boolean listed = true;
@@ -98,6 +109,51 @@ public final class ReplicaLoad {
         return pause;
     }
 
+    Window window() {
+        return window;
+    }
+
+    /** Its actor has told its pace between answers. */
+    void paced(ReplicaPace pace) {
+        use(window.with(pace));
+    }
+
+    /** Within the process, a trip is only a wait for threads, which more messages would not shorten. */
+    void paced(ReplicaPace pace, long tripNanos) {
+        use(window.with(pace, traffic == null ? 0 : tripNanos));
+    }
+
+    private void use(Window newer) {
+        boolean wasFull = !takesMessages();
+        window = newer;
+        if (wasFull && takesMessages()) {
+            pause.end();
+        }
+        wakeParked();
+    }
+
+    boolean takesMessages() {
+        return window.pace().state().takesMessages();
+    }
+
+    /** True for only one of the handles that ask in this period. */
+    boolean isFirstToAskIn(long period) {
+        return askedInPeriod.getAndSet(period) != period;
+    }
+
+    void setCollapsed(boolean isFarQuickerThanOthers) {
+        hasCollapsed = isFarQuickerThanOthers;
+    }
+
+    boolean isSuspect() {
+        return hasCollapsed || window.pace().state() == ServingState.SUSPECT;
+    }
+
+    /** How long a message would wait behind those of this process. */
+    long waitNanos() {
+        return window.waitNanos(reserved.get());
+    }
+
     ReplicaScore score() {
         return score;
     }
@@ -132,7 +188,7 @@ public final class ReplicaLoad {
     /** Reserves a slot unless {@code max} are taken. It must be released exactly once. */
     public boolean tryReserve(int max) {
         int taken = reserved.get();
-        while (taken < max) {
+        while (taken < window.limit(max)) {
             int seen = reserved.compareAndExchange(taken, taken + 1);
             if (seen == taken) {
                 pause.sending();
@@ -145,9 +201,14 @@ public final class ReplicaLoad {
     }
 
     /** Reserves a slot for a request that the replica already has, or must take. That may exceed the limit. */
-    void reserveAgain() {
-        reserved.incrementAndGet();
+    void reserveAgain(int messages) {
+        reserved.addAndGet(messages);
         countCall();
+    }
+
+    /** A run that has its reservation has gained or lost messages. */
+    void resize(int more) {
+        reserved.addAndGet(more);
     }
 
     private void countCall() {
@@ -164,10 +225,10 @@ public final class ReplicaLoad {
     }
 
     /** An attempt has ended. Attempts count, not calls, since retries would hide a bad configuration. */
-    void ended(boolean hasFailed) {
+    void ended(boolean hasFailed, int requests) {
         CallCounts book = counts;
         if (book != null) {
-            book.count(hasFailed);
+            book.count(hasFailed, requests);
         }
     }
 
@@ -180,8 +241,12 @@ public final class ReplicaLoad {
     }
 
     public void release() {
-        if (reserved.getAndDecrement() <= 0) {
-            reserved.getAndIncrement();
+        release(1);
+    }
+
+    void release(int messages) {
+        if (reserved.addAndGet(-messages) < 0) {
+            reserved.addAndGet(messages);
             throw new IllegalStateException("replica " + replica + " has no slot to release");
         }
         destination.ended();
@@ -281,6 +346,6 @@ public final class ReplicaLoad {
 
     /** Whether only a pause prevents requests. */
     boolean couldHaveRoom(int max) {
-        return reserved.get() < max && isUsable();
+        return reserved.get() < window.limit(max) && isUsable();
     }
 }

@@ -5,14 +5,15 @@ import io.swell.handle.statistics.SlowStart;
 import io.swell.shared.config.BatchConfig;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a slot for the next attempt of a call. It narrows the replicas to those that the call may use, tries these in groups
- * (a canary if it is due, the sound replicas, those that warm up, the outliers), and leaves the choice within a group to
- * {@link PowerOfTwoChoices}. A replica that warms up is among the sound ones for the calls that its {@link SlowStart} takes.
+ * (a canary if it is due, the sound replicas, those that warm up, the outliers, the suspects), and leaves the choice within a group to
+ * {@link PowerOfTwoChoices} or {@link ShortestWait}. A replica that warms up is among the sound ones for the calls that its {@link SlowStart} takes.
  */
 final class ReplicaPicker {
 
@@ -91,6 +92,9 @@ final class ReplicaPicker {
             }
             chosen = choice.reserve(max, it -> fits(it) && isSound(it));
         }
+        if (chosen == null && call.isMessage()) {
+            chosen = reserve(running.replicas(), it -> isProbeDue(it) && fits(it));
+        }
         if (chosen == null) {
             chosen = reserve(running.replicas(), it -> fits(it) && isSound(it));
         }
@@ -99,6 +103,9 @@ final class ReplicaPicker {
         }
         if (chosen == null && hasOutliers) {
             chosen = outlier();
+        }
+        if (chosen == null && call.isMessage()) {
+            chosen = reserve(running.replicas(), it -> it.isSuspect() && !isAvoided(it) && fits(it));
         }
         if (chosen == null) {
             MessageOrder order = call.order();
@@ -146,7 +153,23 @@ final class ReplicaPicker {
 
     private boolean isSound(ReplicaLoad replica) {
         SlowStart start = replica.score().slowStart();
-        return !isAvoided(replica) && (start == null || isWithinShare(replica, start));
+        return !isAvoided(replica) && !isSuspect(replica) && (start == null || isWithinShare(replica, start));
+    }
+
+    private boolean isSuspect(ReplicaLoad replica) {
+        return call.isMessage() && replica.isSuspect();
+    }
+
+    private boolean isProbeDue(ReplicaLoad replica) {
+        return replica.isSuspect()
+                && !isAvoided(replica)
+                && running.history().suspects().isProbeDue(replica);
+    }
+
+    /** A run that was refused may have no other replica than its keeper. */
+    private boolean mayHaveMore(ReplicaLoad suspect) {
+        return Objects.requireNonNull(call.order()).keeperOf(call) == suspect
+                || running.history().suspects().allows(suspect, running.replicas(), this::mayUse);
     }
 
     private boolean isAvoided(ReplicaLoad replica) {
@@ -158,7 +181,12 @@ final class ReplicaPicker {
         if (Double.isNaN(lot)) {
             lot = key == null ? random.nextDouble() : KeyedChoice.lot(key);
             prefersWarm = running.replicas().stream()
-                    .anyMatch(it -> !it.isWarming() && it.isUsable() && !isAvoided(it) && mayUse(it));
+                    .anyMatch(it -> !it.isWarming()
+                            && it.isUsable()
+                            && it.takesMessages()
+                            && !isSuspect(it)
+                            && !isAvoided(it)
+                            && mayUse(it));
         }
         return !prefersWarm
                 || (key == null
@@ -193,10 +221,13 @@ final class ReplicaPicker {
         boolean hasRoom = call.chain().spareSlots() == 0
                 ? replica.hasRoom(max, call.rank(), nowNanos)
                 : replica.hasSpareRoom(max, nowNanos);
-        return hasRoom && mayUse(replica);
+        return hasRoom && mayUse(replica) && (!isSuspect(replica) || mayHaveMore(replica));
     }
 
     private @Nullable ReplicaLoad reserve(List<ReplicaLoad> replicas, Predicate<ReplicaLoad> fits) {
+        if (call.isMessage()) {
+            return ShortestWait.reserve(replicas, max, fits, nowNanos, random);
+        }
         BatchConfig batch = running.limits().routing().batch();
         if (batch.maxSize().isEmpty()) {
             return PowerOfTwoChoices.reserve(replicas, max, fits, nowNanos, random);

@@ -1,13 +1,19 @@
 package io.swell.handle.routing;
 
 import io.swell.handle.statistics.CallEvent;
+import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import io.swell.shared.protocol.runs.ReplicaPace;
+import io.swell.shared.protocol.runs.RunReceipt;
 import io.swell.shared.protocol.service.Thrown;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * if the attempt has ended before.
  */
 public final class ReplicaReplies {
+
+    private static final RequestOutcome HANDLED = new RequestOutcome.Completed("handled");
 
     private final RequestDispatcher dispatcher;
     private final OngoingRequests ongoing;
@@ -31,17 +39,82 @@ public final class ReplicaReplies {
         if (attempt == null) {
             return false;
         }
+        RunReceipt receipt = attempt.call().isMessage() ? reply.receipt().orElse(null) : null;
+        if (receipt != null) {
+            attempt.replica().paced(receipt.pace(), now - attempt.sentNanos() - receipt.heldNanos());
+            ongoing.replicas().compareTurns(attempt.replica());
+            if (receipt.taken() == 0) {
+                dispatcher.tryLater(attempt, now);
+                dispatcher.slotFreed(now);
+                return true;
+            }
+            cut(attempt, receipt.taken(), now);
+        }
         notePlace(attempt, reply.inLine(), now);
         ongoing.waitedAtReplica(attempt, reply.waitedMicros(), now);
         attempt.replica().destination().answered(reply.nodeLoad(), now - attempt.sentNanos(), now);
         ongoing.attempts.restoreSlot(attempt, now);
-        if (reply.streaming()) {
+        if (receipt != null) {
+            settle(attempt, receipt, TimeUnit.MICROSECONDS.toNanos(reply.waitedMicros()), now);
+        } else if (reply.streaming()) {
             ongoing.answeredWithStreams(attempt, decoded, now + Nanos.of(dispatcher.settings.abandonInterval()), now);
         } else {
             ongoing.answered(attempt, decoded, now);
         }
         dispatcher.slotFreed(now);
         return true;
+    }
+
+    /** The replica has given back all but so many messages of a run. It may say so twice. */
+    private void cut(Attempt run, int kept, long now) {
+        if (kept < run.call().size()) {
+            ongoing.attempts.split(run, kept, now);
+        }
+    }
+
+    /** Each failed message leaves the run and ends alone. If all have failed, the last one ends the attempt. */
+    private void settle(Attempt attempt, RunReceipt receipt, long waitedNanos, long now) {
+        Call call = attempt.call();
+        int lanes = receipt.pace().lanes();
+        if (lanes > 0) {
+            attempt.servedIn((receipt.heldNanos() - waitedNanos) * Math.min(lanes, call.size()) / call.size());
+        }
+        RequestOutcome outcome =
+                receipt.failures().isEmpty() ? HANDLED : removeFailed(attempt, receipt.failures(), now);
+        ongoing.answered(attempt, () -> outcome, now);
+    }
+
+    /** Returns the outcome of what remains. */
+    private RequestOutcome removeFailed(Attempt attempt, List<RunReceipt.FailedMessage> failures, long now) {
+        Call call = attempt.call();
+        List<RoutedMessage> all = call.run().messages();
+        List<RoutedMessage> rest = new ArrayList<>(all);
+        RequestOutcome outcome = HANDLED;
+        for (RunReceipt.FailedMessage failed : failures) {
+            RoutedMessage message = all.get(failed.index());
+            HandlerFailed why = new HandlerFailed(ongoing.deployment, failed.errorType(), failed.error());
+            if (rest.equals(List.of(message))) {
+                outcome = why;
+            } else if (rest.remove(message)) {
+                ongoing.failMessages(call.part(List.of(message)), why, true, now);
+            }
+        }
+        int removed = all.size() - rest.size();
+        if (removed > 0) {
+            call.run().carry(rest);
+            attempt.replica().resize(-removed);
+            ongoing.listener.slotUsed(attempt.serviceNanos(now), removed);
+            ongoing.replicas().history().record(attempt, CallHistory.Result.FAILED, removed, now);
+        }
+        return outcome;
+    }
+
+    public void paceChanged(ReplicaId id, ReplicaPace pace, long now) {
+        ongoing.replicas().find(id).ifPresent(replica -> {
+            replica.paced(pace);
+            ongoing.replicas().compareTurns(replica);
+        });
+        dispatcher.slotFreed(now);
     }
 
     /** Whether a caller waits for the reply with this id. */
@@ -79,6 +152,11 @@ public final class ReplicaReplies {
         Attempt attempt = attemptOf(reply.requestId());
         if (attempt == null) {
             return false;
+        }
+        if (reply.kept() > 0) {
+            cut(attempt, reply.kept(), now);
+            dispatcher.slotFreed(now);
+            return true;
         }
         if (reply.draining()) {
             attempt.replica().drains();

@@ -2,6 +2,7 @@ package io.swell.handle.routing;
 
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.RequestOutcome;
+import java.util.List;
 import java.util.Optional;
 
 /** Sends the messages of a handle to replicas. */
@@ -15,6 +16,12 @@ public interface ReplicaSender {
      * @param nextWaitedNanos the same for the next request of this process; 0 if none waits
      */
     Optional<RequestOutcome.Failure> execute(Attempt attempt, long waitedNanos, long nextWaitedNanos);
+
+    /** Encodes messages for the {@link #execute} that follows. Returns how many from the front fit into that request, at least one. */
+    int pack(List<RoutedMessage> messages, ReplicaId replica);
+
+    /** Asks a replica for the pace of its actor. */
+    void askForPace(ReplicaId replica);
 
     /** Tells the replica that no caller waits for the attempt's answer. */
     void abandon(Attempt attempt);

@@ -28,6 +28,9 @@ public final class RequestDispatcher {
     /** How long a router's message is at a replica before each question about it. */
     static final long INQUIRY_NANOS = 5_000_000_000L;
 
+    /** How often a full actor is asked for its pace, since the news that it has room may be lost. */
+    static final long PACE_INQUIRY_NANOS = 250_000_000;
+
     /** A question would overtake a large message, which is given the time of 100 kB a second. */
     private static final long NANOS_PER_BYTE = 10_000;
 
@@ -44,11 +47,12 @@ public final class RequestDispatcher {
     final OngoingRequests ongoing;
     final HandleSettings settings;
     private final CallQueue queue;
-    private final WaitingMemory memory;
+    final WaitingMemory memory;
     final ReplicaSender sender;
     private final RandomGenerator random;
     private final WaitingLine.Waiter turn;
     private OptionalLong nextTry = OptionalLong.empty();
+    private long askedInPeriod = Long.MIN_VALUE;
 
     /** @param turn wakes the handle when {@link #dispatch} may send more */
     public RequestDispatcher(
@@ -97,6 +101,7 @@ public final class RequestDispatcher {
     /** Does what is due, then sends waiting attempts for as long as it is this handle's turn and there are slots. */
     public void dispatch(long now) {
         doWhatIsDue(now);
+        askFullActors(now);
         nextTry = OptionalLong.empty();
         Step step;
         do {
@@ -165,7 +170,22 @@ public final class RequestDispatcher {
         }
     }
 
+    private void askFullActors(long now) {
+        long period = Math.floorDiv(now, PACE_INQUIRY_NANOS);
+        if (period != askedInPeriod) {
+            askedInPeriod = period;
+            ongoing.replicas()
+                    .withTried()
+                    .filter(replica -> !replica.takesMessages() && replica.isUsable() && replica.isFirstToAskIn(period))
+                    .forEach(replica -> sender.askForPace(replica.replica()));
+        }
+    }
+
     private Step step(long now) {
+        Backlog backlog = ongoing.backlog();
+        if (backlog != null) {
+            backlog.moveUp(now);
+        }
         RunningReplicas replicas = ongoing.replicas();
         // It stands in line even without replicas, so that the order holds when the first one has started.
         if (queue.size() == 0 || !replicas.isOfDeployment()) {
@@ -277,7 +297,14 @@ public final class RequestDispatcher {
     }
 
     void send(Attempt attempt, ReplicaLoad replica, long now) {
+        Backlog backlog = ongoing.backlog();
+        if (backlog != null) {
+            backlog.fit(attempt, replica, now);
+        }
         ongoing.assign(attempt, replica, now);
+        if (backlog != null) {
+            backlog.moveUp(now);
+        }
         long waited = seniority(attempt, now);
         Attempt next = queue.first();
         // It is not known for other handles, but calls in one line have waited about as long.
@@ -300,7 +327,7 @@ public final class RequestDispatcher {
 
     /** How long the attempt counts as having waited, beside those of other processes. */
     private static long seniority(Attempt attempt, long now) {
-        return attempt.isDeferred() ? 0 : attempt.call().ageNanos(now);
+        return attempt.isDeferred() ? 0 : Math.max(0, attempt.call().ageNanos(now));
     }
 
     private void hedge(Attempt slow, long now) {

@@ -1,9 +1,11 @@
 package io.swell.handle.routing;
 
 import io.swell.handle.statistics.CallShare;
+import io.swell.handle.statistics.Outliers;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
+import io.swell.shared.protocol.runs.ReplicaPace;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -72,9 +74,11 @@ public record RunningReplicas(
 
     /** The replica's load; empty if it may not receive requests. */
     public Optional<ReplicaLoad> find(ReplicaId replica) {
-        return Stream.concat(replicas.stream(), tried == null ? Stream.empty() : tried.replicas().stream())
-                .filter(load -> load.replica().equals(replica))
-                .findFirst();
+        return withTried().filter(load -> load.replica().equals(replica)).findFirst();
+    }
+
+    Stream<ReplicaLoad> withTried() {
+        return Stream.concat(replicas.stream(), tried == null ? Stream.empty() : tried.replicas().stream());
     }
 
     /** Why requests should not wait for a replica, in words; empty if they should. */
@@ -105,10 +109,36 @@ public record RunningReplicas(
         return replicas.stream().anyMatch(replica -> replica.hasRoom(limits.maxOngoingRequests(), nowNanos));
     }
 
+    /** A canary, and a suspect beside sound replicas, get single messages, so that they stay within their shares. */
+    int longestRunAt(ReplicaLoad replica) {
+        boolean isOnTrial = (tried != null && tried.replicas().contains(replica))
+                || (replica.isSuspect() && SuspectShares.hasSound(replicas));
+        return isOnTrial ? 1 : replica.window().longestRun();
+    }
+
+    /** Compares an actor's new pace with that of its warm siblings. Replies show that quick turns do their work. */
+    void compareTurns(ReplicaLoad replica) {
+        ReplicaPace pace = replica.window().pace();
+        long[] siblings = new long[pace.replies() || !limits.routing().avoidOutliers() ? 0 : replicas.size()];
+        for (int i = 0; i < siblings.length; i++) {
+            ReplicaLoad other = replicas.get(i);
+            siblings[i] = other == replica || other.isWarming() || other.isSuspect()
+                    ? 0
+                    : other.window().pace().turnNanos();
+        }
+        replica.setCollapsed(Outliers.hasCollapsed(pace.turnNanos(), siblings));
+    }
+
     /** How long the replicas need for so many requests, at least 1 ms; empty without replicas or response times. */
     Optional<Duration> timeFor(int requests) {
         double slotNanos = (double) history.times().meanSlotNanos();
-        double slots = (double) replicas.size() * limits.maxOngoingRequests();
+        double slots = 0;
+        for (ReplicaLoad replica : replicas) {
+            int lanes = replica.window().pace().lanes();
+            if (replica.takesMessages()) {
+                slots += lanes > 0 ? lanes : limits.maxOngoingRequests();
+            }
+        }
         return slotNanos == 0 || slots == 0
                 ? Optional.empty()
                 : Optional.of(Duration.ofMillis(Math.max(1, Math.round(requests * slotNanos / slots / 1e6))));
@@ -129,8 +159,10 @@ public record RunningReplicas(
     private OptionalLong nextTry(Stream<ReplicaLoad> awaited, long nowNanos) {
         int max = limits.maxOngoingRequests();
         return awaited
-                .filter(replica -> replica.couldHaveRoom(max))
-                .mapToLong(replica -> replica.pause().nextTryNanos(nowNanos) - nowNanos)
+                .filter(replica -> replica.couldHaveRoom(max) || !replica.takesMessages())
+                .mapToLong(replica -> replica.takesMessages()
+                        ? replica.pause().nextTryNanos(nowNanos) - nowNanos
+                        : RequestDispatcher.PACE_INQUIRY_NANOS)
                 .min()
                 .stream()
                 .map(rest -> rest + nowNanos)

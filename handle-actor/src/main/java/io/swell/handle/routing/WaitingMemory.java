@@ -30,13 +30,16 @@ public final class WaitingMemory {
     /** What a call needs beside its request: its future, timer, context and attempt. */
     static final long BYTES_PER_CALL = 1_024;
 
-    /** A router's message has no ask and no timer. */
-    private static final long BYTES_PER_MESSAGE = 512;
+    /** A {@link RoutedMessage} and its place in the backlog. With a context of its own, it counts as half a call. */
+    private static final long BYTES_PER_MESSAGE = 64;
 
     /** The headers of two strings and their arrays, and their places in the map of the baggage. */
     private static final long BYTES_PER_ENTRY = 96;
 
     private static final int TIMES_THE_FREE_ROOM = 3;
+
+    /** The priority of an account, between 0 for low and 2 for high. */
+    private static final int NORMAL = 1;
 
     private record Account(DeploymentId deployment, int priority) {}
 
@@ -64,8 +67,11 @@ public final class WaitingMemory {
     }
 
     Size sizeOf(Call call) {
-        Size request = sizes.apply(call.content());
-        Map<String, String> baggage = call.context().baggage();
+        return sizeOf(call.content(), call.context().baggage());
+    }
+
+    private Size sizeOf(Object content, Map<String, String> baggage) {
+        Size request = sizes.apply(content);
         return baggage.isEmpty()
                 ? request
                 : new Size(
@@ -74,10 +80,35 @@ public final class WaitingMemory {
     }
 
     /** Counts the call until it is answered; false if there is no room. */
-    synchronized boolean hold(DeploymentId deployment, Call call, Size size) {
+    boolean hold(DeploymentId deployment, Call call, Size size) {
         Account account =
-                new Account(deployment, 1 + Integer.signum(call.chain().priority()));
-        long ownBytes = (call.isMessage() ? BYTES_PER_MESSAGE : BYTES_PER_CALL) + size.bytes();
+                new Account(deployment, NORMAL + Integer.signum(call.chain().priority()));
+        long ownBytes = BYTES_PER_CALL + size.bytes();
+        if (!hold(account, ownBytes, size)) {
+            return false;
+        }
+        call.whenAnswered(() -> release(account, ownBytes, size.largeParts()));
+        return true;
+    }
+
+    /** Counts the message until it is released; false if there is no room. */
+    boolean hold(DeploymentId deployment, RoutedMessage message) {
+        RoutedMessage.Own own = message.own;
+        Size size =
+                sizeOf(message.content(), own == null ? Map.of() : own.context().baggage());
+        int ownBytes = (int)
+                Math.min(Integer.MAX_VALUE, (own == null ? BYTES_PER_MESSAGE : BYTES_PER_CALL / 2) + size.bytes());
+        if (!hold(new Account(deployment, NORMAL), ownBytes, size)) {
+            return false;
+        }
+        message.heldBytes = ownBytes;
+        if (!size.largeParts().isEmpty()) {
+            message.heldParts = size.largeParts();
+        }
+        return true;
+    }
+
+    private synchronized boolean hold(Account account, long ownBytes, Size size) {
         long more = ownBytes;
         for (Part part : size.largeParts()) {
             more += parts.containsKey(part.object()) ? 0 : part.bytes();
@@ -95,7 +126,7 @@ public final class WaitingMemory {
                 add(account, held.bytes);
             }
         }
-        call.whenAnswered(() -> release(account, ownBytes, size));
+
         return true;
     }
 
@@ -103,9 +134,23 @@ public final class WaitingMemory {
         return used;
     }
 
-    private synchronized void release(Account account, long ownBytes, Size size) {
+    void release(DeploymentId deployment, List<RoutedMessage> messages) {
+        Account account = new Account(deployment, NORMAL);
+        long bytes = 0;
+        for (RoutedMessage message : messages) {
+            bytes += message.heldBytes;
+            if (!message.heldParts.isEmpty()) {
+                release(account, 0, message.heldParts);
+            }
+        }
+        if (bytes > 0) {
+            release(account, bytes, List.of());
+        }
+    }
+
+    private synchronized void release(Account account, long ownBytes, List<Part> largeParts) {
         add(account, -ownBytes);
-        for (Part part : size.largeParts()) {
+        for (Part part : largeParts) {
             Held held = Objects.requireNonNull(parts.get(part.object()));
             if (--held.calls == 0) {
                 parts.remove(part.object());

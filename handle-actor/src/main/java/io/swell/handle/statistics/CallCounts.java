@@ -8,10 +8,10 @@ public final class CallCounts {
     private final LongAdder ended = new LongAdder();
     private final LongAdder failed = new LongAdder();
 
-    public void count(boolean hasFailed) {
-        ended.increment();
+    public void count(boolean hasFailed, int calls) {
+        ended.add(calls);
         if (hasFailed) {
-            failed.increment();
+            failed.add(calls);
         }
     }
 

@@ -31,12 +31,33 @@ public final class Outliers {
     /** A smaller difference may be that between a replica in this process and one behind the network. */
     private static final long NOTICEABLE_NANOS = Duration.ofMillis(10).toNanos();
 
+    private static final int TIMES_QUICKER = 50;
+
+    /** Shorter turns differ that much between compiled and interpreted code. */
+    private static final long SHORTEST_COMPARED_NANOS = 1_000_000;
+
     private long periodBeganNanos;
     private boolean hasBegun;
 
     /** Whether an answer counts as slow, given the median of the deployment; 0 if that is not known. */
     public static boolean isSlow(long tookNanos, long medianNanos) {
         return medianNanos > 0 && tookNanos > TIMES_THE_MEDIAN * medianNanos + NOTICEABLE_NANOS;
+    }
+
+    /**
+     * Whether an actor's turns are so much shorter than those of the median sibling that it may skip its work.
+     *
+     * @param siblingsNanos 0 for each whose turn is not known
+     */
+    public static boolean hasCollapsed(long turnNanos, long[] siblingsNanos) {
+        long farLonger = Math.max(SHORTEST_COMPARED_NANOS, TIMES_QUICKER * turnNanos);
+        int votes = 0;
+        for (long sibling : siblingsNanos) {
+            if (sibling > 0) {
+                votes += sibling >= farLonger ? 1 : -1;
+            }
+        }
+        return turnNanos > 0 && votes > 0;
     }
 
     /** Judges the replicas, and reports those that are avoided from now on. */

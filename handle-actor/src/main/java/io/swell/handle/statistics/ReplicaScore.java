@@ -42,9 +42,14 @@ public final class ReplicaScore {
         }
     }
 
-    public synchronized void answered(boolean wasSlow) {
-        attempts++;
-        slow += wasSlow ? 1 : 0;
+    public void answered(boolean wasSlow) {
+        answered(wasSlow, 1);
+    }
+
+    /** One answer for so many messages. */
+    public synchronized void answered(boolean wasSlow, int messages) {
+        attempts += messages;
+        slow += wasSlow ? messages : 0;
         answers++;
         failuresInARow = 0;
     }
@@ -61,11 +66,15 @@ public final class ReplicaScore {
      *
      * @param allAnswers of all replicas of the deployment so far
      */
-    public synchronized void failed(long allAnswers) {
+    public void failed(long allAnswers) {
+        failed(allAnswers, 1);
+    }
+
+    public synchronized void failed(long allAnswers, int messages) {
         if (allAnswers - answers > answersElsewhere) {
             answersElsewhere = allAnswers - answers;
-            attempts++;
-            failed++;
+            attempts += messages;
+            failed += messages;
             failuresInARow++;
         }
     }

@@ -5,10 +5,13 @@ import static io.swell.handle.routing.DrivenHandle.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.load.LoadCounters;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.RequestOutcome;
-import io.swell.shared.trace.CallChain;
+import io.swell.shared.protocol.hosts.ServingState;
+import io.swell.shared.protocol.runs.ReplicaPace;
+import io.swell.shared.protocol.runs.RunReceipt;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.transport.MessageArrivals;
 import io.swell.testsupport.Seeds;
@@ -24,11 +27,12 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A router in virtual time, with replicas that other processes fill, that move and that die, behind a network that delays and loses. */
+/** Routers in virtual time, with replicas that other processes fill, that give messages back, that move and that die, behind a network that delays and loses. */
 class DrawnMessagesTest {
 
     private enum Seen {
@@ -38,6 +42,10 @@ class DrawnMessagesTest {
         HANDED_OVER,
         FOUND_MISSING,
         PASSED_ON,
+        RUN,
+        TAIL_GIVEN_BACK,
+        ASKED_FOR_PACE,
+        PASSED_BY_ANOTHER_ROUTER,
         GIVEN_UP
     }
 
@@ -47,7 +55,7 @@ class DrawnMessagesTest {
     void everyMessageRunsOnceAndInOrderThroughRefusalsAndMoves() {
         Seeds.check(300, random -> {
             Day day = new Day(random, false).play();
-            assertThat(day.givenUp).isEmpty();
+            assertThat(day.givenUp).containsExactlyInAnyOrderElementsOf(day.thrown);
             assertThat(day.handled()).isEqualTo(day.all());
         });
         assertThat(seen)
@@ -56,6 +64,9 @@ class DrawnMessagesTest {
                         Seen.REFUSED_FOR_ORDER,
                         Seen.FORCED_INTO_DRAIN,
                         Seen.HANDED_OVER,
+                        Seen.RUN,
+                        Seen.TAIL_GIVEN_BACK,
+                        Seen.PASSED_BY_ANOTHER_ROUTER,
                         Seen.PASSED_ON);
     }
 
@@ -70,7 +81,7 @@ class DrawnMessagesTest {
                             .toList())
                     .isEqualTo(day.all());
         });
-        assertThat(seen).contains(Seen.FOUND_MISSING, Seen.GIVEN_UP);
+        assertThat(seen).contains(Seen.FOUND_MISSING, Seen.ASKED_FOR_PACE, Seen.GIVEN_UP);
     }
 
     private record Event(long nanos, long number, Runnable action) {}
@@ -87,8 +98,23 @@ class DrawnMessagesTest {
         boolean hasEnded;
         boolean isRouted = true;
 
-        Actor(int number) {
+        boolean isFull;
+        boolean isSuspect;
+
+        /** The latest run whose tail it has given back; 0 for none. */
+        long cutId;
+
+        /** 0 for a replica that tells no pace. */
+        final long turnNanos;
+
+        Actor(int number, long turnNanos) {
             this.load = Loads.replica(number);
+            this.turnNanos = turnNanos;
+        }
+
+        ReplicaPace pace() {
+            ServingState working = isSuspect ? ServingState.SUSPECT : ServingState.SERVING;
+            return new ReplicaPace(isFull ? ServingState.FULL : working, turnNanos, 1, false);
         }
     }
 
@@ -102,13 +128,15 @@ class DrawnMessagesTest {
         private final double fullShare;
         private final double othersShare;
         private final long workNanos;
-        private final MessageRouting routing = new MessageRouting(dispatcher);
+        private final MessageRouting routing = new MessageRouting(dispatcher, Nanos.LONGEST, () -> CallContext.NONE);
         private final PriorityQueue<Event> agenda =
                 new PriorityQueue<>(Comparator.comparingLong(Event::nanos).thenComparingLong(Event::number));
         private final Map<ReplicaId, Actor> actors = new HashMap<>();
         private final List<Actor> listed = new ArrayList<>();
         private final List<Integer> atOthers = new ArrayList<>();
         private final List<Integer> givenUp = new ArrayList<>();
+        private final List<Integer> thrown = new ArrayList<>();
+        private final List<RoutedMessage.Source> routers;
         private long now;
         private long lastEvent;
 
@@ -119,15 +147,20 @@ class DrawnMessagesTest {
             this.fullShare = random.nextDouble(0.6);
             this.othersShare = random.nextInt(4) == 0 ? random.nextDouble(0.5) : 0;
             this.workNanos = Seeds.between(random, 1, 50) * MILLI;
+            this.routers = Stream.generate(() -> Loads.router(givenUp))
+                    .limit(List.of(1, 2, 7, 100).get(random.nextInt(4)))
+                    .toList();
         }
 
         Day play() {
             routing.shareWith(this);
             IntStream.range(0, Seeds.between(random, 1, 4)).forEach(any -> start());
             long time = 0;
-            for (int message : all()) {
-                time += random.nextInt(3) == 0 ? random.nextLong(10 * MILLI) : 0;
-                at(time, () -> send(message));
+            for (int next = 0; next < MESSAGES; ) {
+                List<Integer> batch = all().subList(next, Math.min(MESSAGES, next + Seeds.between(random, 1, 6)));
+                next += batch.size();
+                time += random.nextBoolean() ? random.nextLong(20 * MILLI) : 0;
+                at(time, () -> send(batch));
             }
             for (int moves = random.nextInt(12); moves > 0; moves--) {
                 at(random.nextLong(2 * time), this::move);
@@ -141,10 +174,24 @@ class DrawnMessagesTest {
             assertThat(ongoing.unanswered()).as("messages that are stuck").isZero();
             assertThat(atOthers).isSorted();
             for (Actor actor : actors.values()) {
-                assertThat(actor.received).isSorted();
+                actor.received.stream()
+                        .collect(Collectors.groupingBy(this::routerOf))
+                        .values()
+                        .forEach(ofRouter -> assertThat(ofRouter).isSorted());
+                if (!actor.received.equals(actor.received.stream().sorted().toList())) {
+                    seen.add(Seen.PASSED_BY_ANOTHER_ROUTER);
+                }
                 assertThat(actor.load.reserved()).isZero();
             }
             assertThat(memory.used()).isZero();
+            assertThat(meter.ongoing()).isZero();
+            assertThat(meter.read(now).get(LoadCounters.ARRIVALS)).isEqualTo(MESSAGES);
+            assertThat(meter.read(now).get(LoadCounters.FAILURES)).isEqualTo(givenUp.size());
+            assertThat(meter.read(now).get(LoadCounters.COMPLETIONS))
+                    .isEqualTo(MESSAGES - givenUp.size() - atOthers.size());
+            if (!thrown.containsAll(givenUp)) {
+                seen.add(Seen.GIVEN_UP);
+            }
             return this;
         }
 
@@ -171,24 +218,28 @@ class DrawnMessagesTest {
                     .toList();
         }
 
-        private void send(int number) {
-            Call message = routing.newMessage(
-                    number,
-                    CallContext.NONE,
-                    CallChain.NONE,
-                    outcome -> {
-                        if (outcome instanceof RequestOutcome.Failure) {
-                            seen.add(Seen.GIVEN_UP);
-                            givenUp.add(number);
-                        }
-                    },
+        private RoutedMessage.Source routerOf(int number) {
+            return routers.get(number % routers.size());
+        }
+
+        private void send(List<Integer> numbers) {
+            routing.route(
+                    numbers.stream()
+                            .map(number -> new RoutedMessage(number, null, routerOf(number), null))
+                            .toList(),
+                    null,
                     now,
-                    Nanos.LONGEST);
-            routing.route(message, now);
+                    now);
+        }
+
+        @Override
+        public int pack(List<RoutedMessage> messages, ReplicaId replica) {
+            return random.nextInt(5) == 0 ? Seeds.between(random, 1, messages.size()) : messages.size();
         }
 
         private void start() {
-            Actor actor = new Actor(actors.size());
+            Actor actor = new Actor(
+                    actors.size(), List.of(0L, 10_000L, 100_000L, 2 * MILLI).get(random.nextInt(4)));
             actors.put(actor.load.replica(), actor);
             listed.add(actor);
             publish();
@@ -241,8 +292,12 @@ class DrawnMessagesTest {
             long id = attempt.id();
             long after = attempt.afterId();
             boolean isForced = attempt.isForced();
-            int message = (Integer) attempt.call().content();
-            Runnable arrival = () -> arrive(actor, id, after, isForced, message);
+            List<Integer> run = Loads.numbersIn(attempt);
+            if (run.size() > 1) {
+                seen.add(Seen.RUN);
+                assertThat(run.size() * actor.turnNanos).isBetween(1L, MILLI / 2);
+            }
+            Runnable arrival = () -> arrive(actor, id, after, isForced, run);
             if (random.nextInt(30) == 0) { // a large message, which others overtake
                 at(now + random.nextLong(30 * MILLI), arrival);
             } else {
@@ -251,30 +306,82 @@ class DrawnMessagesTest {
             return Optional.empty();
         }
 
-        private void arrive(Actor actor, long id, long after, boolean isForced, int message) {
+        private void arrive(Actor actor, long id, long after, boolean isForced, List<Integer> run) {
             actor.lastUsedNanos = now;
             if (actor.hasEnded || (actor.drains && !isForced)) {
                 refuse(actor, id, true);
-            } else if (!actor.arrivals.isInOrder("router", id, after)) {
+            } else if ((after != 0 && after == actor.cutId) || !actor.arrivals.isInOrder("router", id, after)) {
                 seen.add(Seen.REFUSED_FOR_ORDER);
                 refuse(actor, id, false);
-            } else if (!isForced && random.nextDouble() < fullShare) {
+            } else if (!isForced && (actor.isFull || random.nextDouble() < fullShare)) {
                 seen.add(Seen.REFUSED_AS_FULL);
                 refuse(actor, id, false);
             } else {
                 if (isForced) {
                     seen.add(actor.drains ? Seen.FORCED_INTO_DRAIN : Seen.HANDED_OVER);
                 }
-                actor.arrivals.taken("router", id);
-                actor.received.add(message);
-                actor.running.add(id);
-                at(now + random.nextLong(workNanos), () -> {
-                    actor.running.remove(id);
-                    if (!actor.hasEnded) {
-                        toRouter(actor, () -> complete(id, "done", false, now));
-                    }
-                });
+                take(actor, id, run, isForced);
             }
+        }
+
+        private void take(Actor actor, long id, List<Integer> run, boolean isForced) {
+            int kept = !isForced && random.nextInt(8) == 0 ? Seeds.between(random, 1, run.size()) : run.size();
+            actor.arrivals.taken("router", id);
+            actor.received.addAll(run.subList(0, kept));
+            actor.running.add(id);
+            if (kept < run.size()) {
+                giveBackTail(actor, id, kept);
+            }
+            List<RunReceipt.FailedMessage> failures = IntStream.range(0, kept)
+                    .filter(any -> actor.turnNanos > 0 && random.nextInt(10) == 0)
+                    .mapToObj(index -> new RunReceipt.FailedMessage(index, "thrown", ""))
+                    .toList();
+            failures.forEach(failed -> thrown.add(run.get(failed.index())));
+            long held = random.nextLong(workNanos);
+            at(now + held, () -> {
+                actor.running.remove(id);
+                actor.isSuspect ^= random.nextInt(20) == 0;
+                RunReceipt receipt = new RunReceipt(actor.pace(), held, kept, failures);
+                if (actor.hasEnded) {
+                    return;
+                }
+                if (actor.turnNanos == 0) {
+                    toRouter(actor, () -> complete(id, "done", false, now));
+                } else if (kept == run.size()) {
+                    toRouter(actor, () -> complete(id, receipt, now));
+                } else { // a cut is told twice, and only the first may be lost
+                    actor.outboundNanos = Math.max(actor.outboundNanos, now);
+                    at(actor.outboundNanos, () -> complete(id, receipt, now));
+                }
+            });
+        }
+
+        private void giveBackTail(Actor actor, long id, int kept) {
+            seen.add(Seen.TAIL_GIVEN_BACK);
+            actor.cutId = id;
+            actor.isFull = true;
+            tellPace(actor);
+            toRouter(
+                    actor,
+                    () -> replies.refused(new RequestRefused(id, actor.load.replica(), false, false, kept), now));
+            at(now + random.nextLong(SECOND), () -> {
+                actor.isFull = false;
+                if (!hasFaults || random.nextBoolean()) {
+                    tellPace(actor);
+                }
+            });
+        }
+
+        private void tellPace(Actor actor) {
+            ReplicaPace pace = actor.pace();
+            toRouter(actor, () -> replies.paceChanged(actor.load.replica(), pace, now));
+        }
+
+        @Override
+        public void askForPace(ReplicaId replica) {
+            seen.add(Seen.ASKED_FOR_PACE);
+            Actor actor = Objects.requireNonNull(actors.get(replica));
+            toReplica(actor, () -> tellPace(actor));
         }
 
         private void refuse(Actor actor, long id, boolean draining) {
@@ -310,9 +417,9 @@ class DrawnMessagesTest {
         }
 
         @Override
-        public void tell(Object content) {
+        public void tell(RoutedMessage message) {
             seen.add(Seen.PASSED_ON);
-            atOthers.add((Integer) content);
+            atOthers.add((Integer) message.content());
         }
 
         private Actor actorOf(Attempt attempt) {

@@ -9,6 +9,7 @@ import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.protocol.runs.RunReceipt;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,13 @@ class DrivenHandle implements ReplicaSender, CallListener {
                 now);
     }
 
+    void complete(long id, RunReceipt receipt, long now) {
+        replies.completed(
+                new RequestCompleted(id, Payload.of(""), false, false, 0, 0, Optional.of(receipt)),
+                () -> new RequestOutcome.Completed(""),
+                now);
+    }
+
     boolean fail(long id, String errorType, long now) {
         return replies.failed(new RequestFailed(id, errorType, "failed", false), now);
     }
@@ -76,6 +84,14 @@ class DrivenHandle implements ReplicaSender, CallListener {
                 ? Optional.of(unsendable)
                 : Optional.empty();
     }
+
+    @Override
+    public int pack(List<RoutedMessage> messages, ReplicaId replica) {
+        return messages.size();
+    }
+
+    @Override
+    public void askForPace(ReplicaId replica) {}
 
     @Override
     public void abandon(Attempt attempt) {

@@ -4,6 +4,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
+import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.util.List;
@@ -58,5 +59,21 @@ final class Loads {
         return ReplicaPicker.pick(running, call(0, now, 1), now, random) instanceof ReplicaPicker.Slot slot
                 ? Optional.of(slot.replica())
                 : Optional.empty();
+    }
+
+    /** A router that adds the numbers of its failed messages to the list. */
+    static RoutedMessage.Source router(List<Integer> failed) {
+        return new RoutedMessage.Source() {
+            @Override
+            public void failed(RoutedMessage message, RequestOutcome.Failure why) {
+                failed.add((Integer) message.content());
+            }
+        };
+    }
+
+    static List<Integer> numbersIn(Attempt run) {
+        return run.call().run().messages().stream()
+                .map(message -> (Integer) message.content())
+                .toList();
     }
 }

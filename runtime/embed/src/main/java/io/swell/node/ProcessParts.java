@@ -236,8 +236,10 @@ public final class ProcessParts implements HandleRegistry {
         RemovedDeployments.get(system).onRemoved(services::forget);
         ServiceTimesActor.start(system, servedForHistory);
         servers.connect(new Servers.Links(system, process, pusher, directory, this));
-        QueueWorkers.get(system).connect(pusher, this::slotUsed, (worker, jobs) -> NodeMetrics.get(system)
-                .bind(new WorkerMeters(worker, jobs)));
+        QueueWorkers.get(system)
+                .connect(
+                        pusher, (worker, nanos) -> slotUsed(worker, nanos, 1), (worker, jobs) -> NodeMetrics.get(system)
+                                .bind(new WorkerMeters(worker, jobs)));
         this.management = settings.management().enabled()
                 ? Optional.of(ManagementEndpoint.start(system, settings, controller, this::outsideCalls))
                 : Optional.empty();
@@ -353,10 +355,10 @@ public final class ProcessParts implements HandleRegistry {
     }
 
     @Override
-    public void slotUsed(DeploymentId deployment, long nanos) {
-        servedForHistory.count(deployment, nanos);
+    public void slotUsed(DeploymentId deployment, long nanos, int count) {
+        servedForHistory.count(deployment, nanos, count);
         if (recorder.isPresent()) {
-            servedForRecorder.count(deployment, nanos);
+            servedForRecorder.count(deployment, nanos, count);
         }
     }
 

@@ -37,19 +37,28 @@ public final class EdgeMeter {
 
     /** Counts a call. If a request waits for it, {@link #ended} must follow. */
     public void began(Edge edge, boolean isAwaited, long nowNanos) {
+        began(edge, isAwaited, nowNanos, 1);
+    }
+
+    public void began(Edge edge, boolean isAwaited, long nowNanos, int calls) {
         edges.compute(edge, (same, known) -> {
             Counts counts = known == null ? new Counts(nowNanos) : known.at(nowNanos);
-            counts.calls++;
-            counts.open += isAwaited ? 1 : 0;
+            counts.calls += calls;
+            counts.open += isAwaited ? calls : 0;
             return counts;
         });
     }
 
     public void ended(Edge edge, long waitedNanos, long nowNanos) {
+        ended(edge, waitedNanos, nowNanos, 1);
+    }
+
+    /** Each of the calls has waited so long. */
+    public void ended(Edge edge, long waitedNanos, long nowNanos, int calls) {
         edges.computeIfPresent(edge, (same, counts) -> {
-            counts.at(nowNanos).open--;
-            counts.ends++;
-            counts.waitedNanos += waitedNanos;
+            counts.at(nowNanos).open -= calls;
+            counts.ends += calls;
+            counts.waitedNanos += calls * waitedNanos;
             return counts;
         });
     }

@@ -60,9 +60,13 @@ public final class LoadMeter {
 
     /** A request arrived and waits. */
     public void queued(long nowNanos) {
+        queued(nowNanos, 1);
+    }
+
+    public void queued(long nowNanos, int requests) {
         int next = begin(nowNanos);
-        values[ARRIVALS]++;
-        values[QUEUED]++;
+        values[ARRIVALS] += requests;
+        values[QUEUED] += requests;
         end(next);
     }
 
@@ -72,61 +76,89 @@ public final class LoadMeter {
      * @param late whether it had waited longer than the deployment promises
      */
     public void assigned(long nowNanos, boolean late) {
+        assigned(nowNanos, late, 1);
+    }
+
+    public void assigned(long nowNanos, boolean late, int requests) {
         int next = begin(nowNanos);
-        values[QUEUED]--;
-        values[RUNNING]++;
+        values[QUEUED] -= requests;
+        values[RUNNING] += requests;
         if (late) {
-            values[LATE_WAITS]++;
+            values[LATE_WAITS] += requests;
         }
         end(next);
     }
 
     /** A running request has turned out to be late, since it also waited at its replica. */
     public void late(long nowNanos) {
+        late(nowNanos, 1);
+    }
+
+    public void late(long nowNanos, int requests) {
         int next = begin(nowNanos);
-        values[LATE_WAITS]++;
+        values[LATE_WAITS] += requests;
         end(next);
     }
 
     /** An assigned request was refused by its replica and waits again. */
     public void returned(long nowNanos) {
+        returned(nowNanos, 1);
+    }
+
+    public void returned(long nowNanos, int requests) {
         int next = begin(nowNanos);
-        values[RUNNING]--;
-        values[QUEUED]++;
+        values[RUNNING] -= requests;
+        values[QUEUED] += requests;
         end(next);
     }
 
     /** A further attempt of a request waits. It is load, but no arrival. */
     public void repeated(long nowNanos) {
+        repeated(nowNanos, 1);
+    }
+
+    public void repeated(long nowNanos, int requests) {
         int next = begin(nowNanos);
-        values[QUEUED]++;
+        values[QUEUED] += requests;
         end(next);
     }
 
     /** An attempt has ended, and another one decides the outcome of its request. */
     public void superseded(long nowNanos, boolean wasRunning) {
+        superseded(nowNanos, wasRunning, 1);
+    }
+
+    public void superseded(long nowNanos, boolean wasRunning, int requests) {
         int next = begin(nowNanos);
         if (wasRunning) {
-            values[RUNNING]--;
+            values[RUNNING] -= requests;
         } else {
-            values[QUEUED]--;
+            values[QUEUED] -= requests;
         }
         end(next);
     }
 
     /** A waiting request was refused to make room for a more important one. */
     public void displaced(long nowNanos) {
+        displaced(nowNanos, 1);
+    }
+
+    public void displaced(long nowNanos, int requests) {
         int next = begin(nowNanos);
-        values[QUEUED]--;
-        values[REJECTIONS]++;
+        values[QUEUED] -= requests;
+        values[REJECTIONS] += requests;
         end(next);
     }
 
     /** User code answered a running request. */
     public void completed(long nowNanos) {
+        completed(nowNanos, 1);
+    }
+
+    public void completed(long nowNanos, int requests) {
         int next = begin(nowNanos);
-        values[RUNNING]--;
-        values[COMPLETIONS]++;
+        values[RUNNING] -= requests;
+        values[COMPLETIONS] += requests;
         end(next);
     }
 
@@ -167,18 +199,26 @@ public final class LoadMeter {
 
     /** A running request ended without an answer of user code. */
     public void failed(long nowNanos) {
+        failed(nowNanos, 1);
+    }
+
+    public void failed(long nowNanos, int requests) {
         int next = begin(nowNanos);
-        values[RUNNING]--;
-        values[FAILURES]++;
+        values[RUNNING] -= requests;
+        values[FAILURES] += requests;
         end(next);
     }
 
     /** A waiting request ended before a replica had it. */
     public void failedInQueue(long nowNanos) {
+        failedInQueue(nowNanos, 1);
+    }
+
+    public void failedInQueue(long nowNanos, int requests) {
         int next = begin(nowNanos);
-        values[QUEUED]--;
-        values[FAILURES]++;
-        values[FAILURES_IN_QUEUE]++;
+        values[QUEUED] -= requests;
+        values[FAILURES] += requests;
+        values[FAILURES_IN_QUEUE] += requests;
         end(next);
     }
 

@@ -19,10 +19,14 @@ public final class ServiceTally {
 
     /** Counts a request that has used a replica for this long. */
     public void count(DeploymentId deployment, long nanos) {
+        count(deployment, nanos, 1);
+    }
+
+    public void count(DeploymentId deployment, long nanos, int requests) {
         deployments.compute(deployment, (id, known) -> {
             long[] cells = known == null ? new long[SUM + 1] : known;
-            cells[WaitHistogram.bucket(nanos)]++;
-            cells[SUM] += nanos / 1_000;
+            cells[WaitHistogram.bucket(nanos)] += requests;
+            cells[SUM] += requests * nanos / 1_000;
             return cells;
         });
     }

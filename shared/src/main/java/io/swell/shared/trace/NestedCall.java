@@ -22,13 +22,18 @@ public final class NestedCall {
         return isAwaited ? origin.chainTo(edge.callee()) : CallChain.NONE;
     }
 
-    public void began(long nowNanos) {
-        meter.began(edge, isAwaited, nowNanos);
+    public boolean isAwaited() {
+        return isAwaited;
     }
 
-    public void ended(long beganNanos, long waitedNanos, long nowNanos) {
+    /** It stands for so many equal calls. */
+    public void began(long nowNanos, int calls) {
+        meter.began(edge, isAwaited, nowNanos, calls);
+    }
+
+    public void ended(long beganNanos, long waitedNanos, long nowNanos, int calls) {
         if (isAwaited) {
-            meter.ended(edge, waitedNanos, nowNanos);
+            meter.ended(edge, waitedNanos, nowNanos, calls);
             origin.callHasWaited(beganNanos, waitedNanos, nowNanos);
         }
     }

@@ -75,7 +75,7 @@ class WireRoundTripTest {
             Map.entry(PusherCommand.ReportAcknowledged.class, List.of("takesReadings", "backlogs")),
             Map.entry(HistoryAnswer.class, List.of("replays")),
             Map.entry(HistoryCommand.KeepCopy.class, List.of("replays", "served")),
-            Map.entry(HandleCommand.RequestCompleted.class, List.of("inLine", "streaming", "nodeLoad")),
+            Map.entry(HandleCommand.RequestCompleted.class, List.of("inLine", "streaming", "nodeLoad", "receipt")),
             Map.entry(HandleCommand.RequestFailed.class, List.of("inLine", "crashed", "thrown")),
             Map.entry(HandleCommand.RequestRefused.class, List.of("inLine")),
             Map.entry(
@@ -199,10 +199,11 @@ class WireRoundTripTest {
                         prefix + "HostCommand$CheckHandlers[term, handlers]",
                         prefix + "DirectoryCommand$RoutingUpdate[term, version, complete, parents, pieces]",
                         prefix
-                                + "HandleCommand$RequestCompleted[requestId, response, inLine, streaming, waitedMicros, nodeLoad]",
+                                + "HandleCommand$RequestCompleted[requestId, response, inLine, streaming, waitedMicros, nodeLoad, receipt]",
+                        prefix + "HandleCommand$PaceChanged[replica, pace]",
                         prefix
                                 + "HandleCommand$RequestFailed[requestId, errorType, message, inLine, crashed, thrown, waitedMicros]",
-                        prefix + "HandleCommand$RequestRefused[requestId, replica, draining, inLine]",
+                        prefix + "HandleCommand$RequestRefused[requestId, replica, draining, inLine, kept]",
                         prefix + "HandleCommand$SlotOffered[replica, othersWait]",
                         prefix + "HandleCommand$RequestUnknown[requestId, streamFailed, setAside]",
                         prefix + "HostCommand$IntroduceController[term, controller]",

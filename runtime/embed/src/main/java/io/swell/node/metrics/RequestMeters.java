@@ -138,15 +138,17 @@ final class RequestMeters {
         if (!meters.isUsed.get()) { // written seldom, since many threads read it
             meters.isUsed.set(true);
         }
-        meters.of(request.outcome()).increment();
+        meters.of(request.outcome()).increment(request.count());
         if (request.isLate()) {
-            meters.late.increment();
+            meters.late.increment(request.count());
         } else if (request.isUnexplained()) {
-            meters.unexplained.increment();
+            meters.unexplained.increment(request.count());
         }
         if (request.tookNanos() > 0) { // refused requests would make waits look short
-            meters.waits.record(request.waitedNanos(), TimeUnit.NANOSECONDS);
-            meters.durations.record(request.tookNanos(), TimeUnit.NANOSECONDS);
+            for (int i = 0; i < request.count(); i++) {
+                meters.waits.record(request.waitedNanos(), TimeUnit.NANOSECONDS);
+                meters.durations.record(request.tookNanos(), TimeUnit.NANOSECONDS);
+            }
         }
     }
 

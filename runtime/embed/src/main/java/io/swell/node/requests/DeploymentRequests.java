@@ -53,8 +53,8 @@ final class DeploymentRequests {
         minutes.addFirst(new PriorityQueue<>(BY_TIME_TAKEN));
     }
 
-    void waited(long nanos) {
-        waits.count(nanos);
+    void waited(long nanos, int requests) {
+        waits.count(nanos, requests);
     }
 
     synchronized void happened(CallEvent event) {

@@ -35,8 +35,8 @@ final class DeploymentWaits {
         startMillis = nowMillis - nowMillis % STEP_MILLIS;
     }
 
-    void count(long waitedNanos) {
-        counts.incrementAndGet(WaitHistogram.bucket(waitedNanos));
+    void count(long waitedNanos, int requests) {
+        counts.addAndGet(WaitHistogram.bucket(waitedNanos), requests);
     }
 
     /** Begins the step that this time is in. */

@@ -58,7 +58,7 @@ public final class RequestBook {
                 ? known
                 : deployments.computeIfAbsent(request.deployment(), name -> new DeploymentRequests(clock.millis()));
         if (request.tookNanos() > 0) { // as in swell_request_wait_seconds, without those that were refused at once
-            requests.waited(request.waitedNanos());
+            requests.waited(request.waitedNanos(), request.count());
         }
         if (request.outcome() instanceof RequestOutcome.Failure failure) {
             requests.failed(request, failure, clock.millis());

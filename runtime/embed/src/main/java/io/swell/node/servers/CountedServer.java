@@ -225,7 +225,7 @@ final class CountedServer implements ServerLoad, PoolGauge.Owner {
         if (reporting == null) {
             return;
         }
-        reporting.registry().slotUsed(reporting.deployment(), served);
+        reporting.registry().slotUsed(reporting.deployment(), served, 1);
         RequestGauge replica = reporting.replica().get();
         if (replica != null) {
             replica.ended(nowNanos - served);

@@ -357,10 +357,10 @@ public final class Servers {
         }
 
         @Override
-        public void slotUsed(DeploymentId deployment, long nanos) {
+        public void slotUsed(DeploymentId deployment, long nanos, int count) {
             Links links = current;
             if (links != null) {
-                links.registry().slotUsed(deployment, nanos);
+                links.registry().slotUsed(deployment, nanos, count);
             }
         }
     }

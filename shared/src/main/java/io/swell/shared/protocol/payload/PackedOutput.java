@@ -77,6 +77,10 @@ public final class PackedOutput {
         list(value.attachments(), this::bytes);
     }
 
+    int size() {
+        return buffer.position();
+    }
+
     public byte[] toBytes() {
         return Arrays.copyOf(buffer.array(), buffer.position());
     }

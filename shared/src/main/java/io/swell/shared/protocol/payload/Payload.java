@@ -58,6 +58,10 @@ public final class Payload {
         return new Payload(null, encoded, WireFormat.CBOR);
     }
 
+    static Payload packed(Encoded encoded) {
+        return new Payload(null, encoded, WireFormat.PACKED);
+    }
+
     @JsonValue
     public Encoded toWire() {
         if (encoded == null) {

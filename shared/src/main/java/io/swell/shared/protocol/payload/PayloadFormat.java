@@ -4,6 +4,8 @@ import akka.actor.AbstractExtensionId;
 import akka.actor.ClassicActorSystemProvider;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.Extension;
+import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.javadsl.Adapter;
 import akka.serialization.DisabledJavaSerializer;
 import akka.serialization.Serialization;
 import akka.serialization.Serialization$;
@@ -40,6 +42,7 @@ import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.payload.Payload.Encoded;
+import io.swell.shared.protocol.runs.MessageRun;
 import io.swell.shared.protocol.service.JsonMethodCall;
 import io.swell.shared.protocol.service.JsonRouting;
 import io.swell.shared.protocol.service.ServiceCall;
@@ -295,6 +298,22 @@ public final class PayloadFormat implements Extension {
                 : Payload.of(value);
     }
 
+    /**
+     * As much of a run as fits into one request. Either all of its messages are encoded {@link Payload}s, or none.
+     *
+     * @param staysHere whether they are objects for a receiver in this process
+     * @throws NotSerializableException if the first message cannot be written
+     */
+    public PackedRun.Front pack(MessageRun run, boolean staysHere) throws NotSerializableException {
+        return staysHere && !copiesLocalValues
+                ? new PackedRun.Front(Payload.of(run), run.size())
+                : PackedRun.write(run, this, staysHere ? Receiver.SAME_CODE : Receiver.ANY_CODE, refs());
+    }
+
+    private ActorRefResolver refs() {
+        return ActorRefResolver.get(Adapter.toTyped(system));
+    }
+
     /** For another process. */
     public Encoded encode(Object value) throws NotSerializableException {
         return encode(value, Receiver.ANY_CODE);
@@ -366,6 +385,8 @@ public final class PayloadFormat implements Extension {
         return attempt("read", encoded.manifest(), () -> {
             if (encoded.serializerId() == PackedServiceCalls.IDENTIFIER) {
                 return PackedServiceCalls.decode(encoded);
+            } else if (encoded.serializerId() == PackedRun.IDENTIFIER) {
+                return new PackedRun(encoded.bytes(), this, refs());
             } else if (encoded.serializerId() == IDENTIFIER && TypeCodec.wrote(encoded.bytes())) {
                 return Objects.requireNonNull(ofObject.fromBytes(encoded.bytes()));
             } else if (encoded.serializerId() == IDENTIFIER) {

@@ -1,0 +1,97 @@
+package io.swell.handle;
+
+import akka.actor.DeadLetter;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.receptionist.ServiceKey;
+import io.swell.handle.routing.RoutedMessage;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.TraceLimit;
+import io.swell.shared.lasting.LastingNode;
+import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import io.swell.shared.trace.CallOrigin;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The routers that share one {@link HandleActor}, and their way to it. Thread-safe. */
+final class RouterGroup {
+
+    /**
+     * What the routers have in common.
+     *
+     * @param owner the replica that they are part of; null for none
+     */
+    record Traits(
+            DeploymentId deployment, long timeoutNanos, @Nullable ServiceKey<?> key, @Nullable CallOrigin owner) {}
+
+    /** With any other error, the actor has had the message. */
+    private static final Set<String> UNDELIVERED = Set.of(
+            HandlerFailed.REQUEST_UNSENDABLE,
+            HandlerFailed.REQUEST_TOO_LARGE,
+            HandlerFailed.REQUEST_UNREADABLE,
+            HandlerFailed.REPLICA_STOPPED,
+            HandlerFailed.TRY_AGAIN);
+
+    final Traits traits;
+    final Set<akka.actor.ActorRef> routers = ConcurrentHashMap.newKeySet();
+    final HandleLink link;
+    private final TraceLimit warnings = new TraceLimit();
+    private @Nullable MessageBatch open;
+
+    RouterGroup(Traits traits, LastingNode node, Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
+        this.traits = traits;
+        this.link = new HandleLink(node, node.system(), () -> {
+            LateCalls.get(node.system());
+            ActorRef<HandleCommand> handle = newHandle.apply(traits.deployment());
+            handle.tell(new RouterHandle.Open(traits, routers));
+            return handle;
+        });
+    }
+
+    /** A batch is told under the lock, or a router's next message could overtake the one that it has added to it. */
+    @SuppressWarnings("ReferenceEquality") // the link keeps one object for each actor
+    synchronized void send(RoutedMessage message) {
+        ActorRef<HandleCommand> handle = link.actor();
+        CallOrigin owner = traits.owner();
+        if (open != null
+                && open.handle == handle
+                && (owner == null || open.nested == null || open.nested.isAwaited() == owner.awaitsCalls())
+                && open.add(message)) {
+            return;
+        }
+        open = new MessageBatch(handle, traits.deployment(), link.nest(owner, traits.deployment(), false));
+        open.add(message);
+        handle.tell(open);
+    }
+
+    /** A message that a replica has still runs when its handle stops. */
+    static boolean isGivenUp(RequestOutcome.Failure failure) {
+        return failure instanceof HandlerFailed failed
+                ? UNDELIVERED.contains(failed.errorType())
+                : !(failure instanceof RequestOutcome.NotRunning && failure.begun());
+    }
+
+    /** Publishes a dead letter in the system of the router. */
+    void giveUp(Object message, @Nullable Object sender, ActorRef<?> router, ActorSystem<?> system, String why) {
+        akka.actor.ActorRef deadLetters = system.classicSystem().deadLetters();
+        deadLetters.tell(
+                new DeadLetter(
+                        message,
+                        sender instanceof akka.actor.ActorRef known ? known : deadLetters,
+                        Adapter.toClassic(router)),
+                akka.actor.ActorRef.noSender());
+        nextWarning().ifPresent(leftOut -> HandleLog.deadLetter(traits.deployment(), message, why, leftOut));
+    }
+
+    private OptionalLong nextWarning() {
+        synchronized (warnings) {
+            return warnings.next(System.nanoTime());
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.swell.handle;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Adapter;
+import io.swell.handle.routing.Nanos;
+import io.swell.shared.annotation.InternalApi;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.lasting.LastingNode;
+import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.trace.NestedCalls;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** Gives a node's routers one handle for each deployment, options and owning replica, and closes it after its last router. Thread-safe. */
+@InternalApi
+public final class RouterGroups {
+
+    private final LastingNode node;
+    private final Function<DeploymentId, ActorRef<HandleCommand>> newHandle;
+    private final Map<RouterGroup.Traits, RouterGroup> groups = new HashMap<>();
+
+    /** @param newHandle spawns a {@link HandleActor} in the node's current system */
+    public RouterGroups(LastingNode node, Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
+        this.node = node;
+        this.newHandle = newHandle;
+    }
+
+    synchronized RouterGroup join(ActorRef<?> router, DeploymentId deployment, RouterOptions options) {
+        RouterGroup.Traits traits = new RouterGroup.Traits(
+                deployment,
+                Nanos.of(Objects.requireNonNullElse(options.timeout, ChronoUnit.FOREVER.getDuration())),
+                options.key,
+                NestedCalls.of(node.system()).registerHandle(router));
+        RouterGroup group = groups.computeIfAbsent(traits, first -> new RouterGroup(first, node, newHandle));
+        group.routers.add(Adapter.toClassic(router));
+        return group;
+    }
+
+    synchronized void leave(ActorRef<?> router, RouterGroup group) {
+        if (group.routers.remove(Adapter.toClassic(router)) && group.routers.isEmpty()) {
+            groups.remove(group.traits);
+            group.link.close();
+        }
+    }
+}

@@ -1,0 +1,219 @@
+package io.swell.handle.routing;
+
+import io.swell.handle.statistics.CallEvent;
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.RequestOutcome.Expired;
+import io.swell.shared.protocol.RequestOutcome.Rejected;
+import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.NestedCall;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages of a handle's routers that have never been sent, in order of arrival. Only the oldest, the <i>head</i>, is a {@link Call} in
+ * the handle's queue. When it gets a replica, those behind it join its run, so no message waits for company.
+ */
+final class Backlog {
+
+    /** A run is booked with the times of its first message. The others have arrived within 1 ms of it, or a hundredth of its wait. */
+    private static final long TOGETHER_NANOS = 1_000_000;
+
+    private static final int WAIT_DIVISOR = 100;
+
+    /** An array that has held more is released when it is empty. */
+    private static final int TRIMMED_ABOVE = 4_096;
+
+    private final RequestDispatcher dispatcher;
+    private final OngoingRequests ongoing;
+    private final MessageOrder order;
+    private final long timeoutNanos;
+    private final Supplier<CallContext> contexts;
+    private final Shedding shedding;
+
+    private Deque<RoutedMessage> behindHead = new ArrayDeque<>();
+    private boolean hasGrown;
+    private @Nullable Attempt head;
+    private long lastNumber;
+    private long lastArrivalNanos;
+
+    Backlog(RequestDispatcher dispatcher, MessageOrder order, long timeoutNanos, Supplier<CallContext> contexts) {
+        this.dispatcher = dispatcher;
+        this.ongoing = dispatcher.ongoing;
+        this.order = order;
+        this.timeoutNanos = timeoutNanos;
+        this.contexts = contexts;
+        this.shedding = new Shedding(timeoutNanos);
+    }
+
+    /** Without the head. */
+    int size() {
+        return behindHead.size();
+    }
+
+    void add(List<RoutedMessage> messages, @Nullable NestedCall nested, long arrivedNanos, long now) {
+        RoutedMessage.Nesting nesting = null;
+        if (nested != null) {
+            nesting = new RoutedMessage.Nesting(nested, nested.chain());
+            nested.began(now, messages.size());
+        }
+        for (RoutedMessage message : messages) {
+            number(message, arrivedNanos);
+            message.nesting = nesting;
+            append(message);
+        }
+        hasGrown |= size() > TRIMMED_ABOVE;
+        ongoing.acceptMessages(messages.size(), now);
+    }
+
+    /** Each message arrives later than the one before it, since the queue is sorted by arrival. */
+    void number(RoutedMessage message, long arrivedNanos) {
+        lastArrivalNanos = lastNumber > 0 && arrivedNanos - lastArrivalNanos <= 0 ? lastArrivalNanos + 1 : arrivedNanos;
+        message.arrivedNanos = lastArrivalNanos;
+        message.number = ++lastNumber;
+    }
+
+    /** Applies the limits of queue and memory to those of the newest messages that could not be sent at once. */
+    void admit(List<RoutedMessage> newest, long now) {
+        List<RoutedMessage> waiting = withdraw(newest);
+        Attempt first = head();
+        if (first != null && first.call().number() >= newest.get(0).number) {
+            Rejected why = Admission.refusalOf(first.call().run().first(), 0, ongoing, dispatcher.memory, now);
+            if (why != null) {
+                ongoing.fail(first, why, now);
+                first = null;
+            }
+        }
+        RoutedMessage.Source ofHead = first == null ? null : first.call().run().first().source;
+        for (RoutedMessage message : waiting) {
+            int ahead = message.source.waiting + (message.source == ofHead ? 1 : 0);
+            Rejected why = Admission.refusalOf(message, ahead, ongoing, dispatcher.memory, now);
+            if (why == null) {
+                append(message);
+            } else {
+                ongoing.failMessages(callOf(List.of(message)), why, false, now);
+            }
+        }
+    }
+
+    /** Takes out those of the newest messages that are still behind the head. */
+    private List<RoutedMessage> withdraw(List<RoutedMessage> newest) {
+        int count = Math.min(newest.size(), size());
+        for (int i = 0; i < count; i++) {
+            behindHead.removeLast().source.waiting--;
+        }
+        return newest.subList(newest.size() - count, newest.size());
+    }
+
+    /** Sees to it that the oldest message which still has time is the head. */
+    void moveUp(long now) {
+        for (Attempt first = nextHead(now); first != null; first = nextHead(now)) {
+            Call call = first.call();
+            if (call.remainingNanos(now) <= 0) {
+                ongoing.timedOut(first, now);
+            } else if (shedding.drops(call.arrivedNanos(), lastArrivalNanos, ongoing, now)) {
+                ongoing.listener.happened(CallEvent.REFUSED_DEADLINE);
+                ongoing.fail(first, new Expired(ongoing.deployment, call.timeout(), false, Shedding.WHY), now);
+            } else {
+                return;
+            }
+        }
+        shedding.caughtUp();
+        if (hasGrown && behindHead.isEmpty()) {
+            behindHead = new ArrayDeque<>();
+            hasGrown = false;
+        }
+    }
+
+    private @Nullable Attempt nextHead(long now) {
+        if (head != null && head() == null) {
+            if (head.outcome() instanceof Expired) {
+                shedding.expired(now);
+            }
+            head = null;
+        }
+        if (head == null && !behindHead.isEmpty()) {
+            head = ongoing.attempts.begin(callOf(List.of(poll())), now);
+            ongoing.attempts.queue().add(head);
+        }
+        return head;
+    }
+
+    private @Nullable Attempt head() {
+        return head != null && head.stage() == Attempt.Stage.WAITING && !head.wasSent() ? head : null;
+    }
+
+    /** Fills the head, or splits a run that was refused, for the replica at which one message has been reserved. */
+    void fit(Attempt attempt, ReplicaLoad replica, long now) {
+        RunningReplicas running = ongoing.replicas();
+        Run run = attempt.call().run();
+        int most = running.longestRunAt(replica);
+        boolean isHead = attempt == head();
+        List<RoutedMessage> offered = isHead
+                ? runFrom(run.first(), most, now)
+                : run.messages().subList(0, Math.min(most, attempt.call().size()));
+        int size = offered.size() == 1 ? 1 : dispatcher.sender.pack(offered, replica.replica());
+        if (isHead) {
+            run.carry(take(offered, size));
+
+        } else if (size < attempt.call().size()) {
+            ongoing.attempts.split(attempt, size, now);
+        }
+        replica.resize(size - 1);
+        if (isHead || replica.isSuspect()) {
+            running.history().suspects().given(replica, size, running.replicas());
+        }
+    }
+
+    /** The message, and those at the front that may travel with it. They stay until they are taken. */
+    private List<RoutedMessage> runFrom(RoutedMessage first, int most, long now) {
+        long together = Math.max(TOGETHER_NANOS, (now - first.arrivedNanos) / WAIT_DIVISOR);
+        List<RoutedMessage> run = new ArrayList<>(Math.min(most, 1 + size()));
+        run.add(first);
+        for (RoutedMessage next : behindHead) {
+            if (run.size() == most || next.arrivedNanos - first.arrivedNanos > together || !next.isLike(first)) {
+                break;
+            }
+            run.add(next);
+        }
+        return run;
+    }
+
+    private List<RoutedMessage> take(List<RoutedMessage> run, int size) {
+        for (int i = 1; i < size; i++) {
+            poll();
+        }
+        return size == run.size() ? run : List.copyOf(run.subList(0, size));
+    }
+
+    /** Fails the messages behind the head. */
+    void failAll(RequestOutcome.Failure why, long now) {
+        while (!behindHead.isEmpty()) {
+            List<RoutedMessage> run = runFrom(poll(), Window.LONGEST_RUN, now);
+            ongoing.failMessages(callOf(take(run, run.size())), why, false, now);
+        }
+    }
+
+    Call callOf(List<RoutedMessage> messages) {
+        RoutedMessage.Own own = messages.get(0).own;
+        return Call.of(
+                new Run(messages, dispatcher.memory, ongoing.deployment),
+                own == null ? contexts.get() : own.context(),
+                order,
+                timeoutNanos);
+    }
+
+    private void append(RoutedMessage message) {
+        behindHead.add(message);
+        message.source.waiting++;
+    }
+
+    private RoutedMessage poll() {
+        RoutedMessage first = behindHead.remove();
+        first.source.waiting--;
+        return first;
+    }
+}

@@ -1,0 +1,93 @@
+package io.swell.handle.routing;
+
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
+import io.swell.shared.trace.NestedCall;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** What was told to a router. A million may wait, so it has few fields. Once its handle has it, only that thread changes it. */
+public final class RoutedMessage {
+
+    /** A router, as its handle sees it. */
+    public abstract static class Source {
+        /** Its messages in the {@link Backlog}. */
+        int waiting;
+
+        /** The number of its latest message that has gone to a replica. */
+        long latestSent;
+
+        /** Runs on the handle's thread. */
+        public abstract void failed(RoutedMessage message, RequestOutcome.Failure why);
+
+        /** Whether {@code max-queued-requests} applies. */
+        protected boolean hasQueueLimit() {
+            return true;
+        }
+    }
+
+    /** What a traced or intercepted message has for itself, so that it travels alone. */
+    public record Own(CallContext context, Consumer<RequestOutcome> ending) {}
+
+    /** The replica that sends it, and the place of the message in a chain of calls. */
+    record Nesting(NestedCall call, CallChain chain) {}
+
+    private final Object content;
+    private final @Nullable Object sender;
+    final Source source;
+    final @Nullable Own own;
+
+    @Nullable
+    Nesting nesting;
+
+    /** Its place among the messages of its handle, from 1. */
+    long number;
+
+    long arrivedNanos;
+
+    /** What {@link WaitingMemory} holds for it; 0 unless it has had to wait. */
+    int heldBytes;
+
+    List<WaitingMemory.Part> heldParts = List.of();
+
+    /** @param sender null unless a classic actor has sent it */
+    public RoutedMessage(Object content, @Nullable Object sender, Source source, @Nullable Own own) {
+        this.content = content;
+        this.sender = sender;
+        this.source = source;
+        this.own = own;
+    }
+
+    public Object content() {
+        return content;
+    }
+
+    public @Nullable Object sender() {
+        return sender;
+    }
+
+    CallChain chain() {
+        return nesting == null ? CallChain.NONE : nesting.chain();
+    }
+
+    /** Whether one request, and one entry in the books, can stand for both. */
+    boolean isLike(RoutedMessage other) {
+        return own == null && other.own == null && isAwaited() == other.isAwaited() && chain().equals(other.chain());
+    }
+
+    private boolean isAwaited() {
+        return nesting != null && nesting.call().isAwaited();
+    }
+
+    /** To be called once. */
+    public void end(RequestOutcome outcome) {
+        if (outcome instanceof RequestOutcome.Failure failure) {
+            source.failed(this, failure);
+        }
+        if (own != null) {
+            own.ending().accept(outcome);
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.swell.handle.routing;
+
+import io.swell.shared.protocol.hosts.ServingState;
+import io.swell.shared.protocol.runs.ReplicaPace;
+
+/**
+ * How many messages a process may have open at one actor: those that it works on, and enough to keep it busy until an answer has brought
+ * the next. Any more could not go to another replica that becomes free.
+ *
+ * @param tripNanos the usual round trip; 0 within the process
+ * @param size 0 if the slots of the routes apply
+ */
+record Window(ReplicaPace pace, long tripNanos, int size) {
+
+    /** Of a new replica, or one of 0.9. */
+    static final Window UNKNOWN = new Window(new ReplicaPace(ServingState.SERVING, 0, 0, false), 0, 0);
+
+    static final int LONGEST_RUN = 64;
+
+    /** The work in a run, beside which the cost of its request is small. */
+    private static final long RUN_NANOS = 500_000;
+
+    /** Covers the waking of threads on both sides. */
+    private static final long SLACK_NANOS = 2_000_000;
+
+    /** An actor that idles for a twentieth of its time gets no second message, which might wait behind a long turn. */
+    private static final int TOLERATED_IDLE_DIVISOR = 20;
+
+    /** What a crash can lose. It carries 200,000 messages a second over a trip of 20 ms. */
+    private static final int MOST_AHEAD = 4_096;
+
+    /** A trip that exceeds twice the usual one by more has met a pause or cold code. */
+    private static final long LONGEST_JUMP_NANOS = 10_000_000;
+
+    private static final int TRIPS_IN_MEAN = 8;
+
+    Window with(ReplicaPace newer) {
+        return of(newer, tripNanos);
+    }
+
+    Window with(ReplicaPace newer, long measuredTripNanos) {
+        long trip = Math.min(Math.max(0, measuredTripNanos), 2 * tripNanos + LONGEST_JUMP_NANOS);
+        return of(newer, tripNanos + (trip - tripNanos) / TRIPS_IN_MEAN);
+    }
+
+    private static Window of(ReplicaPace pace, long trip) {
+        long turn = pace.turnNanos();
+        if (pace.lanes() == 0 || turn == 0) {
+            return new Window(pace, trip, pace.lanes());
+        }
+        long wanted = Math.max((SLACK_NANOS + 2 * trip) / turn, TOLERATED_IDLE_DIVISOR * trip > turn ? 1 : 0);
+        long ahead = Math.min(wanted, Math.min(MOST_AHEAD, ReplicaPace.MOST_AHEAD_NANOS / turn));
+        return new Window(pace, trip, pace.lanes() + (int) ahead);
+    }
+
+    /** The open messages below which a request may be sent. */
+    int limit(int slots) {
+        if (!pace.state().takesMessages()) {
+            return 0;
+        }
+        return size > 0 ? size : slots;
+    }
+
+    /**
+     * Any room takes a whole run, which is at most a quarter of the window. Runs that were cut to the room would stay short for good, since
+     * each answer frees only as much as it had (the silly window syndrome of TCP).
+     */
+    int longestRun() {
+        return size == 0 || pace.turnNanos() == 0
+                ? 1
+                : (int) Math.max(1, Math.min(LONGEST_RUN, RUN_NANOS / pace.turnNanos()));
+    }
+
+    /** The expected wait behind so many messages. A turn that is not known counts as long. */
+    long waitNanos(int open) {
+        return open * (pace.turnNanos() == 0 ? ReplicaPace.MOST_AHEAD_NANOS : pace.turnNanos());
+    }
+}

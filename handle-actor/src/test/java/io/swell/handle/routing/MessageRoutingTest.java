@@ -1,0 +1,193 @@
+package io.swell.handle.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.hosts.ServingState;
+import io.swell.shared.protocol.runs.ReplicaPace;
+import io.swell.shared.protocol.runs.RunReceipt;
+import io.swell.shared.trace.CallContext;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Windows, runs, suspects and overload, with actors that take one message at a time in virtual time. */
+class MessageRoutingTest {
+
+    private static final long MILLI = DrivenHandle.MILLI;
+    private static final long SECOND = DrivenHandle.SECOND;
+
+    private static ReplicaPace serving(long turnNanos) {
+        return new ReplicaPace(ServingState.SERVING, turnNanos, 1, true);
+    }
+
+    private static ReplicaPace suspect(long turnNanos) {
+        return new ReplicaPace(ServingState.SUSPECT, turnNanos, 1, false);
+    }
+
+    private static int window(long turnNanos, long tripNanos) {
+        Window window = Window.UNKNOWN;
+        for (int answer = 0; answer < 100; answer++) {
+            window = window.with(serving(turnNanos), tripNanos);
+        }
+        return window.limit(5);
+    }
+
+    @Test
+    void aWindowCoversTheRoundTripAndNoLongTurn() {
+        assertThat(window(25 * MILLI, MILLI)).isEqualTo(1);
+        assertThat(window(25 * MILLI, 5 * MILLI)).isEqualTo(2);
+        assertThat(window(MILLI, 20 * MILLI)).isBetween(42, 43);
+        assertThat(window(200 * MILLI, 100 * MILLI)).isEqualTo(1);
+        assertThat(window(0, 100 * MILLI)).isEqualTo(1);
+    }
+
+    @Test
+    void aBurstFillsTheWindowAtOnceInRunsOfHalfAMillisecond() {
+        Story story = new Story(serving(MILLI / 20));
+        story.send(1_000);
+
+        assertThat(story.sent).extracting(run -> run.call().size()).containsExactly(10, 10, 10, 10, 10);
+        assertThat(story.meter.read(0).queued()).isEqualTo(950);
+        assertThat(story.memory.used()).isEqualTo(950 * 64);
+    }
+
+    @Test
+    void writtenSlotsTakeSingleMessages() {
+        Story story = new Story(new ReplicaPace(ServingState.SERVING, 1_000, 0, true));
+        story.send(1_000);
+
+        assertThat(story.sent).extracting(run -> run.call().size()).containsExactly(1, 1, 1);
+    }
+
+    @Test
+    void aMessageWithItsOwnContextTravelsAlone() {
+        Story story = new Story(serving(1_000));
+        RoutedMessage.Own own = new RoutedMessage.Own(new CallContext("own", "", ""), outcome -> {});
+        story.routing.route(
+                IntStream.range(0, 5)
+                        .mapToObj(number -> new RoutedMessage(number, null, story.router, number == 2 ? own : null))
+                        .toList(),
+                null,
+                0,
+                0);
+
+        assertThat(story.sent).map(Loads::numbersIn).containsExactly(List.of(0, 1), List.of(2), List.of(3, 4));
+        assertThat(story.sent).map(run -> run.call().context().requestId()).containsExactly("", "own", "");
+    }
+
+    @Test
+    void aStuckActorGetsNothing() {
+        Story story =
+                new Story(serving(50 * MILLI), new ReplicaPace(ServingState.STUCK, MILLI, 1, true)).play(1, 100, 0);
+
+        assertThat(story.got).containsExactly(100, 0);
+    }
+
+    @Test
+    void aSuspectOrCollapsedActorGetsAtMostAnEvenShareOfABurstAndElseOnlyProbes() {
+        ReplicaPace sound = serving(50 * MILLI);
+        for (ReplicaPace sick : List.of(suspect(1_000), new ReplicaPace(ServingState.SERVING, 1_000, 1, false))) {
+            assertThat(new Story(sound, sound, sound, sick).play(1, 1_000, 0).got[3])
+                    .isBetween(200, 250);
+            assertThat(new Story(sound, sound, sound, sick).play(1_000, 1, 30 * MILLI).got[3])
+                    .isBetween(10, 20);
+        }
+    }
+
+    @Test
+    void aQuickActorThatRepliesIsNoSuspect() {
+        assertThat(new Story(serving(50 * MILLI), serving(1_000)).play(1, 1_000, 0).got[0])
+                .isLessThan(3);
+    }
+
+    @Test
+    void suspectsShareEvenlyWithoutASoundActor() {
+        assertThat(new Story(suspect(50 * MILLI), suspect(MILLI)).play(1, 1_000, 0).got[0])
+                .isBetween(490, 510);
+    }
+
+    @Test
+    void underOverloadMessagesBeginWithHalfOfTheirTimeLeft() {
+        Story story = new Story(5 * SECOND, serving(300 * MILLI)).play(360, 1, SECOND / 6);
+
+        assertThat(story.waits).hasSizeGreaterThan(200);
+        assertThat(story.waits.subList(50, 200)).allMatch(wait -> wait <= 5 * SECOND / 2);
+        assertThat(story.waits.size() + story.failed.size()).isEqualTo(360);
+    }
+
+    @Test
+    void aBurstThatIsServedJustInTimeLosesNothing() {
+        Story story = new Story(5 * SECOND, serving(300 * MILLI)).play(37, 1, SECOND / 6);
+
+        assertThat(story.waits).anyMatch(wait -> wait > 4 * SECOND);
+        assertThat(story.failed).isEmpty();
+    }
+
+    private static final class Story extends DrivenHandle {
+        private record Event(long nanos, Runnable action) {}
+
+        final List<Integer> failed = new ArrayList<>();
+        final List<Long> waits = new ArrayList<>();
+        final RoutedMessage.Source router = Loads.router(failed);
+        final MessageRouting routing;
+        final int[] got;
+        private final PriorityQueue<Event> agenda = new PriorityQueue<>(Comparator.comparingLong(Event::nanos));
+        private final List<ReplicaLoad> replicas;
+        private final long[] busyUntil;
+        private long now;
+
+        Story(ReplicaPace... paces) {
+            this(Nanos.LONGEST, paces);
+        }
+
+        Story(long timeoutNanos, ReplicaPace... paces) {
+            routing = new MessageRouting(dispatcher, timeoutNanos, () -> CallContext.NONE);
+            replicas = Loads.replicas(paces.length);
+            got = new int[paces.length];
+            busyUntil = new long[paces.length];
+            route(Loads.table(3, replicas), 0);
+            for (int i = 0; i < paces.length; i++) {
+                replies.paceChanged(replicas.get(i).replica(), paces[i], 0);
+            }
+        }
+
+        void send(int count) {
+            routing.route(
+                    IntStream.range(0, count)
+                            .mapToObj(number -> new RoutedMessage(number, null, router, null))
+                            .toList(),
+                    null,
+                    now,
+                    now);
+        }
+
+        Story play(int bursts, int size, long gapNanos) {
+            IntStream.range(0, bursts).forEach(burst -> agenda.add(new Event(burst * gapNanos, () -> send(size))));
+            while (!agenda.isEmpty()) {
+                Event next = agenda.remove();
+                now = next.nanos();
+                next.action().run();
+            }
+            assertThat(ongoing.unanswered()).isZero();
+            return this;
+        }
+
+        @Override
+        public Optional<RequestOutcome.Failure> execute(Attempt run, long waitedNanos, long nextWaitedNanos) {
+            int actor = replicas.indexOf(run.replica());
+            int size = run.call().size();
+            ReplicaPace pace = run.replica().window().pace();
+            got[actor] += size;
+            waits.add(waitedNanos);
+            busyUntil[actor] = Math.max(now, busyUntil[actor]) + size * pace.turnNanos();
+            RunReceipt receipt = new RunReceipt(pace, busyUntil[actor] - now, size, List.of());
+            agenda.add(new Event(busyUntil[actor], () -> complete(run.id(), receipt, now)));
+            return super.execute(run, waitedNanos, nextWaitedNanos);
+        }
+    }
+}
