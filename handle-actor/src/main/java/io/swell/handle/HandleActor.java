@@ -76,8 +76,8 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     public record StopAccepting(boolean replicasRemain, ActorRef<Done> replyTo) implements HandleCommand.Local {}
 
     /**
-     * The process stops, so a router's messages go into the mailboxes of replicas, also later ones. Answered when none waits that a replica
-     * could take.
+     * The process stops, so messages that would wait go to another node, or else into the mailboxes of replicas. Answered when none
+     * waits that either could take.
      *
      * @param patience for which those that wait now may still wait for slots
      */
@@ -392,6 +392,8 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     private Behavior<HandleCommand> onPostStop() {
         if (router == null) { // a router's messages run on at their replicas, or are logged as dead letters
             HandleLog.stopped(id, ongoing.unanswered());
+        } else {
+            router.stop(nanoTime.getAsLong());
         }
         timer.cancel();
         dispatcher.stop(

@@ -43,6 +43,14 @@ final class HandleLog {
                 leftOut);
     }
 
+    static void transfers(DeploymentId deployment, int messages, String node) {
+        LOG.info(
+                "Another node takes the waiting messages. deployment={} messages={} node={}",
+                deployment,
+                messages,
+                node);
+    }
+
     static void refused(HandleId handle, ReplicaId replica, boolean draining) {
         LOG.debug("Replica refused a request. handle={} replica={} draining={}", handle, replica, draining);
     }

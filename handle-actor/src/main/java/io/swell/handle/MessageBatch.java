@@ -21,10 +21,20 @@ final class MessageBatch implements RouterHandle.Command {
     /** Null unless a replica sends them. */
     final @Nullable NestedCall nested;
 
-    /** Null once it is taken. */
-    private @Nullable List<RoutedMessage> messages = new ArrayList<>();
+    /** In the handle of a node that has stopped. */
+    final long waitedNanos;
 
-    MessageBatch(ActorRef<HandleCommand> handle, DeploymentId deployment, @Nullable NestedCall nested) {
+    /** Null once it is taken. */
+    private @Nullable List<RoutedMessage> messages;
+
+    MessageBatch(
+            ActorRef<HandleCommand> handle,
+            DeploymentId deployment,
+            @Nullable NestedCall nested,
+            List<RoutedMessage> first,
+            long waitedNanos) {
+        this.messages = new ArrayList<>(first);
+        this.waitedNanos = waitedNanos;
         this.handle = handle;
         this.deployment = deployment;
         this.nested = nested;

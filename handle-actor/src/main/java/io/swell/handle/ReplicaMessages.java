@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaMessages implements ReplicaSender {
 
     /** An actor may take any time for a router's message. */
-    private static final Duration NO_DEADLINE = Duration.ofDays(3_650);
+    static final Duration NO_DEADLINE = Duration.ofDays(3_650);
 
     private final HandleId id;
     private final Serialization serialization;
@@ -117,7 +117,7 @@ final class ReplicaMessages implements ReplicaSender {
         }
     }
 
-    HandlerFailed unsendable(Throwable e) {
+    private HandlerFailed unsendable(Throwable e) {
         String why = message(e);
         HandleLog.unsendable(id, why);
         return new HandlerFailed(
@@ -198,7 +198,7 @@ final class ReplicaMessages implements ReplicaSender {
     }
 
     /** With the class of an exception that only its name explains. Does not throw, even if the exception's own method does. */
-    private static String message(Throwable e) {
+    static String message(Throwable e) {
         String type = e instanceof NotSerializableException ? "" : e.getClass().getName() + ": ";
         try {
             String message = e.getMessage();

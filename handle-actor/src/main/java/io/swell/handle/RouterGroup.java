@@ -13,6 +13,7 @@ import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.trace.CallOrigin;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -65,9 +66,15 @@ final class RouterGroup {
                 && open.add(message)) {
             return;
         }
-        open = new MessageBatch(handle, traits.deployment(), link.nest(owner, traits.deployment(), false));
-        open.add(message);
+        open = new MessageBatch(
+                handle, traits.deployment(), link.nest(owner, traits.deployment(), false), List.of(message), 0);
         handle.tell(open);
+    }
+
+    /** Passes on messages that have waited so long on another node. */
+    void adopt(List<RoutedMessage> messages, long waitedNanos) {
+        ActorRef<HandleCommand> handle = link.actor();
+        handle.tell(new MessageBatch(handle, traits.deployment(), null, messages, waitedNanos));
     }
 
     /** A message that a replica has still runs when its handle stops. */

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** The part of a {@link HandleActor} that only the handle of a {@link RouterGroup} has. It connects {@link MessageRouting} with Akka. */
 final class RouterHandle {
@@ -50,6 +51,8 @@ final class RouterHandle {
     private final List<ActorRef<Done>> awaitingHandOver = new ArrayList<>(0);
 
     private final Set<akka.actor.ActorRef> routers;
+    private final RouterGroup.Traits traits;
+    private @Nullable BacklogTransfer transfer;
     private boolean isHandingOver;
     private boolean triesAgain;
     private int catchingUp;
@@ -59,6 +62,7 @@ final class RouterHandle {
         this.context = context;
         this.ongoing = ongoing;
         this.routing = new MessageRouting(dispatcher, open.traits().timeoutNanos(), CallContext::random);
+        this.traits = open.traits();
         this.routers = open.routers();
         ServiceKey<?> key = open.traits().key();
         if (key != null) {
@@ -75,13 +79,18 @@ final class RouterHandle {
         if (command instanceof MessageBatch batch) {
             List<RoutedMessage> messages = batch.take();
             refusal.ifPresentOrElse(
-                    why -> routing.reject(messages, why, now), () -> routing.route(messages, batch.nested, now, now));
+                    why -> routing.reject(messages, why, now),
+                    () -> routing.route(messages, batch.nested, now - batch.waitedNanos, now));
         } else if (command instanceof CaughtUp caughtUp) {
             onCaughtUp(caughtUp.order());
+        } else if (transfer != null && command instanceof BacklogTransfer.Searched result) {
+            transfer.onSearched(result, now);
+        } else if (transfer != null && command instanceof BacklogTransfer.Confirmed taken) {
+            transfer.onConfirmed(taken, now);
         } else if (command instanceof Listed listed) {
             routing.shareWith(listed.routees());
         } else if (command == Signal.PATIENCE_IS_OVER) {
-            beginHandOver();
+            isHandingOver = true;
         } else if (command == Signal.TRY_AGAIN) {
             triesAgain = false;
         }
@@ -109,7 +118,7 @@ final class RouterHandle {
         catchingUp--;
         awaitingHandOver.add(order.replyTo());
         if (order.patience().isZero() || !ongoing.hasWaiting()) {
-            beginHandOver();
+            isHandingOver = true;
         } else {
             context.scheduleOnce(order.patience(), context.getSelf(), Signal.PATIENCE_IS_OVER);
         }
@@ -120,21 +129,32 @@ final class RouterHandle {
         return catchingUp > 0;
     }
 
-    private void beginHandOver() {
-        isHandingOver = true;
-        routing.handOver();
+    /** The handle has stopped. */
+    void stop(long now) {
+        if (transfer != null) {
+            transfer.giveUp(now);
+        }
     }
 
     /** To be called after each message of the handle. */
     void advance(long now) {
+        if (isHandingOver && ongoing.hasWaiting() && !routing.isHandingOver()) {
+            transfer = routing.holdBacklog(now)
+                    .map(backlog -> new BacklogTransfer(context, traits, backlog, now))
+                    .orElse(null);
+            routing.handOver();
+        }
         routing.advance(now);
+        if (transfer != null) {
+            transfer.advance(now);
+        }
         if (!awaitingHandOver.isEmpty() && !ongoing.hasWaiting()) {
-            beginHandOver();
+            isHandingOver = true;
         }
         if (!isHandingOver) {
             return;
         }
-        if (!routing.canHandOverMore()) {
+        if (!routing.canHandOverMore() && (transfer == null || !transfer.isUnderWay())) {
             awaitingHandOver.forEach(replyTo -> replyTo.tell(Done.getInstance()));
             awaitingHandOver.clear();
         } else if (!triesAgain) {

@@ -13,6 +13,8 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
+import akka.cluster.MemberStatus;
+import akka.cluster.typed.Cluster;
 import akka.pattern.Patterns;
 import akka.serialization.JSerializer;
 import com.typesafe.config.ConfigFactory;
@@ -81,7 +83,11 @@ class RouterTest {
 
         @Override
         public Object fromBinaryJava(byte[] bytes, Class<?> manifest) {
-            return new Bound(new String(bytes, StandardCharsets.UTF_8) + " by Akka");
+            String text = new String(bytes, StandardCharsets.UTF_8);
+            if (text.equals("unreadable")) {
+                throw new IllegalArgumentException(text);
+            }
+            return new Bound(text + " by Akka");
         }
     }
 
@@ -90,6 +96,20 @@ class RouterTest {
         public Receive createReceive() {
             return receiveBuilder()
                     .match(Integer.class, number -> getSender().tell(600 / number, getSelf()))
+                    .build();
+        }
+    }
+
+    static final class Quick extends AbstractActor {
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .match(Bound.class, bound -> bound.text().startsWith("r"), bound -> getSender()
+                            .tell(bound.text(), getSelf()))
+                    .match(Bound.class, bound -> {})
+                    .match(Throw.class, bad -> {
+                        throw new IllegalArgumentException("a bad message");
+                    })
                     .build();
         }
     }
@@ -124,6 +144,8 @@ class RouterTest {
             .actor("plain", Command.class, this::actor)
             .actor("sleeping", Command.class, this::actor)
             .actor("narrow", Command.class, this::actor)
+            .actor("quick", Command.class, akka.actor.Props.create(Quick.class, Quick::new))
+            .actor("pair", Command.class, this::actor)
             .actor("full", Command.class, this::actor)
             .actor("moving", Command.class, this::actor)
             .actor("shared", Command.class, Routee.of(actor()).withServiceKey(KEY))
@@ -151,7 +173,8 @@ class RouterTest {
                 swell.cluster.state-folder = null
                 swell.deployment-defaults { resources.cpu = 0.05, autoscaling.max-replicas = 1 }
                 swell.deployments {
-                  plain {}, later {}, classic {}, classic-later {}
+                  plain {}, later {}, classic {}, classic-later {}, quick {}
+                  pair { max-ongoing-requests = 1, max-queued-requests = 2 }
                   sleeping.autoscaling.min-replicas = 0
                   full.max-ongoing-requests = 1
                   shared.max-ongoing-requests = 1
@@ -312,21 +335,92 @@ class RouterTest {
     }
 
     @Test
-    void aNodeThatStopsHandsItsMessagesOverToAFullReplica() {
+    void theBacklogOfANodeThatStopsStaysLoadAndSurvivesTheNextStop() {
         block(router(swell, "full"));
-        List<Bound> sent = IntStream.range(0, 50)
-                .mapToObj(number -> new Bound("h" + number))
+        List<Bound> sent = IntStream.range(0, 1_500)
+                .mapToObj(number -> new Bound("h" + number + (number == 700 ? "x".repeat(100_000) : "")))
                 .toList();
-        try (Swell leaving = node(0, "handle").start()) {
-            sent.forEach(router(leaving, "full")::tell);
-            awaitStatus("full", it -> it.queued() == sent.size());
+        Unsendable unsendable = new Unsendable(Thread.currentThread());
+
+        try (Swell next = node(0, "handle").start()) {
+            Queue<Object> dead;
+            try (Swell leaving = node(0, "handle").start()) {
+                ActorRef<Command> router = router(leaving, "full");
+                dead = deadLettersOf(leaving, List.of(router));
+                sent.forEach(router::tell);
+                router.tell(unsendable);
+                awaitStatus("full", it -> it.queued() == sent.size() + 1);
+                await().atMost(PATIENCE)
+                        .until(() ->
+                                Cluster.get(next.system()).selfMember().status().equals(MemberStatus.up()));
+            }
+            assertThat(dead).containsExactly(unsendable);
+            awaitStatus("full", it -> it.queued() >= sent.size() - 1 && it.queued() <= sent.size());
         }
+        // Each node may have forced the one message that the replica had refused.
+        awaitStatus("full", it -> it.queued() >= sent.size() - 2);
         gate.countDown();
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(received)
-                .containsSubsequence(sent.stream()
+        await().atMost(PATIENCE).until(() -> received.size() > sent.size());
+        assertThat(received.stream().skip(1).toList())
+                .isEqualTo(sent.stream()
                         .map(it -> new Bound(it.text() + " by Akka"))
-                        .toList()));
+                        .toList());
+    }
+
+    @Test
+    void eachMessageOfARunHasItsOwnSenderFailureAndCount() {
+        List<ActorRef<Command>> routers = List.of(router(swell, "quick"), router(swell, "quick"));
+        Queue<Object> dead = deadLettersOf(swell, routers.subList(1, 2));
+        List<TestProbe<String>> senders = List.of(
+                TestProbe.create(swell.system()), TestProbe.create(swell.system()), TestProbe.create(swell.system()));
+        int warmUp = 20_000; // only an actor that has proved quick gets runs
+        IntStream.range(0, warmUp).forEach(any -> routers.get(0).tell(new Bound("")));
+        await().atMost(PATIENCE).ignoreExceptions().until(() -> counted("quick", "completed") == warmUp);
+        List<Command> bad = List.of(new Unsendable(Thread.currentThread()), new Bound("unreadable"), new Throw());
+
+        for (int number = 0; number < 900; number++) {
+            Adapter.toClassic(routers.get(1))
+                    .tell(
+                            new Bound("r" + number),
+                            Adapter.toClassic(senders.get(number % 3).getRef()));
+            if (number % 300 == 150) {
+                routers.get(1).tell(bad.get(number / 300));
+            }
+        }
+
+        IntStream.range(0, 900)
+                .forEach(number -> senders.get(number % 3).expectMessage(PATIENCE, "r" + number + " by Akka"));
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(dead).containsExactlyElementsOf(bad.subList(0, 2));
+            assertThat(counted("quick", "completed")).isEqualTo(warmUp + 900);
+            assertThat(counted("quick", "handler_failed")).isEqualTo(3);
+            assertThat(metrics.get("swell.request.wait")
+                            .tag("deployment", "quick")
+                            .timer()
+                            .count())
+                    .isEqualTo(warmUp + 903);
+        });
+        awaitStatus("quick", it -> it.ongoing() == 0 && it.more().failed() == 3);
+    }
+
+    @Test
+    void routersShareAHandleUntilTheLastStopsAndEachHasItsOwnQueueLimit() {
+        List<ActorRef<Command>> routers = List.of(router(swell, "pair"), router(swell, "pair"));
+        Queue<Object> dead = deadLettersOf(swell, routers);
+        block(routers.get(0));
+
+        routers.forEach(router -> List.of("p1", "p2", "p3").forEach(text -> router.tell(new Bound(text))));
+
+        awaitStatus("pair", it -> it.queued() == 4);
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(dead).containsExactly(new Bound("p3"), new Bound("p3")));
+        assertThat(swell.system().printTree()).containsOnlyOnce("swell-handle-pair-");
+        routers.forEach(router ->
+                Adapter.toClassic(router).tell(akka.actor.PoisonPill.getInstance(), akka.actor.ActorRef.noSender()));
+        gate.countDown();
+        await().atMost(PATIENCE).until(() -> !swell.system().printTree().contains("swell-handle-pair-"));
+        assertThat(received).hasSize(5);
     }
 
     @Test
@@ -408,6 +502,13 @@ class RouterTest {
                             .map(Note::number))
                     .isSorted());
         }
+    }
+
+    private long counted(String deployment, String outcome) {
+        return (long) metrics.get("swell.requests")
+                .tags("deployment", deployment, "outcome", outcome)
+                .counter()
+                .count();
     }
 
     private int noted() {

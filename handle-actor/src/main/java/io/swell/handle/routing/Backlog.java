@@ -3,6 +3,7 @@ package io.swell.handle.routing;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Expired;
+import io.swell.shared.protocol.RequestOutcome.NotRunning;
 import io.swell.shared.protocol.RequestOutcome.Rejected;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.NestedCall;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,13 @@ final class Backlog {
     /** An array that has held more is released when it is empty. */
     private static final int TRIMMED_ABOVE = 4_096;
 
+    private enum Way {
+        TO_REPLICAS,
+        /** There is no head, since another node may take the messages. */
+        HELD,
+        TO_ANOTHER_NODE
+    }
+
     private final RequestDispatcher dispatcher;
     private final OngoingRequests ongoing;
     private final MessageOrder order;
@@ -35,6 +44,7 @@ final class Backlog {
     private final Shedding shedding;
 
     private Deque<RoutedMessage> behindHead = new ArrayDeque<>();
+    private Way way = Way.TO_REPLICAS;
     private boolean hasGrown;
     private @Nullable Attempt head;
     private long lastNumber;
@@ -110,6 +120,9 @@ final class Backlog {
 
     /** Sees to it that the oldest message which still has time is the head. */
     void moveUp(long now) {
+        if (way == Way.TO_ANOTHER_NODE) {
+            failRefused(now);
+        }
         for (Attempt first = nextHead(now); first != null; first = nextHead(now)) {
             Call call = first.call();
             if (call.remainingNanos(now) <= 0) {
@@ -135,7 +148,7 @@ final class Backlog {
             }
             head = null;
         }
-        if (head == null && !behindHead.isEmpty()) {
+        if (head == null && way == Way.TO_REPLICAS && !behindHead.isEmpty()) {
             head = ongoing.attempts.begin(callOf(List.of(poll())), now);
             ongoing.attempts.queue().add(head);
         }
@@ -189,6 +202,46 @@ final class Backlog {
         return size == run.size() ? run : List.copyOf(run.subList(0, size));
     }
 
+    /** Sends no more messages to replicas. */
+    void hold(long now) {
+        way = Way.HELD;
+        Attempt first = head();
+        if (first != null) {
+            ongoing.attempts.end(first, now);
+            ongoing.waitsOutside(true, now);
+            putBack(first.call().run().first());
+        }
+    }
+
+    void release() {
+        way = Way.TO_REPLICAS;
+    }
+
+    /** The next run of a backlog that is held and not empty. */
+    List<RoutedMessage> front(int most, long now) {
+        List<RoutedMessage> run = runFrom(poll(), most, now);
+        putBack(run.get(0));
+        return run;
+    }
+
+    Call takeAway(int size) {
+        way = Way.TO_ANOTHER_NODE;
+        return callOf(Stream.generate(this::poll).limit(size).toList());
+    }
+
+    /** The other node may have sent later messages to any replica. */
+    private void failRefused(long now) {
+        CallQueue queue = ongoing.attempts.queue();
+        for (Attempt refused = queue.first(); refused != null; refused = queue.first()) {
+            ongoing.fail(
+                    refused,
+                    new NotRunning(
+                            ongoing.deployment,
+                            "its replica gave it back, and another process has taken the later messages"),
+                    now);
+        }
+    }
+
     /** Fails the messages behind the head. */
     void failAll(RequestOutcome.Failure why, long now) {
         while (!behindHead.isEmpty()) {
@@ -208,6 +261,11 @@ final class Backlog {
 
     private void append(RoutedMessage message) {
         behindHead.add(message);
+        message.source.waiting++;
+    }
+
+    private void putBack(RoutedMessage message) {
+        behindHead.addFirst(message);
         message.source.waiting++;
     }
 

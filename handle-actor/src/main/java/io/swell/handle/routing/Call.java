@@ -195,7 +195,7 @@ public final class Call {
         return deadlineNanos - nowNanos;
     }
 
-    long ageNanos(long nowNanos) {
+    public long ageNanos(long nowNanos) {
         return nowNanos - arrivedNanos;
     }
 

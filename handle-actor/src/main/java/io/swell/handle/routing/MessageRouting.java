@@ -8,6 +8,7 @@ import io.swell.shared.trace.NestedCall;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,15 +17,15 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain MessageOrder order}, and has no deadline once a replica has it. It has two more ways out of the queue than a free slot:
  *
  * <ul>
- *   <li>It is <i>forced</i> into an actor's mailbox, if its node stops, or if only a draining replica can take it in order.
+ *   <li>It is <i>forced</i> into an actor's mailbox, if its node stops and no other takes it, or if only a draining replica can take it in order.
  *       So is one in a cycle, since the requests that have the slots may wait for it.
  *   <li>It goes to one of the {@link OtherRoutees}. Those get only what would have to wait, and no more than a group router gives them.
  * </ul>
  */
 public final class MessageRouting {
 
-    /** The outcome of a message that another routee has got. */
-    private static final RequestOutcome PASSED_ON = new RequestOutcome.Completed("passed on");
+    /** The outcome of a message that another routee or node has got. */
+    static final RequestOutcome PASSED_ON = new RequestOutcome.Completed("passed on");
 
     /** Unused shares are saved up for no more than this many messages. */
     private static final double MOST_CREDIT = 2;
@@ -110,6 +111,20 @@ public final class MessageRouting {
     /** From now on, messages wait for no slot. */
     public void handOver() {
         isHandingOver = true;
+    }
+
+    public boolean isHandingOver() {
+        return isHandingOver;
+    }
+
+    /** Keeps the messages that have never been sent for another node. Empty beside other routees, which that node would not know. */
+    public Optional<HeldBacklog> holdBacklog(long now) {
+        if (others.share() > 0) {
+            return Optional.empty();
+        }
+        backlog.hold(now);
+        dispatcher.dispatch(now);
+        return Optional.of(new HeldBacklog(backlog, dispatcher));
     }
 
     /** Whether messages wait that only a full connection or their order holds back from a hand-over. */

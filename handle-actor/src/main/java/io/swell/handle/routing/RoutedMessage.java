@@ -68,6 +68,10 @@ public final class RoutedMessage {
         return sender;
     }
 
+    public CallContext ownContext() {
+        return own == null ? CallContext.NONE : own.context();
+    }
+
     CallChain chain() {
         return nesting == null ? CallChain.NONE : nesting.chain();
     }

@@ -93,11 +93,10 @@ public final class WaitingMemory {
 
     /** Counts the message until it is released; false if there is no room. */
     boolean hold(DeploymentId deployment, RoutedMessage message) {
-        RoutedMessage.Own own = message.own;
-        Size size =
-                sizeOf(message.content(), own == null ? Map.of() : own.context().baggage());
-        int ownBytes = (int)
-                Math.min(Integer.MAX_VALUE, (own == null ? BYTES_PER_MESSAGE : BYTES_PER_CALL / 2) + size.bytes());
+
+        Size size = sizeOf(message.content(), message.ownContext().baggage());
+        int ownBytes = (int) Math.min(
+                Integer.MAX_VALUE, (message.own == null ? BYTES_PER_MESSAGE : BYTES_PER_CALL / 2) + size.bytes());
         if (!hold(new Account(deployment, NORMAL), ownBytes, size)) {
             return false;
         }

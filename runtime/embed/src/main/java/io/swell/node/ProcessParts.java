@@ -14,6 +14,7 @@ import com.typesafe.config.Config;
 import io.swell.Swell;
 import io.swell.controller.ControllerSingleton;
 import io.swell.handle.AnsweredRequest;
+import io.swell.handle.BacklogTakers;
 import io.swell.handle.DeploymentHandle;
 import io.swell.handle.HandleActor;
 import io.swell.handle.HandleRegistry;
@@ -129,6 +130,9 @@ public final class ProcessParts implements HandleRegistry {
                         parts.happened(deployment, wasLoaded ? CallEvent.KEY_HIT : CallEvent.KEY_MISS));
         if (!GuestNode.isLightened(config)) {
             SampleCall.runInBackground(system);
+        }
+        if (!GuestNode.isLightened(config) && !WebStarter.isPresent()) {
+            BacklogTakers.start(system, parts::spawnHandle, NodeHealth.get(system)::isLeaving);
         }
         FirstRuns.get(system).add(parts.metrics::refresh);
         parts.management.ifPresent(

@@ -50,6 +50,7 @@ import io.swell.shared.protocol.routes.ReplicaPlace.Parent;
 import io.swell.shared.protocol.routes.RoutesPiece;
 import io.swell.shared.protocol.runs.ReplicaPace;
 import io.swell.shared.protocol.runs.RunReceipt;
+import io.swell.shared.protocol.runs.TransferMessage;
 import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
@@ -284,6 +285,14 @@ final class WireSamples {
                         2_500),
                 new HandleCommand.RequestRefused(3, REPLICA, true, true, 2),
                 new HandleCommand.SlotOffered(REPLICA, true),
+                new TransferMessage.TakeOver(
+                        ECHO,
+                        5,
+                        handle,
+                        handle.<Object>unsafeUpcast().narrow(),
+                        replica.<Object>unsafeUpcast().narrow()),
+                new TransferMessage.TakeOverAnswer(true, replica),
+                new TransferMessage.PiecesTaken(3),
                 new HandleCommand.RequestUnknown(1, true, true),
                 new HostCommand.IntroduceController(TERM, controller),
                 new HostCommand.StartReplica(TERM, REPLICA, spec(), 0, 0),

@@ -227,7 +227,7 @@ public final class NodeHealth implements Extension {
                                 + status.toString().toLowerCase(Locale.ROOT));
     }
 
-    private boolean isLeaving() {
+    public boolean isLeaving() {
         return leaving
                 || (CoordinatedShutdown.get(node.system()).getShutdownReason().isPresent() && !rejoining.isPossible());
     }

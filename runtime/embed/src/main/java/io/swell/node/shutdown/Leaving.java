@@ -152,7 +152,7 @@ public final class Leaving {
     }
 
     /**
-     * Puts the messages that wait in routers into the mailboxes of replicas, as a group router would have done at once.
+     * Gives the messages that wait in routers to another node, or else puts them into the mailboxes of replicas.
      *
      * @param patience for which they may still wait for slots
      * @param rest of the node's time, which may be used up

@@ -1,0 +1,131 @@
+package io.swell.handle;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.Terminated;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.serialization.SerializationExtension;
+import io.swell.handle.routing.RoutedMessage;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.lasting.LastingNode;
+import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.PackedCalls;
+import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.ReplicaCommand.Routed;
+import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.WireMessage;
+import io.swell.shared.protocol.payload.PackedRun;
+import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.protocol.runs.TransferMessage;
+import java.io.NotSerializableException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stands in for the routers of one handle whose node stops. It gives their messages to a handle of its own, once and in order, and leaves
+ * them encoded, since this JVM may lack their classes.
+ */
+final class BacklogTaker extends RoutedMessage.Source {
+
+    private final ActorSystem<?> system;
+    private final ActorRef<ReplicaCommand> self;
+    private final ActorRef<TransferMessage.PiecesTaken> receipts;
+    private final RouterGroup group;
+
+    /** Pieces that have overtaken a large or a lost one. The sender limits their number. */
+    private final Map<Long, Execute> early = new HashMap<>();
+
+    private long lastId;
+
+    private BacklogTaker(
+            ActorContext<ReplicaCommand> context, ActorRef<TransferMessage.PiecesTaken> receipts, RouterGroup group) {
+        this.system = context.getSystem();
+        this.self = context.getSelf();
+        this.receipts = receipts;
+        this.group = group;
+        group.routers.add(Adapter.toClassic(self));
+    }
+
+    static Behavior<ReplicaCommand> create(
+            TransferMessage.TakeOver request, Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
+        return Behaviors.setup(context -> {
+            RouterGroup group = new RouterGroup(
+                    new RouterGroup.Traits(request.deployment(), request.timeoutNanos(), null, null),
+                    LastingNode.get(context.getSystem()),
+                    newHandle);
+            BacklogTaker taker = new BacklogTaker(context, request.receipts(), group);
+            context.watch(request.handle());
+            return Behaviors.receive(ReplicaCommand.class)
+                    .onMessage(Execute.class, piece -> taker.onPieces(List.of(piece)))
+                    .onMessage(PackedCalls.Arrived.class, frame -> taker.onPieces(frame.messages()))
+                    .onSignal(Terminated.class, ended -> Behaviors.stopped())
+                    .onSignal(PostStop.class, stopped -> {
+                        group.link.close();
+                        return Behaviors.same();
+                    })
+                    .build();
+        });
+    }
+
+    private Behavior<ReplicaCommand> onPieces(List<WireMessage> pieces) throws NotSerializableException {
+        for (WireMessage message : pieces) {
+            if (message instanceof Execute piece && piece.requestId() > lastId) {
+                early.put(piece.requestId(), piece);
+            }
+        }
+        for (Execute next = early.remove(lastId + 1); next != null; next = early.remove(lastId + 1)) {
+            group.adopt(messagesOf(next), TimeUnit.MICROSECONDS.toNanos(next.waitedMicros()));
+            lastId++;
+        }
+        receipts.tell(new TransferMessage.PiecesTaken(lastId));
+        return Behaviors.same();
+    }
+
+    private List<RoutedMessage> messagesOf(Execute piece) throws NotSerializableException {
+        Routed routed = piece.routed().orElseThrow();
+        if (routed.messages() == 1) {
+            RoutedMessage.Own own =
+                    piece.callId().isEmpty() ? null : new RoutedMessage.Own(piece.context(), outcome -> {});
+            return List.of(message(piece.request(), routed.sender().orElse(null), own));
+        }
+        PackedRun run = (PackedRun) piece.request().decode(SerializationExtension.get(system));
+        return IntStream.range(0, run.size())
+                .mapToObj(index -> message(run.encoded(index), run.sender(index), null))
+                .toList();
+    }
+
+    private RoutedMessage message(Payload encoded, @Nullable ActorRef<Object> sender, RoutedMessage.@Nullable Own own) {
+        return new RoutedMessage(encoded, sender == null ? null : Adapter.toClassic(sender), this, own);
+    }
+
+    /** The messages were within the limits of their own routers. */
+    @Override
+    protected boolean hasQueueLimit() {
+        return false;
+    }
+
+    @Override
+    public void failed(RoutedMessage message, RequestOutcome.Failure why) {
+        if (RouterGroup.isGivenUp(why)) {
+            group.giveUp(readIfPossible((Payload) message.content()), message.sender(), self, system, why.message());
+        }
+    }
+
+    private Object readIfPossible(Payload encoded) {
+        try {
+            return encoded.decode(SerializationExtension.get(system));
+        } catch (Throwable unreadable) {
+            return encoded;
+        }
+    }
+}

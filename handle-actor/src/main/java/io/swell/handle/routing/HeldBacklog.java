@@ -1,0 +1,60 @@
+package io.swell.handle.routing;
+
+import io.swell.shared.protocol.RequestOutcome;
+import java.util.List;
+
+/** A backlog that goes to another node instead of to replicas. Its messages count as waiting here until they are {@link #moved} or lost. */
+public final class HeldBacklog {
+
+    private static final int LONGEST_PIECE = 512;
+
+    private final Backlog backlog;
+    private final RequestDispatcher dispatcher;
+    private final OngoingRequests ongoing;
+
+    HeldBacklog(Backlog backlog, RequestDispatcher dispatcher) {
+        this.backlog = backlog;
+        this.dispatcher = dispatcher;
+        this.ongoing = dispatcher.ongoing;
+    }
+
+    public int size() {
+        return backlog.size();
+    }
+
+    /** Whether all earlier messages have ended. */
+    public boolean isAllThatIsOpen() {
+        return ongoing.unanswered() == size();
+    }
+
+    /** It goes to replicas after all. Only before the first {@link #take}. */
+    public void release(long now) {
+        backlog.release();
+        dispatcher.dispatch(now);
+    }
+
+    /** The oldest messages that may travel together. */
+    public List<RoutedMessage> front(long now) {
+        return backlog.front(LONGEST_PIECE, now);
+    }
+
+    /** Removes so many of them. */
+    public Call take(int size, long now) {
+        Call piece = backlog.takeAway(size);
+        dispatcher.dispatch(now);
+        return piece;
+    }
+
+    public void moved(Call piece, long now) {
+        ongoing.withdrawMessages(piece.size(), now);
+        piece.answer(MessageRouting.PASSED_ON, now);
+    }
+
+    public void lost(Call piece, RequestOutcome.Failure why, long now) {
+        ongoing.failMessages(piece, why, false, now);
+    }
+
+    public void loseRest(RequestOutcome.Failure why, long now) {
+        backlog.failAll(why, now);
+    }
+}
