@@ -47,6 +47,9 @@ final class Play {
     /** Longer than a back-off. */
     private static final double QUIET_SECONDS = 4;
 
+    /** Even a busy machine gets some message done in this time. */
+    private static final double STALLED_SECONDS = 30;
+
     private final Story story;
     private final List<Arrival> arrivals;
     private final Side swell;
@@ -198,7 +201,9 @@ final class Play {
         boolean isSettled = swell.ledger.isQuietFor(QUIET_SECONDS)
                 && control.ledger.isQuietFor(QUIET_SECONDS)
                 && !Outcome.losesMore(swell, control);
-        return sent.get() == arrivals.size() && overtime > (isSettled ? QUIET_SECONDS : (double) grace.toSeconds());
+        boolean isStalled = overtime > STALLED_SECONDS && swell.ledger.isQuietFor(STALLED_SECONDS);
+        double limit = isSettled || isStalled ? QUIET_SECONDS : (double) grace.toSeconds();
+        return sent.get() == arrivals.size() && overtime > limit;
     }
 
     Outcome outcome(MeterRegistry meters) {

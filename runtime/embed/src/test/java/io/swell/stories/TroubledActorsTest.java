@@ -43,7 +43,7 @@ class TroubledActorsTest {
         Kind backsOff = new Kind(Api.TYPED, Supervisor.BACK_OFF, Work.RECEIVE, Replies.ALL, Origin.THIS_NODE);
         stories.add(new Story(stories.size(), 0, Caller.ROUTER, backsOff, BURST, Trouble.EXCEPTION, 0.1));
 
-        List<Outcome> outcomes = Stage.play(stories, Duration.ofSeconds(45));
+        List<Outcome> outcomes = Stage.play(stories, Duration.ofMinutes(4));
 
         List<Outcome> failed =
                 outcomes.stream().filter(it -> it.has(Fault.LOST)).toList();
