@@ -91,8 +91,8 @@ public final class Routee<M> {
     }
 
     /**
-     * For an actor behind a router that replies after its {@code receive} has returned: messages of this class count as load until their
-     * first reply, and a drain waits for it. Call it once for each such class.
+     * Names the {@code replyTo} of a class in which Swell cannot find it, since that is neither a record nor a case class. Its messages then
+     * count as load until their first reply, and a drain waits for it. They also keep a written {@code max-ongoing-requests} until then.
      *
      * <pre>{@code
      * Routee.of(Tax.create()).withReplyTo(Add.class, Add::replyTo, (add, to) -> new Add(add.net(), to))
@@ -114,7 +114,7 @@ public final class Routee<M> {
     }
 
     /**
-     * The same for a classic actor that replies later to each message that has a {@code sender()}.
+     * Lets each message with a {@code sender()} keep its slot until the reply. Only a written {@code max-ongoing-requests} needs that.
      *
      * @throws IllegalStateException if the actor is typed
      */

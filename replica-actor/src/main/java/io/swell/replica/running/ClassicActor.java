@@ -23,6 +23,7 @@ import akka.dispatch.MessageDispatcher;
 import akka.japi.pf.DeciderBuilder;
 import akka.pattern.BackoffSupervisor;
 import akka.pattern.HandleBackoff;
+import io.swell.replica.threads.ThreadsOnDemand;
 import io.swell.shared.transport.ForwardingRef;
 import java.time.Duration;
 import java.util.Optional;
@@ -108,12 +109,17 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
         }
         ActorRef worker = child;
         Object before = worker == null ? null : instanceOf(worker);
-        if (message instanceof Sent sent) {
-            actor.tell(sent.message(), Adapter.toClassic(sent.sender()));
-        } else {
-            actor.tell(message, Adapter.toClassic(context).sender());
-        }
-        if (!hasCaughtUp(actor)) {
+        Answer answer = new Answer((InternalActorRef) parent);
+        // Waking another thread, and being woken by it, takes ten times as long as the rest of a message.
+        ThreadsOnDemand.runHere(() -> {
+            if (message instanceof Sent sent) {
+                actor.tell(sent.message(), Adapter.toClassic(sent.sender()));
+            } else {
+                actor.tell(message, Adapter.toClassic(context).sender());
+            }
+            actor.tell(new Identify(0), answer);
+        });
+        if (!isAlive(answer.awaitFrom(actor))) {
             return Behaviors.stopped();
         }
         if (worker != null && !(hasCaughtUp(worker) && instanceOf(worker) == before)) {
@@ -141,19 +147,18 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
 
     /** False if the actor has ended. */
     private boolean hasCaughtUp(ActorRef asked) throws InterruptedException {
-        return ask(asked, new Identify(0)) instanceof ActorIdentity identity
+        return isAlive(ask(asked, new Identify(0)));
+    }
+
+    private static boolean isAlive(@Nullable Object answer) {
+        return answer instanceof ActorIdentity identity
                 && identity.getActorRef().isPresent();
     }
 
-    /** Null if the actor has ended without an answer. */
     private @Nullable Object ask(ActorRef asked, Object question) throws InterruptedException {
         Answer answer = new Answer((InternalActorRef) parent);
         asked.tell(question, answer);
-        Object first;
-        do {
-            first = answer.arrived.poll(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
-        } while (first == null && !hasEnded(asked));
-        return first;
+        return answer.awaitFrom(asked);
     }
 
     @SuppressWarnings("deprecation") // exact for an actor of this JVM
@@ -171,11 +176,21 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
     /** Takes an answer on the thread that gives it. */
     @SuppressWarnings("serial") // never serialized by Java
     private static final class Answer extends ForwardingRef {
-        final BlockingQueue<Object> arrived = new LinkedBlockingQueue<>();
+        private final BlockingQueue<Object> arrived = new LinkedBlockingQueue<>();
         private final InternalActorRef asker;
 
         Answer(InternalActorRef asker) {
             this.asker = asker;
+        }
+
+        /** Null if the actor has ended without an answer. */
+        @Nullable
+        Object awaitFrom(ActorRef asked) throws InterruptedException {
+            Object first;
+            do {
+                first = arrived.poll(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+            } while (first == null && !hasEnded(asked));
+            return first;
         }
 
         @Override

@@ -36,6 +36,9 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
 
     private static final ThreadLocal<ThreadsOnDemand> CURRENT = new ThreadLocal<>();
 
+    /** Not null within {@link #runHere}. */
+    private static final ThreadLocal<@Nullable List<Runnable>> KEPT = new ThreadLocal<>();
+
     private final int most;
     private final CachedThreads threads;
     private final Runnable worker = this::work;
@@ -72,9 +75,26 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
         return CURRENT.get();
     }
 
+    /** Runs the action, and then the tasks that it has given to this thread's pool. For a thread that would only wait for them. */
+    public static void runHere(Runnable action) {
+        List<Runnable> kept = new ArrayList<>(1);
+        KEPT.set(kept);
+        try {
+            action.run();
+        } finally {
+            KEPT.set(null);
+            kept.forEach(Runnable::run);
+        }
+    }
+
     @Override
     public void execute(Runnable task) {
-        add(task, waiting);
+        List<Runnable> kept = KEPT.get();
+        if (kept != null && CURRENT.get() == this) {
+            kept.add(task);
+        } else {
+            add(task, waiting);
+        }
     }
 
     void executeUnlimited(Runnable task) {
