@@ -24,7 +24,8 @@ public final class RouterOptions {
     }
 
     /**
-     * A message that has waited so long for a replica goes to the dead letters. Once an actor has it, it may take any time.
+     * A message that has waited so long for a replica goes to the dead letters. Once an actor has it, it may take any time. While an
+     * overload makes messages expire, they go there after half of that time, so that the others are answered in time.
      *
      * @throws IllegalArgumentException unless it is positive
      */

@@ -51,7 +51,7 @@ final class MessageOrder {
 
         long doomedId;
 
-        /** A run whose tail was given back. The replica refuses what follows it, until it has ended. */
+        /** A run whose tail was given back. The replica has taken it, and refuses a message that names it. */
         @Nullable
         Attempt cut;
 
@@ -119,7 +119,6 @@ final class MessageOrder {
         Track track = tracks.get(replica.replica());
         return track == null
                 || (!track.awaitsRefusals()
-                        && track.cut == null
                         && (keepers.get(message) == track || !track.hasHadLaterThan(message))
                         && (track.kept.isEmpty() || numberOf(track.kept.first()) >= message.number()));
     }
@@ -166,7 +165,9 @@ final class MessageOrder {
         }
         track.recent++;
         track.sentNanos = nowNanos;
-        long after = track.open.isEmpty() ? 0 : track.open.lastKey().id();
+        long after = track.open.isEmpty() || track.open.lastKey() == track.cut
+                ? 0
+                : track.open.lastKey().id();
         track.open.put(attempt, Math.max(track.latest(), numberOf(attempt)));
         attempt.call().run().sent();
         return after;

@@ -2,6 +2,7 @@ package io.swell.handle.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.runs.ReplicaPace;
@@ -78,6 +79,48 @@ class MessageRoutingTest {
 
         assertThat(story.sent).map(Loads::numbersIn).containsExactly(List.of(0, 1), List.of(2), List.of(3, 4));
         assertThat(story.sent).map(run -> run.call().context().requestId()).containsExactly("", "own", "");
+    }
+
+    @Test
+    void aTailIsSentAgainWhileTheFrontOfItsRunAwaitsAReply() {
+        Story story = new Story(serving(1_000));
+        story.send(5);
+        Attempt run = story.sent.get(0);
+
+        story.replies.refused(new RequestRefused(run.id(), run.replica().replica(), false, false, 2), MILLI);
+
+        assertThat(story.sent).map(Loads::numbersIn).containsExactly(List.of(0, 1), List.of(2, 3, 4));
+        assertThat(story.sent.get(1).afterId()).isZero();
+    }
+
+    @Test
+    void aHeldBacklogIsForcedInOrderIfNoNodeTakesIt() {
+        Story story = new Story(serving(SECOND));
+        story.send(4);
+        HeldBacklog held = story.routing.holdBacklog(0).orElseThrow();
+        story.routing.handOver();
+        story.routing.advance(0);
+        assertThat(held.size()).isEqualTo(3);
+
+        held.release(0);
+        story.routing.advance(0);
+
+        assertThat(story.sent).flatMap(Loads::numbersIn).containsExactly(0, 1, 2, 3);
+        assertThat(story.meter.read(0).queued()).isZero();
+    }
+
+    @Test
+    void aMessageThatComesBackAfterLaterOnesHaveLeftForAnotherNodeIsGivenUp() {
+        Story story = new Story(serving(SECOND));
+        story.send(4);
+        HeldBacklog held = story.routing.holdBacklog(0).orElseThrow();
+        held.moved(held.take(3, 0), 0);
+
+        story.refuse(story.sent.get(0).id(), MILLI);
+
+        assertThat(story.failed).containsExactly(0);
+        assertThat(story.meter.ongoing()).isZero();
+        assertThat(story.memory.used()).isZero();
     }
 
     @Test

@@ -1,0 +1,80 @@
+package io.swell.handle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Adapter;
+import akka.serialization.SerializationExtension;
+import io.swell.handle.routing.RoutedMessage;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.protocol.ReplicaCommand.Execute;
+import io.swell.shared.protocol.ReplicaCommand.Routed;
+import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.protocol.runs.TransferMessage;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class BacklogTakerTest {
+
+    private final ActorTestKit kit = ActorTestKit.create();
+
+    @AfterEach
+    void stop() {
+        kit.shutdownTestKit();
+    }
+
+    @Test
+    void takesPiecesOnceAndInOrderWithTheirSendersAndWaitsUntilTheirHandleEnds() throws Exception {
+        TestProbe<HandleCommand> stopping = kit.createTestProbe();
+        TestProbe<HandleCommand> own = kit.createTestProbe();
+        TestProbe<TransferMessage.PiecesTaken> receipts = kit.createTestProbe();
+        ActorRef<Object> sender = kit.createTestProbe().getRef();
+        ActorRef<ReplicaCommand> taker = kit.spawn(BacklogTaker.create(
+                new TransferMessage.TakeOver(
+                        new DeploymentId("mails"),
+                        9_000,
+                        stopping.getRef(),
+                        receipts.getRef(),
+                        kit.system().ignoreRef()),
+                deployment -> own.getRef()));
+        Payload message = Payload.of("mail").encode(SerializationExtension.get(kit.system()));
+
+        for (int id : List.of(2, 1, 2, 1, 3)) {
+            taker.tell(new Execute(
+                    id,
+                    message,
+                    Duration.ZERO,
+                    kit.system().ignoreRef(),
+                    id,
+                    0,
+                    new CallContext("m" + id, "", ""),
+                    CallChain.NONE,
+                    Optional.of(new Routed(0, false, Optional.of(sender), 1))));
+        }
+
+        assertThat(receipts.receiveSeveralMessages(5))
+                .map(TransferMessage.PiecesTaken::lastId)
+                .containsExactly(0L, 2L, 2L, 2L, 3L);
+        assertThat(own.expectMessageClass(RouterHandle.Open.class).traits().timeoutNanos())
+                .isEqualTo(9_000);
+        for (int id = 1; id <= 3; id++) {
+            MessageBatch batch = own.expectMessageClass(MessageBatch.class);
+            RoutedMessage taken = batch.take().get(0);
+            assertThat(batch.waitedNanos).isEqualTo(id * 1_000L);
+            assertThat(taken.content()).isSameAs(message);
+            assertThat(taken.sender()).isEqualTo(Adapter.toClassic(sender));
+            assertThat(taken.ownContext().requestId()).isEqualTo("m" + id);
+        }
+        stopping.stop();
+        own.expectMessage(HandleActor.Close.INSTANCE);
+    }
+}
