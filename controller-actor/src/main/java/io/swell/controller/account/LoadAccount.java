@@ -264,6 +264,7 @@ public final class LoadAccount {
         return stall.isOn()
                         || (config.isMeasured() && hasQueue)
                         || capacity.withTrials(1) > 1
+                        || calls.states().anyIsSick()
                         || (capacity instanceof ActorWindows windows && windows.hasLoad())
                 ? nowMicros + LONGEST_STEP_MICROS
                 : bottleneck.dueMicros(nowMicros);

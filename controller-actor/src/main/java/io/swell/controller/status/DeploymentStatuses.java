@@ -96,7 +96,7 @@ final class DeploymentStatuses {
                 : "";
         String overload =
                 scaler.slots() instanceof ActorWindows windows && windows.hasLastingOverload() ? OVERLOAD : "";
-        String sick = SicknessText.of(fleet.sick(config.id(), nowMicros));
+        String sick = SicknessText.of(diagnosis.evidence().sick());
         Explanation why = withAdvisedNumber(
                 DecisionText.present(latest, subject(config), FleetView.joined(doubt, overload, view.limit())),
                 config,

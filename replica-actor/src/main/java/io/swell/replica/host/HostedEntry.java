@@ -111,7 +111,7 @@ public final class HostedEntry {
 
     /** Whether routers send to its actor, which may take any time for a message. */
     boolean isRouted() {
-        return hasWindow;
+        return gauge.isOfRouters();
     }
 
     /**

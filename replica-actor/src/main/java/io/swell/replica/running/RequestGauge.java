@@ -48,6 +48,7 @@ public final class RequestGauge {
     private volatile int setAside;
     private volatile int allowed = Integer.MAX_VALUE;
     private volatile boolean obeysLimits = true;
+    private volatile boolean isOfRouters;
     private volatile int measuredSlots;
     private volatile Runnable whenAllowedMore = () -> {};
     private volatile long oldestNanos;
@@ -214,6 +215,15 @@ public final class RequestGauge {
     /** Most requests that may run, by the measured slots and while the host protects its processors; may be 0. */
     public int allowed() {
         return measuredSlots == 0 ? allowed : Math.min(allowed, measuredSlots);
+    }
+
+    void setOfRouters(boolean is) {
+        isOfRouters = is;
+    }
+
+    /** Whether its handler is an actor to which routers send. Known once it has started. */
+    public boolean isOfRouters() {
+        return isOfRouters;
     }
 
     /** 0 for a fixed {@code max-ongoing-requests}. */

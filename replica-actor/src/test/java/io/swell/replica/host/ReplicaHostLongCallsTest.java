@@ -6,20 +6,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.Done;
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
 import io.swell.replica.PromisedHandler;
+import io.swell.replica.Routee;
 import io.swell.replica.TestSystems;
+import io.swell.replica.running.ReplicaNews;
+import io.swell.replica.running.RouteeHandler;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.protocol.hosts.ServingState;
+import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls that take longer than the default {@code graceful-shutdown-timeout}, on a node outside pools. */
 final class ReplicaHostLongCallsTest {
@@ -30,8 +41,11 @@ final class ReplicaHostLongCallsTest {
     private final HostFixture fixture = new HostFixture(TestSystems.SETTINGS).introduced();
     private final TestProbe<HandleCommand> handle = fixture.kit.createTestProbe(HandleCommand.class);
 
+    private final CountDownLatch connection = new CountDownLatch(1);
+
     @AfterEach
     void close() {
+        connection.countDown();
         fixture.close();
     }
 
@@ -72,6 +86,43 @@ final class ReplicaHostLongCallsTest {
                 LONG, fixture.kit.createTestProbe(Done.class).getRef()));
 
         awaitFailure();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStuckActorOutlastsAWrittenTimeoutButNotItsNode(boolean nodeStops) {
+        TestProbe<Object> begun = fixture.kit.createTestProbe();
+        Behavior<Object> hanging = Behaviors.receiveMessage(message -> {
+            begun.getRef().tell(message);
+            connection.await();
+            return Behaviors.same();
+        });
+        fixture.handlers.add(new RouteeHandler<>(Object.class, Routee.of(hanging), fixture.kit.system()));
+        Optional<ReplicaCommand.Routed> routed = Optional.of(new ReplicaCommand.Routed(0, false, Optional.empty()));
+        fixture.running(A)
+                .ref()
+                .tell(new ReplicaCommand.Execute(
+                        1, Payload.of("text"), LONG, handle.getRef(), 0, 0, CallContext.NONE, CallChain.NONE, routed));
+        begun.receiveMessage();
+        Sickness stuck = new Sickness(ServingState.STUCK, "it hangs");
+        fixture.host.tell(new ReplicaNews.Condition(A, Optional.of(stuck)));
+
+        fixture.drain(A);
+        fixture.host.tell(new ReplicaNews.NeedsReplacing(A, "it hangs"));
+
+        assertThat(fixture.awaitPhase(A, DRAINING).sickness()).contains(stuck);
+        for (int i = 0; i < 5; i++) {
+            fixture.time.timePasses(TestSystems.GRACE);
+            fixture.letHostCatchUp();
+        }
+        if (nodeStops) {
+            fixture.host.tell(new ReplicaHostActor.Leave(
+                    LONG, fixture.kit.createTestProbe(Done.class).getRef()));
+            awaitFailure();
+        } else {
+            connection.countDown();
+            handle.expectMessageClass(HandleCommand.RequestCompleted.class);
+        }
     }
 
     private PromisedHandler.Begun drainWithACall(Duration timeout, boolean awaitsCalls) {

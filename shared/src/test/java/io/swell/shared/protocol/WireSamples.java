@@ -43,6 +43,7 @@ import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import io.swell.shared.protocol.hosts.ServingState;
+import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import io.swell.shared.protocol.routes.ReplicaPlace.Located;
@@ -490,7 +491,9 @@ final class WireSamples {
                 blockedMillis == 0 ? "" : "a → b → a",
                 false,
                 "",
-                false);
+                false,
+                blockedMillis > 0,
+                Optional.of(new Sickness(ServingState.STUCK, "it hangs")).filter(any -> blockedMillis > 0));
     }
 
     private static HostCommand.ReplicaSpec spec() {
