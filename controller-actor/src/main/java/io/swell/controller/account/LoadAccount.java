@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * how full is it?                 {@link #fullness}, from its {@link Capacity}
  * how long does a call take?      {@link UsualTime}
  * do more slots help?             {@link #slowdown}
- * which load is demand?           {@link #countedMicros}: neither a warm-up, a stall, a stuck actor nor the wait for a callee
+ * which load is demand?           {@link #countedMicros}: neither a warm-up, a stall nor the wait for a callee
  * </pre>
  */
 public final class LoadAccount {
@@ -212,12 +212,7 @@ public final class LoadAccount {
                     ? 0
                     : Math.round(1e6
                             * step.window().seconds()
-                            * Math.min(
-                                    capacity.stalledCalls()
-                                            + (counted.hasLevel()
-                                                    ? 0
-                                                    : calls.states().stuckMessages()),
-                                    step.window().ongoing()));
+                            * Math.min(capacity.stalledCalls(), step.window().ongoing()));
             long demand = withoutStallsAndWarmUps(integralMicros, now.atMicros()) - ofStalledReplicas;
             // Calls that compute are work, though none has ended. But the calls of a stall may fill the CPU as they
             // leave.

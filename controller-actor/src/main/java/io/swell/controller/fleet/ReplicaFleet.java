@@ -511,8 +511,7 @@ public final class ReplicaFleet {
                 state.count(runs.and(Replica::hasWindow)) > 0,
                 state.count(runs.and(stays).and(Replica::isStuck)),
                 state.count(runs.and(stays).and(Replica::isSuspect)),
-                state.count(runs.and(stays.negate()).and(Replica::isStuck)),
-                state.count(Replica::drainsStuck));
+                state.count(runs.and(stays.negate()).and(Replica::isStuck)));
     }
 
     /** Running ones first, and those that have been sick for longest. */

@@ -6,20 +6,14 @@ package io.swell.controller.slots;
  * @param haveWindows whether a running one has a window instead of slots
  * @param stuck running replicas that are not being replaced, as are the {@code suspect} ones
  * @param stuckReplaced stuck replicas that run until their replacement does
- * @param stuckDraining stuck replicas that only await their message
  */
-public record ActorStates(boolean haveWindows, int stuck, int suspect, int stuckReplaced, int stuckDraining) {
+public record ActorStates(boolean haveWindows, int stuck, int suspect, int stuckReplaced) {
 
-    public static final ActorStates NONE = new ActorStates(false, 0, 0, 0, 0);
+    public static final ActorStates NONE = new ActorStates(false, 0, 0, 0);
 
     /** Of so many running replicas, those that take messages. */
     public int serving(int running) {
         return Math.max(0, running - stuck - stuckReplaced);
-    }
-
-    /** The open messages that are no load, one in each stuck actor. */
-    public int stuckMessages() {
-        return stuck + stuckReplaced + stuckDraining;
     }
 
     /** Whether a running one is stuck. */

@@ -80,7 +80,7 @@ public final class ActorWindows implements Capacity {
         double ended = (double) (window.answers() + window.failures());
         double mostOpen = step.to().working() + ended;
         serving = calls.states().serving(step.to().replicas());
-        open = Math.max(0, Math.min(window.atOnce(), mostOpen) - calls.states().stuckMessages());
+        open = Math.min(window.atOnce(), mostOpen); // routers have set aside those of stuck actors
         queued = window.waitedSeconds() / window.seconds();
         followTime(actor.seconds());
 

@@ -167,11 +167,7 @@ final class PlayedActors implements Effects {
         double timedOut = Math.max(0, queued + rate - ended - mostQueued);
         queued += rate - ended - timedOut;
         double unfinished = use.isKnown() ? 0 : Math.min(takers, queued);
-        double open = unfinished
-                + ended * (use.seconds() + trip)
-                + (double) actors.stream()
-                        .filter(it -> it.state == ServingState.STUCK)
-                        .count();
+        double open = unfinished + ended * (use.seconds() + trip);
         counters[LoadCounters.QUEUED] = queued - unfinished;
         counters[LoadCounters.RUNNING] = open;
         counters[LoadCounters.QUEUED_MICROS] += 1e6 * (queued - unfinished);

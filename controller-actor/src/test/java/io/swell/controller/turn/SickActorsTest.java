@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.account.ChainLoad;
 import io.swell.controller.turn.PlayedActors.Actor;
+import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.ServingState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,16 @@ final class SickActorsTest {
             tax.play(2).oneBecomes(STUCK);
             assertThat(tax.play(2).running()).anyMatch(it -> it.state == SERVING);
         }
+    }
+
+    @Test
+    void aStuckDrainTakesNothingFromTheLoadOfOthers() {
+        PlayedActors tax = quiet(README);
+        tax.oneBecomes(STUCK).flaw = HANGS;
+        tax.rate = 1;
+        tax.use = new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 2, true);
+
+        assertThat(tax.play(300).account().fullness(2).busyReplicas()).isEqualTo(2);
     }
 
     @Test

@@ -480,14 +480,13 @@ public final class DeploymentState {
     /** Changes the state of a replica. No other method does. */
     public void move(Replica replica, ReplicaLife next) {
         boolean wasRunning = replica.isRunning();
-        boolean drainedStuck = replica.drainsStuck();
         if (replica.isStarting() && !replica.isAdopted() && next instanceof ReplicaLife.Running running) {
             Duration took = Duration.ofNanos(1_000 * (running.sinceMicros() - replica.knownSinceMicros()));
             attention.started(id, took);
             latestStart = isTried(replica) ? latestStart : took;
         }
         replica.moveTo(next);
-        if (wasRunning != replica.isRunning() || drainedStuck != replica.drainsStuck()) {
+        if (wasRunning != replica.isRunning()) {
             attention.routingChanged(id);
         }
     }
@@ -566,7 +565,7 @@ public final class DeploymentState {
             mover = null;
         }
         replica.host().remove(replica);
-        if (replica.isRunning() || replica.drainsStuck()) {
+        if (replica.isRunning()) {
             attention.routingChanged(id);
         }
         attention.touchUnplaced();
