@@ -9,7 +9,11 @@ public interface MessageRun {
 
     int size();
 
-    /** @throws UnreadableRequest if this message cannot be decoded, which does not affect the others */
+    /**
+     * Decodes one message.
+     *
+     * @throws UnreadableRequest if it cannot be decoded, which does not affect the others
+     */
     Object message(int index) throws UnreadableRequest;
 
     /** Null unless a classic actor has sent it. */
