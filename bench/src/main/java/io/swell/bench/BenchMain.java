@@ -17,6 +17,7 @@ import io.swell.bench.queues.WorkerSpeed;
 import io.swell.bench.reports.FanIn;
 import io.swell.bench.reports.Fleet;
 import io.swell.bench.reports.Reaction;
+import io.swell.bench.routers.RouterBench;
 import io.swell.bench.services.HttpCalls;
 import io.swell.bench.services.ValueFormats;
 import io.swell.bench.slots.KindsOfCode;
@@ -123,6 +124,7 @@ public final class BenchMain {
         benches.put("fleet", new Fleet());
         benches.put("tenants", new Tenants());
         benches.put("calls", new Calls());
+        benches.put("routers", new RouterBench());
         benches.put("values", new ValueFormats());
         benches.put("http", new HttpCalls());
         benches.put("kills", TroubledCalls.KILLS);

@@ -7,11 +7,11 @@ import java.util.List;
 /**
  * CPU time that some JVMs use together, without that of their compilers, which a long-running process no longer needs.
  */
-record CpuUse(double micros, double seconds) {
+public record CpuUse(double micros, double seconds) {
 
     static final CpuUse NONE = new CpuUse(0, 1);
 
-    static CpuUse during(List<ChildJvm> jvms, Runnable work) {
+    public static CpuUse during(List<ChildJvm> jvms, Runnable work) {
         List<JsonNode> before = marks(jvms);
         work.run();
         List<JsonNode> after = marks(jvms);
@@ -25,7 +25,7 @@ record CpuUse(double micros, double seconds) {
     }
 
     /** What is left without that of idle JVMs in the same time. */
-    double microsAbove(CpuUse idle) {
+    public double microsAbove(CpuUse idle) {
         return micros - idle.micros * seconds / idle.seconds;
     }
 

@@ -3,6 +3,7 @@ package io.swell.bench.truth;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.swell.bench.Rig;
+import io.swell.bench.jvm.BenchCluster;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.jvm.ChildJvm;
@@ -35,6 +36,7 @@ final class RouteeCluster implements AutoCloseable {
 
     private final int management = BenchNode.freePort();
     private final Path logs;
+    private final BenchCluster nodes;
     private final ChildJvm callers;
     private final ChildJvm replicas;
 
@@ -45,22 +47,10 @@ final class RouteeCluster implements AutoCloseable {
         List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
         otherJars.map(OtherVersion::withJars).ifPresent(options::addAll);
         String config = configuration(deployments);
-        int seed = BenchNode.freePort();
+        nodes = new BenchCluster(RouteeNode.class, HEAP_MIB, options);
         String endpoint = "swell.management { enabled = true, port = " + management + " }";
-        callers = start("callers", options, seed, seed, "controller, handle", config + endpoint);
-        replicas = start("replicas", options, BenchNode.freePort(), seed, "replica", config);
-    }
-
-    private static ChildJvm start(String name, List<String> options, int port, int seed, String roles, String config) {
-        return ChildJvm.start(
-                name,
-                RouteeNode.class,
-                HEAP_MIB,
-                options,
-                Integer.toString(port),
-                Integer.toString(seed),
-                roles,
-                config);
+        callers = nodes.start("callers", "controller, handle", config + endpoint, Duration.ZERO);
+        replicas = nodes.start("replicas", "replica", config, Duration.ZERO);
     }
 
     /** The README's settings. The node offers room for all replicas, so that no deployment takes that of another. */
@@ -141,8 +131,7 @@ final class RouteeCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        try (callers;
-                replicas) {
+        try (nodes) {
             Files.copy(callers.log(), logs.resolve("callers.log"));
             Files.copy(replicas.log(), logs.resolve("replicas.log"));
         } catch (IOException e) {

@@ -1,0 +1,37 @@
+package io.swell.bench.routers;
+
+import io.swell.bench.Bench;
+import io.swell.bench.BenchMain;
+import io.swell.bench.BenchReport;
+import io.swell.bench.jvm.BenchFailure;
+import java.util.List;
+
+/** Runs the same actors behind Swell's router and behind Akka's, in the same JVMs. */
+public final class RouterBench implements Bench {
+
+    private static final List<String> ROWS =
+            List.of("cpu", "rate", "trips", "uneven", "slow", "step", "callers", "kill");
+
+    @Override
+    public String question() {
+        return "How does Swell's router fare beside Akka's routers, pools and work pulling?";
+    }
+
+    @Override
+    public BenchReport run(BenchMain.Call call) {
+        String only = call.options().getOrDefault("--only", String.join(",", ROWS));
+        BenchFailure.unless(
+                ROWS.containsAll(List.of(only.split(",", -1))), "--only must name some of " + ROWS + ", was: " + only);
+        List<Integer> sizes = call.options().containsKey("--jvms") ? List.of(call.number("--jvms", 0)) : List.of(1, 3);
+        BenchFailure.unless(List.of(1, 3).containsAll(sizes), "--jvms must be 1 or 3, was: " + sizes.get(0));
+        BenchReport report = new BenchReport(call.name());
+        if (call.includes("cpu") || call.includes("rate")) {
+            new QuickRows(call, report).run();
+        }
+        if (call.includes("trips")) {
+            TripRows.run(call, report);
+        }
+        sizes.forEach(nodes -> new WaitRows(call, report, nodes).run());
+        return report;
+    }
+}

@@ -1,0 +1,5 @@
+/** Swell's router beside Akka's. Begin with {@link io.swell.bench.routers.RouterBench}. */
+@NullMarked
+package io.swell.bench.routers;
+
+import org.jspecify.annotations.NullMarked;
