@@ -117,7 +117,10 @@ final class BacklogTaker extends RoutedMessage.Source {
     @Override
     public void failed(RoutedMessage message, RequestOutcome.Failure why) {
         if (RouterGroup.isGivenUp(why)) {
-            group.giveUp(readIfPossible((Payload) message.content()), message.sender(), self, system, why.message());
+            Object content = readIfPossible((Payload) message.content());
+            message.ownContext()
+                    .thread()
+                    .run(() -> group.giveUp(content, message.sender(), self, system, why.message()));
         }
     }
 

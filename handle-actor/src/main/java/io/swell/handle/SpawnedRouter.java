@@ -98,7 +98,9 @@ public final class SpawnedRouter extends RoutedMessage.Source {
     @Override
     public void failed(RoutedMessage message, Failure why) {
         if (RouterGroup.isGivenUp(why)) {
-            group.giveUp(message.content(), message.sender(), self, system, why.message());
+            message.ownContext()
+                    .thread()
+                    .run(() -> group.giveUp(message.content(), message.sender(), self, system, why.message()));
         }
     }
 }

@@ -8,6 +8,7 @@ import io.swell.replica.pace.Visit;
 import io.swell.replica.processors.CallWaits;
 import io.swell.replica.processors.ChildActors;
 import io.swell.shared.text.Failures;
+import io.swell.shared.trace.ThreadContext;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -108,7 +109,7 @@ final class ActorInbox {
             }
             isCalled = true;
         }
-        life.call();
+        ThreadContext.NONE.run(life::call); // a restart after a failed turn would have this thread's context
     }
 
     /** On the actor's thread: gives it the messages of the first request. Its other messages get their turn before the next one. */

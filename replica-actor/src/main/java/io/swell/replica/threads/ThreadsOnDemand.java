@@ -1,5 +1,7 @@
 package io.swell.replica.threads;
 
+import akka.dispatch.TaskInvocation;
+import io.swell.shared.trace.ThreadContext;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +43,10 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
 
     private final int most;
     private final CachedThreads threads;
-    private final Runnable worker = this::work;
+
+    /** An agent would give all tasks of a thread the context of the one that has woken it. */
+    private final Runnable worker = () -> ThreadContext.NONE.run(this::work);
+
     private final Runnable watcher = this::watch;
 
     /** Stands in for the watcher while threads are scarce, so that a deployment with few and short calls needs only one. */
@@ -83,18 +88,26 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
             action.run();
         } finally {
             KEPT.set(null);
-            kept.forEach(Runnable::run);
+            // A mailbox may also have messages that have no context, and would run under this one.
+            kept.forEach(ThreadContext.followsMessages() ? ThreadContext.NONE::run : Runnable::run);
         }
     }
 
     @Override
-    public void execute(Runnable task) {
+    public void execute(Runnable given) {
+        Runnable task = withContext(given);
         List<Runnable> kept = KEPT.get();
         if (kept != null && CURRENT.get() == this) {
             kept.add(task);
         } else {
             add(task, waiting);
         }
+    }
+
+    /** Agents do this only for pools that they know. A mailbox gets no context, since each of its messages has its own. */
+    private static Runnable withContext(Runnable task) {
+        ThreadContext context = task instanceof TaskInvocation ? ThreadContext.current() : ThreadContext.NONE;
+        return context.equals(ThreadContext.NONE) ? task : () -> context.run(task);
     }
 
     void executeUnlimited(Runnable task) {
@@ -166,7 +179,7 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
         }
         LockSupport.parkNanos(PATIENCE_NANOS);
         if (needsWorkerAfterWatch(PATIENCE_NANOS)) {
-            work();
+            worker.run();
         }
     }
 

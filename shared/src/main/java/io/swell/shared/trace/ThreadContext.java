@@ -67,7 +67,7 @@ public final class ThreadContext {
     }
 
     /** Whether the messages that an actor receives can differ in their contexts. */
-    static boolean followsMessages() {
+    public static boolean followsMessages() {
         return FOLLOWS_MESSAGES;
     }
 
@@ -202,7 +202,8 @@ public final class ThreadContext {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof ThreadContext it && captured.equals(it.captured) && received.equals(it.received);
+        return other == this
+                || (other instanceof ThreadContext it && captured.equals(it.captured) && received.equals(it.received));
     }
 
     @Override

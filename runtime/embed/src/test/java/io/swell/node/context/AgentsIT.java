@@ -75,7 +75,7 @@ class AgentsIT {
     private static void passes(ForkedJvmCommand command) {
         try (ForkedJvm program = command.jvmFlags("-Xmx512m").start("tenants")) {
             assertThat(program.awaitExit(Duration.ofMinutes(8)))
-                    .as(program::tail)
+                    .as(() -> program.tail().replaceAll(".* INFO .*\n", ""))
                     .isZero();
             assertThat(program.output().all()).noneMatch(line -> line.contains("This is logged only once"));
         }

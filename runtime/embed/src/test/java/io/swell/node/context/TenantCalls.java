@@ -4,6 +4,7 @@ import static io.swell.node.context.TenantLibrary.NOBODY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.AbstractActor;
+import akka.actor.DeadLetter;
 import akka.actor.RepointableActorRef;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -15,6 +16,7 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.NodeBuilder;
 import io.swell.Swell;
 import io.swell.handle.ActorHandle;
+import io.swell.handle.RouterOptions;
 import io.swell.replica.Batcher;
 import io.swell.replica.KeyedCache;
 import io.swell.replica.ReplicaContext;
@@ -26,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +62,8 @@ final class TenantCalls implements AutoCloseable {
         CompletionStage<String> batched(String tenant);
 
         CompletionStage<String> cached(String tenant);
+
+        CompletionStage<String> later(String tenant);
 
         Flow.Publisher<String> streamed(String tenant);
     }
@@ -112,6 +117,7 @@ final class TenantCalls implements AutoCloseable {
             }
             Desk desk = node.client("desk", Desk.class);
             burst(tenant -> desk.batched(tenant).thenAccept(it -> end("a service's answer", it)));
+            burst(tenant -> desk.later(tenant).thenAccept(it -> end("a service's answer", it)));
             burst(tenant -> desk.cached(tenant).thenAccept(it -> end("a service's answer", it)));
             burst(tenant ->
                     JdkFlowAdapter.flowPublisherToFlux(desk.streamed(tenant)).subscribe(it -> end("a subscriber", it)));
@@ -128,6 +134,15 @@ final class TenantCalls implements AutoCloseable {
             burst(tenant -> handle.tell(new ActorHandle.Call<>(tenant, replyTo)));
             burst(spawn(node, node.router("typed", String.class))::tell);
             burst(spawn(node, node.router("classic", String.class))::tell);
+            ActorRef<DeadLetter> letters = spawn(node, Behaviors.receiveMessage(letter -> {
+                if (letter.message() instanceof String tenant) {
+                    end("a dead letter", tenant);
+                }
+                return Behaviors.same();
+            }));
+            node.system().classicSystem().eventStream().subscribe(Adapter.toClassic(letters), DeadLetter.class);
+            RouterOptions impatient = RouterOptions.defaults().withTimeout(Duration.ofMillis(200));
+            burst(spawn(node, node.router("absent", String.class, impatient))::tell);
         }
     }
 
@@ -206,8 +221,10 @@ final class TenantCalls implements AutoCloseable {
     private final class Clerk implements Desk {
         private final Batcher<String, String> batches;
         private final KeyedCache<String, String> cache;
+        private final Executor executor;
 
         Clerk(ReplicaContext replica) {
+            executor = replica.executor();
             batches = Batcher.of(replica, tenants -> {
                 check("a batch", NOBODY);
                 allSent.join();
@@ -230,6 +247,13 @@ final class TenantCalls implements AutoCloseable {
                 lease.close();
                 return check("a lease", tenant);
             });
+        }
+
+        @Override
+        public CompletionStage<String> later(String tenant) {
+            CompletableFuture<String> answer = new CompletableFuture<>();
+            executor.execute(() -> answer.complete(check("a task", tenant)));
+            return answer;
         }
 
         @Override
