@@ -39,6 +39,8 @@ public final class Overdue {
     }
 
     /**
+     * A call has been answered.
+     *
      * @param slots of the replica: one restart can lose the calls of all
      * @param allowedProbes until the next success
      */

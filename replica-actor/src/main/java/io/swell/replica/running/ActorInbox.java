@@ -29,12 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ActorInbox {
 
-    static final Throwable NO_REPLY = new TimeoutException("the actor has not replied");
-
-    static {
-        NO_REPLY.setStackTrace(new StackTraceElement[0]);
-    }
-
     private final ActorLife<?> life;
     private final ActorPace pace;
     private final ReplicaState state;
@@ -67,6 +61,10 @@ final class ActorInbox {
         own.gauge().hostActor(this, children);
         own.origin().hostActor();
         replica = own;
+    }
+
+    static TimeoutException noReply() {
+        return new TimeoutException("the actor has not replied");
     }
 
     boolean hasWindow() {
@@ -169,7 +167,7 @@ final class ActorInbox {
                 state.caughtUp();
             }
             // The end of a run wakes the replica anyway.
-            hasNews = delivery != null && delivery.isOfRouter() && hasWindow ? !delivery.isFinished() : wasFull;
+            hasNews = (delivery != null && delivery.isOfRouter() && hasWindow) ? !delivery.isFinished() : wasFull;
             wasFull = false;
             if (delivery != null && delivery.request != null) {
                 delivery.request.setAwaitsActor(delivery.waiting() > 0);
@@ -266,7 +264,7 @@ final class ActorInbox {
             if (waiting.remove(delivery)) {
                 state.withdrawn(delivery.waiting());
             }
-            delivery.failRest(delivery == served, NO_REPLY, why);
+            delivery.failRest(delivery == served, noReply(), why);
         }
     }
 
@@ -348,7 +346,7 @@ final class ActorInbox {
             }
             synchronized (pace) {
                 failure = failure == null ? error : failure;
-                if (isCall && (own == null || error == NO_REPLY)) {
+                if (isCall && (own == null || error instanceof TimeoutException)) {
                     state.forget(this);
                 } else {
                     waitedNanos += state.ends(this, error != null, nestedNanos, nowNanos);
@@ -390,7 +388,7 @@ final class ActorInbox {
         private Throwable whyLost() {
             Throwable cause = endangeredBy();
             return cause == null
-                    ? NO_REPLY
+                    ? noReply()
                     : new IllegalStateException(
                             "the actor failed while it had the request: " + Failures.rootCause(cause));
         }

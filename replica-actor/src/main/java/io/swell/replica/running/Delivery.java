@@ -23,7 +23,7 @@ final class Delivery {
     /** Makes each message just before its turn. */
     interface Letters {
 
-        /** @param onReply takes the error of a reply, or null */
+        /** The error of its reply, or null, goes to {@code onReply}. */
         Letter open(int index, Consumer<@Nullable Throwable> onReply) throws Exception;
     }
 

@@ -87,7 +87,7 @@ public final class HostedActor<M> {
         unanswered.put(request, reply);
         CompletableFuture<R> counted = new CompletableFuture<>();
         var unused = its.deliver(request, 1, (index, onReply) -> {
-                    var alsoUnused = reply.handle((value, failure) -> {
+                    var unusedStage = reply.handle((value, failure) -> {
                         onReply.accept(failure);
                         return value;
                     });
@@ -108,7 +108,7 @@ public final class HostedActor<M> {
     void endAsk(RequestContext request) {
         CompletableFuture<?> reply = unanswered.get(request);
         if (reply != null) {
-            reply.completeExceptionally(ActorInbox.NO_REPLY);
+            reply.completeExceptionally(ActorInbox.noReply());
         }
     }
 
