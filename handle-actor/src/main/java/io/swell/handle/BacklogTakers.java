@@ -41,7 +41,7 @@ public final class BacklogTakers {
 
     private BacklogTakers() {}
 
-    /** @param newHandle spawns a {@link HandleActor} */
+    /** Starts the actor. The function spawns a {@link HandleActor}. */
     public static void start(
             ActorSystem<?> system,
             Function<DeploymentId, ActorRef<HandleCommand>> newHandle,

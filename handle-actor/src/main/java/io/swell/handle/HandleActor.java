@@ -205,6 +205,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             return onFrame(frame);
         }
         long now = nanoTime.getAsLong();
+        if (router != null) {
+            router.takeGathered(now);
+        }
         if (command instanceof HandleCommand.Call call) {
             onCall(call, null, now);
         } else if (command instanceof Nested inner) {

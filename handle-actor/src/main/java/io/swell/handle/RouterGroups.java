@@ -22,7 +22,7 @@ public final class RouterGroups {
     private final Function<DeploymentId, ActorRef<HandleCommand>> newHandle;
     private final Map<RouterGroup.Traits, RouterGroup> groups = new HashMap<>();
 
-    /** @param newHandle spawns a {@link HandleActor} in the node's current system */
+    /** The function spawns a {@link HandleActor} in the node's current system. */
     public RouterGroups(LastingNode node, Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
         this.node = node;
         this.newHandle = newHandle;

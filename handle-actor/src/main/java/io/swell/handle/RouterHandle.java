@@ -10,7 +10,6 @@ import akka.pattern.Patterns;
 import io.swell.handle.routing.MessageRouting;
 import io.swell.handle.routing.OngoingRequests;
 import io.swell.handle.routing.RequestDispatcher;
-import io.swell.handle.routing.RoutedMessage;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.trace.CallContext;
@@ -40,7 +39,7 @@ final class RouterHandle {
         TRY_AGAIN
     }
 
-    /** No message announces that a connection has room again. */
+    /** No message announces that a connection has room again, or that an expected answer is late. */
     private static final Duration PAUSE = Duration.ofMillis(10);
 
     private static final Duration LONGEST_MAILBOX = Duration.ofMinutes(1);
@@ -53,6 +52,10 @@ final class RouterHandle {
     private final Set<akka.actor.ActorRef> routers;
     private final RouterGroup.Traits traits;
     private @Nullable BacklogTransfer transfer;
+
+    /** Stays open until the handle's next message. A handle that keeps up would else be woken for runs of a few (Nagle's algorithm). */
+    private @Nullable MessageBatch gathering;
+
     private boolean isHandingOver;
     private boolean triesAgain;
     private int catchingUp;
@@ -77,10 +80,7 @@ final class RouterHandle {
     /** @param refusal why the handle takes no messages; empty if it does */
     void onCommand(Command command, Optional<RequestOutcome.Failure> refusal, long now) {
         if (command instanceof MessageBatch batch) {
-            List<RoutedMessage> messages = batch.take();
-            refusal.ifPresentOrElse(
-                    why -> routing.reject(messages, why, now),
-                    () -> routing.route(messages, batch.nested, now - batch.waitedNanos, now));
+            onBatch(batch, refusal, now);
         } else if (command instanceof CaughtUp caughtUp) {
             onCaughtUp(caughtUp.order());
         } else if (transfer != null && command instanceof BacklogTransfer.Searched result) {
@@ -93,6 +93,28 @@ final class RouterHandle {
             isHandingOver = true;
         } else if (command == Signal.TRY_AGAIN) {
             triesAgain = false;
+        }
+    }
+
+    private void onBatch(MessageBatch batch, Optional<RequestOutcome.Failure> refusal, long now) {
+        if (refusal.isPresent()) {
+            routing.reject(batch.take(), refusal.get(), now);
+            return;
+        }
+        gathering = batch;
+        if (routing.expectsAnswerSoon() && !isHandingOver) {
+            tryAgainSoon();
+        } else {
+            takeGathered(now);
+        }
+    }
+
+    /** To be called before each message of the handle. */
+    void takeGathered(long now) {
+        MessageBatch batch = gathering;
+        if (batch != null) {
+            gathering = null;
+            routing.route(batch.take(), batch.nested, now - batch.waitedNanos, now);
         }
     }
 
@@ -131,6 +153,7 @@ final class RouterHandle {
 
     /** The handle has stopped. */
     void stop(long now) {
+        takeGathered(now);
         if (transfer != null) {
             transfer.giveUp(now);
         }
@@ -157,7 +180,13 @@ final class RouterHandle {
         if (!routing.canHandOverMore() && (transfer == null || !transfer.isUnderWay())) {
             awaitingHandOver.forEach(replyTo -> replyTo.tell(Done.getInstance()));
             awaitingHandOver.clear();
-        } else if (!triesAgain) {
+        } else {
+            tryAgainSoon();
+        }
+    }
+
+    private void tryAgainSoon() {
+        if (!triesAgain) {
             triesAgain = true;
             context.scheduleOnce(PAUSE, context.getSelf(), Signal.TRY_AGAIN);
         }

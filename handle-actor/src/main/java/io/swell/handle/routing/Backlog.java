@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of a handle's routers that have never been sent, in order of arrival. Only the oldest, the <i>head</i>, is a {@link Call} in
- * the handle's queue. When it gets a replica, those behind it join its run, so no message waits for company.
+ * the handle's queue. When it gets a replica, those behind it join its run.
  */
 final class Backlog {
 

@@ -44,7 +44,7 @@ public final class MessageRouting {
 
     private boolean isHandingOver;
 
-    /** @param contexts makes the context of a run whose messages have none */
+    /** A run whose messages have no context gets one from {@code contexts}. */
     public MessageRouting(RequestDispatcher dispatcher, long timeoutNanos, Supplier<CallContext> contexts) {
         this.dispatcher = dispatcher;
         this.ongoing = dispatcher.ongoing;
@@ -82,6 +82,14 @@ public final class MessageRouting {
                 dispatcher.dispatch(now);
             }
         }
+    }
+
+    /** Whether new messages lose next to no time if they gather until the next answer. */
+    public boolean expectsAnswerSoon() {
+        Attempt latest = ongoing.attempts.latest();
+        return latest != null
+                && !latest.isSetAside()
+                && latest.replica().window().answersSoon(ongoing.attempts.atReplicas());
     }
 
     /** Gives new messages that Swell cannot take to other routees, or else refuses them. */

@@ -162,6 +162,16 @@ final class OpenAttempts {
         return withSlots.get(id);
     }
 
+    /** The attempt that was sent last, if it is still at its replica. */
+    @Nullable
+    Attempt latest() {
+        return find(lastId);
+    }
+
+    int atReplicas() {
+        return withSlots.size();
+    }
+
     List<Attempt> withSlots() {
         return List.copyOf(withSlots.values());
     }

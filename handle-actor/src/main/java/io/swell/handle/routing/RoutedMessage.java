@@ -52,7 +52,7 @@ public final class RoutedMessage {
 
     List<WaitingMemory.Part> heldParts = List.of();
 
-    /** @param sender null unless a classic actor has sent it */
+    /** The sender is null unless a classic actor has sent it. */
     public RoutedMessage(Object content, @Nullable Object sender, Source source, @Nullable Own own) {
         this.content = content;
         this.sender = sender;

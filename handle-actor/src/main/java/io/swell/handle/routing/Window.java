@@ -20,6 +20,9 @@ record Window(ReplicaPace pace, long tripNanos, int size) {
     /** The work in a run, beside which the cost of its request is small. */
     private static final long RUN_NANOS = 500_000;
 
+    /** With runs of this length, a turn takes less than a request costs. */
+    private static final int QUICK_RUN = 16;
+
     /** Covers the waking of threads on both sides. */
     private static final long SLACK_NANOS = 2_000_000;
 
@@ -69,6 +72,11 @@ record Window(ReplicaPace pace, long tripNanos, int size) {
         return size == 0 || pace.turnNanos() == 0
                 ? 1
                 : (int) Math.max(1, Math.min(LONGEST_RUN, RUN_NANOS / pace.turnNanos()));
+    }
+
+    /** Whether so many open requests keep a quick actor busy, and the next answer will take no longer than a run. */
+    boolean answersSoon(int requests) {
+        return requests > 1 && pace.lanes() == 1 && longestRun() >= QUICK_RUN && tripNanos <= requests * RUN_NANOS;
     }
 
     /** The expected wait behind so many messages. A turn that is not known counts as long. */

@@ -124,6 +124,19 @@ class MessageRoutingTest {
     }
 
     @Test
+    void messagesGatherOnlyBehindSeveralRequestsAtAQuickActorThatIsNear() {
+        Story quick = new Story(serving(1_000));
+        quick.send(1);
+        assertThat(quick.routing.expectsAnswerSoon()).isFalse();
+        quick.send(1);
+        assertThat(quick.routing.expectsAnswerSoon()).isTrue();
+
+        assertThat(Window.UNKNOWN.with(serving(MILLI)).answersSoon(2)).isFalse();
+        assertThat(Window.UNKNOWN.with(serving(1_000), 20 * MILLI).answersSoon(2))
+                .isFalse();
+    }
+
+    @Test
     void aStuckActorGetsNothing() {
         Story story =
                 new Story(serving(50 * MILLI), new ReplicaPace(ServingState.STUCK, MILLI, 1, true)).play(1, 100, 0);

@@ -28,7 +28,7 @@ public sealed interface TransferMessage extends WireMessage {
             ActorRef<TakeOverAnswer> replyTo)
             implements TransferMessage {}
 
-    /** @param taker gets the pieces if the node stays; otherwise it has declined */
+    /** If the node stays, the taker gets the pieces. Otherwise it has declined. */
     record TakeOverAnswer(boolean stays, ActorRef<ReplicaCommand> taker) implements TransferMessage {}
 
     /** The taker has all pieces up to this one. */
