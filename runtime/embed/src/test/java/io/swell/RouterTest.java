@@ -399,7 +399,7 @@ class RouterTest {
                             .tag("deployment", "quick")
                             .timer()
                             .count())
-                    .isEqualTo(warmUp + 903);
+                    .isBetween(warmUp + 902L, warmUp + 903L); // the unsendable one may fail without a wait
         });
         awaitStatus("quick", it -> it.ongoing() == 0 && it.more().failed() == 3);
     }
