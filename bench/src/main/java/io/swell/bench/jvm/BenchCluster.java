@@ -21,7 +21,7 @@ public final class BenchCluster implements AutoCloseable {
         this.options = options;
     }
 
-    /** @param delay of each message to this node */
+    /** Starts a further node, which each message reaches after this delay. */
     public ChildJvm start(String name, String roles, String config, Duration delay) {
         int port = BenchNode.freePort();
         String bound = config + "\nakka.remote.artery.bind.port = " + port;

@@ -91,7 +91,7 @@ final class WaitRows {
         return Stream.of(RouterKind.values())
                 .filter(peer -> peer != RouterKind.PULLING_1000 && (!peer.resizes() || story.equals(STEP)))
                 .filter(peer -> nodes == 1
-                        || (story.equals(CALLERS) || story.equals(KILL)
+                        || (List.of(CALLERS, KILL).contains(story)
                                 ? peer.hasRouterPerCaller()
                                 : peer.worksBetweenNodes()))
                 .toList();

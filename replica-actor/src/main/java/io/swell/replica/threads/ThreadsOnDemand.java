@@ -44,8 +44,7 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
     private final int most;
     private final CachedThreads threads;
 
-    /** An agent would give all tasks of a thread the context of the one that has woken it. */
-    private final Runnable worker = () -> ThreadContext.NONE.run(this::work);
+    private final Runnable worker = this::work;
 
     private final Runnable watcher = this::watch;
 
@@ -179,7 +178,7 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
         }
         LockSupport.parkNanos(PATIENCE_NANOS);
         if (needsWorkerAfterWatch(PATIENCE_NANOS)) {
-            worker.run();
+            work();
         }
     }
 
@@ -214,7 +213,12 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
         }
     }
 
+    /** An agent would give all tasks of a thread the context of the one that has woken it. */
     private void work() {
+        ThreadContext.NONE.run(this::runTasks);
+    }
+
+    private void runTasks() {
         Queue<Runnable> source = null;
         long tookNanos = 0;
         while (true) {

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps a tenant in a thread's context, as a program would. It uses reflection, since each JVM has only one of these libraries. */
 enum TenantLibrary {
@@ -48,7 +49,7 @@ enum TenantLibrary {
         return call(BAGGAGE, call(BAGGAGE + "Builder", builder, "build"), "makeCurrent");
     }
 
-    private Object call(String type, Object target, String name, Object... arguments) {
+    private Object call(String type, @Nullable Object target, String name, Object... arguments) {
         try {
             for (Method method : Class.forName(prefix + type).getMethods()) {
                 Class<?>[] types = method.getParameterTypes();
