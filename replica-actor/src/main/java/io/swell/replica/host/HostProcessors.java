@@ -16,6 +16,7 @@ import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +44,9 @@ final class HostProcessors {
 
     /** Reading stacks stops the JVM briefly, and fewer calls cannot crowd a pool much. */
     private static final double FEWEST_CALLS_FOR_POOL_WAITS = 3;
+
+    /** For reading stacks in one check, which is 1 % of the time. */
+    private static final long STACKS_NANOS = 10_000_000;
 
     /** What was measured of one deployment since the last check, as means. */
     private static final class Use {
@@ -172,28 +176,36 @@ final class HostProcessors {
                 .toList());
     }
 
+    /** If reading all stacks would stop the JVM for too long, chance decides whose are read. The others keep their means. */
     private HostUse withPoolWaits(HostUse use, Map<DeploymentId, List<HostedEntry>> replicas) {
+        List<HostUse.Share> busy = new ArrayList<>(use.deployments());
+        busy.removeIf(share -> share.calls() < FEWEST_CALLS_FOR_POOL_WAITS);
+        Collections.shuffle(busy);
         Map<DeploymentId, Double> earlier = poolWaits;
         poolWaits = new HashMap<>();
+        long beganNanos = System.nanoTime();
+        for (HostUse.Share share : busy) {
+            double mean = earlier.getOrDefault(share.deployment(), 0.0);
+            if (poolWaits.isEmpty() || System.nanoTime() - beganNanos < STACKS_NANOS) {
+                List<Thread> threads = threadsOf(share, replicas.getOrDefault(share.deployment(), List.of()));
+                mean += HostUse.READING_WEIGHT * (PoolWaits.among(threads) - mean);
+            }
+            poolWaits.put(share.deployment(), mean);
+        }
         return use.withDeployments(use.deployments().stream()
-                .map(share -> {
-                    List<HostedEntry> entries = replicas.getOrDefault(share.deployment(), List.of());
-                    if (share.calls() < FEWEST_CALLS_FOR_POOL_WAITS) {
-                        return share;
-                    }
-                    List<Thread> threads = new ArrayList<>(
-                            dispatchers.gauge(share.deployment()).threads());
-                    threads.addAll(services.threads(share.deployment()));
-                    if (share.measuredSlots() == 0) {
-                        entries.forEach(entry ->
-                                threads.addAll(entry.gauge().jobThreads().threads()));
-                    }
-                    double mean = earlier.getOrDefault(share.deployment(), 0.0);
-                    mean += HostUse.READING_WEIGHT * (PoolWaits.among(threads) - mean);
-                    poolWaits.put(share.deployment(), mean);
-                    return share.withWaitingForPool(Math.round(10 * mean) / 10.0);
-                })
+                .map(share -> share.withWaitingForPool(
+                        Math.round(10 * poolWaits.getOrDefault(share.deployment(), 0.0)) / 10.0))
                 .toList());
+    }
+
+    private List<Thread> threadsOf(HostUse.Share share, List<HostedEntry> entries) {
+        List<Thread> threads =
+                new ArrayList<>(dispatchers.gauge(share.deployment()).threads());
+        threads.addAll(services.threads(share.deployment()));
+        if (share.measuredSlots() == 0) {
+            entries.forEach(entry -> threads.addAll(entry.gauge().jobThreads().threads()));
+        }
+        return threads;
     }
 
     /** Of the deployments that compute or have calls, or that the guard follows. */
