@@ -14,7 +14,7 @@ import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand;
-import io.swell.shared.protocol.runs.TransferMessage;
+import io.swell.shared.protocol.TransferMessage;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

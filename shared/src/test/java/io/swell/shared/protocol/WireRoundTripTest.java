@@ -19,7 +19,6 @@ import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import io.swell.shared.protocol.routes.ReplicaPlace.Parent;
 import io.swell.shared.protocol.routes.RoutesReader;
-import io.swell.shared.protocol.runs.TransferMessage;
 import io.swell.shared.protocol.service.BinaryKind;
 import io.swell.shared.protocol.service.SplitJson;
 import java.io.NotSerializableException;
@@ -207,9 +206,9 @@ class WireRoundTripTest {
                                 + "HandleCommand$RequestFailed[requestId, errorType, message, inLine, crashed, thrown, waitedMicros]",
                         prefix + "HandleCommand$RequestRefused[requestId, replica, draining, inLine, kept]",
                         prefix + "HandleCommand$SlotOffered[replica, othersWait]",
-                        prefix + "runs.TransferMessage$TakeOver[deployment, timeoutNanos, handle, receipts, replyTo]",
-                        prefix + "runs.TransferMessage$TakeOverAnswer[stays, taker]",
-                        prefix + "runs.TransferMessage$PiecesTaken[lastId]",
+                        prefix + "TransferMessage$TakeOver[deployment, timeoutNanos, handle, receipts, replyTo]",
+                        prefix + "TransferMessage$TakeOverAnswer[stays, taker]",
+                        prefix + "TransferMessage$PiecesTaken[lastId]",
                         prefix + "HandleCommand$RequestUnknown[requestId, streamFailed, setAside]",
                         prefix + "HostCommand$IntroduceController[term, controller]",
                         prefix + "HostCommand$StartReplica[term, replica, spec, measuredSlots, usualCallMicros]",

@@ -51,7 +51,6 @@ import io.swell.shared.protocol.routes.ReplicaPlace.Parent;
 import io.swell.shared.protocol.routes.RoutesPiece;
 import io.swell.shared.protocol.runs.ReplicaPace;
 import io.swell.shared.protocol.runs.RunReceipt;
-import io.swell.shared.protocol.runs.TransferMessage;
 import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;

@@ -1,12 +1,9 @@
-package io.swell.shared.protocol.runs;
+package io.swell.shared.protocol;
 
 import akka.actor.typed.ActorRef;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.protocol.HandleCommand;
-import io.swell.shared.protocol.ReplicaCommand;
-import io.swell.shared.protocol.WireMessage;
 
 /**
  * How the handle of a stopping node gives its waiting messages to another node. They travel as numbered {@link ReplicaCommand.Execute}s,
