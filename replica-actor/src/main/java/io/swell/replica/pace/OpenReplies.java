@@ -27,6 +27,9 @@ final class OpenReplies {
     /** Replies that were piped to the actor survive a restart, and those in its state do not. */
     private static final long AFTER_RESTART_NANOS = 1_000_000_000;
 
+    /** A child that is done within this time may only have waited for its thread. */
+    private static final long WAKING_NANOS = 5_000_000;
+
     final Streak silence = new Streak(3);
 
     private final ActorPace pace;
@@ -96,6 +99,10 @@ final class OpenReplies {
     long replied(Visit visit, long nestedNanos, long nowNanos) {
         Habits habits = requireNonNull(visit.habits);
         long tookNanos = nowNanos - visit.turnEndedNanos;
+        if (visit.isAtChild && tookNanos < WAKING_NANOS) {
+            forget(visit);
+            return 0;
+        }
         silence.add(false, habits.missing, nowNanos);
         habits.laterReply.add((double) tookNanos);
         double usual = Math.max(1, habits.laterReply.value());
@@ -115,6 +122,8 @@ final class OpenReplies {
     void forget(Visit visit) {
         if (open.remove(visit) || overdue.remove(visit)) {
             InnerQueue.lost(requireNonNull(visit.afterTurn));
+        } else {
+            doubtful = Math.max(0, doubtful - 1);
         }
     }
 

@@ -118,6 +118,13 @@ public final class ReplicaState {
         return until == Until.FOUND_REPLY ? habits.mayReplyLater(nowNanos) : until != Until.END_OF_TURN;
     }
 
+    /** Within its turn: no reply is expected, but the end of a child's work will count as one. All such messages are one class. */
+    public void passedToChild(Visit visit, long nowNanos) {
+        visit.habits = pace.habitsOf(Visit.class, false, nowNanos);
+        visit.until = Until.FOUND_REPLY;
+        visit.isAtChild = true;
+    }
+
     public void turnEnds(Visit visit, long nestedNanos, long nowNanos) {
         pending--;
         isAwaited = pending > 0;

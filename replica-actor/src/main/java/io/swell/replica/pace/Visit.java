@@ -38,7 +38,8 @@ public class Visit {
     long endedNanos;
     long nestedInTurnNanos;
     volatile boolean hasHadTurn;
-    boolean hasEnded;
+    volatile boolean hasEnded;
+    boolean isAtChild;
     boolean hasFailed;
 
     /** What the actor has thrown while this reply was open. */
@@ -49,6 +50,10 @@ public class Visit {
 
     public final boolean hasHadTurn() {
         return hasHadTurn;
+    }
+
+    public final boolean hasEnded() {
+        return hasEnded;
     }
 
     public final long turnEndedNanos() {

@@ -1,6 +1,7 @@
 package io.swell.replica.running;
 
 import akka.Done;
+import akka.actor.typed.javadsl.Adapter;
 import io.swell.replica.RequestContext;
 import io.swell.replica.pace.ActorPace;
 import io.swell.replica.pace.ReplicaState;
@@ -8,6 +9,7 @@ import io.swell.replica.pace.Visit;
 import io.swell.replica.processors.CallWaits;
 import io.swell.replica.processors.ChildActors;
 import io.swell.shared.text.Failures;
+import io.swell.shared.trace.NestedCalls;
 import io.swell.shared.trace.ThreadContext;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,6 +39,8 @@ final class ActorInbox {
     private final List<ActiveRequest> setAside = new ArrayList<>(0);
     private @Nullable SpawningContext replica;
     private @Nullable ChildActors children;
+    private @Nullable ChildMarkers markers;
+    private boolean isMarking;
     private @Nullable Delivery served;
     private boolean isCalled;
     private boolean isRestarting;
@@ -60,6 +64,7 @@ final class ActorInbox {
         children = new ChildActors(life.actor(), own.gauge().borrowed(), pace::childrenHaveWorked);
         own.gauge().hostActor(this, children);
         own.origin().hostActor();
+        markers = hasWindow ? new ChildMarkers(Adapter.toClassic(life.actor()), NestedCalls.of(own.system())) : null;
         replica = own;
     }
 
@@ -308,6 +313,9 @@ final class ActorInbox {
             }
             begin(own, letter);
             Throwable thrown = life.receive(letter.message(), intercepted);
+            if (thrown == null && markers != null && (isMarking || !isAsk) && !hasEnded()) {
+                followChild(markers);
+            }
             long nowNanos = System.nanoTime();
             long nestedNanos = own.nestedWaitNanos();
             synchronized (pace) {
@@ -319,6 +327,20 @@ final class ActorInbox {
                 state.turnEnds(this, nestedNanos, nowNanos);
             }
             carryOut();
+        }
+
+        /** Once some work has markers, that of asks gets them too, or the next search would find it again. */
+        private void followChild(ChildMarkers below) {
+            akka.actor.ActorRef worker = below.findWorker();
+            if (worker != null && isAsk) {
+                below.follow(worker, () -> {});
+            } else if (worker != null) {
+                isMarking = true;
+                synchronized (pace) {
+                    state.passedToChild(this, System.nanoTime());
+                }
+                below.follow(worker, () -> accept(null));
+            }
         }
 
         private void begin(Delivery own, Delivery.Letter letter) {

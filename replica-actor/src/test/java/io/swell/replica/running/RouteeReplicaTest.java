@@ -12,6 +12,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Routers;
 import akka.pattern.BackoffOpts;
 import akka.pattern.BackoffSupervisor;
 import akka.pattern.StatusReply;
@@ -252,6 +253,29 @@ final class RouteeReplicaTest {
 
         assertThat(next(RequestRefused.class)).isEqualTo(new RequestRefused(1, REPLICA, true, false, 2));
         assertThat(receipt().failures()).isEmpty();
+    }
+
+    @Test
+    void aMessageWithoutAReplyLastsUntilAChildHasDoneIt() {
+        start(Routee.of(Behaviors.setup(context -> {
+            ActorRef<Object> pool = context.spawn(Routers.pool(2, typed()), "pool");
+            return Behaviors.receiveMessage(message -> {
+                pool.tell(message);
+                handled.expectMessage(message);
+                caller.getRef().tell("passed on");
+                return Behaviors.same();
+            });
+        })));
+        send("hang");
+        caller.expectMessage("passed on");
+        fixture.handle.expectMessageClass(PaceChanged.class);
+        assertThat(fixture.handle.expectMessageClass(PaceChanged.class).pace().lanes())
+                .as("beside the open one")
+                .isGreaterThan(1);
+
+        connection.countDown();
+
+        assertThat(receipt().taken()).isOne();
     }
 
     @Test

@@ -146,6 +146,7 @@ class ArchitectureTest {
                 .containsOnly(
                         "ActorLife",
                         "ChildActors",
+                        "ChildMarkers",
                         "ClassicActor",
                         "ForwardingRef",
                         "ReplyRef",
