@@ -118,6 +118,15 @@ public final class ActorPace {
         return lanes() > 0 ? lanes() + 1 : credit;
     }
 
+    /** From one reply to the next in a lane, or else from a turn to its reply. */
+    double replyNanos(Habits ofClass) {
+        return lanes() > 0 ? queue().laneNanos() : ofClass.laterReply.value();
+    }
+
+    boolean mayHaveQueue() {
+        return lanes() > 0 || !queue().hasSeenOverlaps();
+    }
+
     boolean hasLaterReplies() {
         return laterReply.samples() > 0;
     }
@@ -126,6 +135,11 @@ public final class ActorPace {
     double openNanos() {
         return (1 - answeredShare.value())
                 * (lanes() > 0 ? queue().laneNanos() / lanes() : laterReply.value() / credit);
+    }
+
+    /** For which a message keeps the whole actor busy. */
+    double busyNanos() {
+        return Math.max(turn.value(), lanes() > 0 ? openNanos() : 0);
     }
 
     boolean hasLongTurns() {
@@ -209,7 +223,7 @@ public final class ActorPace {
         InnerQueue behind = queue();
         if (behind.lanes() > 0) {
             int slots = behind.lanes() * depthFor(nanos + behind.requestNanos());
-            return ActorUse.of(Kind.INNER_QUEUE, slots, Math.max(nanos, behind.requestNanos() / behind.lanes()));
+            return ActorUse.of(Kind.INNER_QUEUE, slots, Math.max(nanos, behind.laneNanos() / behind.lanes()));
         }
         Kind kind = behind.hasSeenOverlaps() && !hasBusyChildren
                 ? Kind.MANY

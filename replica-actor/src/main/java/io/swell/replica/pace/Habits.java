@@ -24,6 +24,8 @@ final class Habits {
     /** From the end of a turn. */
     final Mean laterReply = new Mean(16);
 
+    long quickestReplyNanos = Long.MAX_VALUE;
+
     private final Mean turn = new Mean(64);
     private long usualTurnNanos;
 
@@ -38,6 +40,10 @@ final class Habits {
     /** Otherwise a message that is unanswered after its turn is not answered here. */
     boolean mayReplyLater(long nowNanos) {
         return hasRepliedLater() || nowNanos - firstNanos < FIRST_REPLY_NANOS;
+    }
+
+    boolean oftenLacksReplies() {
+        return hasRepliedLater() && missing.share() >= FEW_MISSING;
     }
 
     boolean usuallyRepliesLater() {

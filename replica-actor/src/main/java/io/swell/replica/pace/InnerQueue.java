@@ -113,7 +113,9 @@ final class InnerQueue {
 
         void add(Request request, @Nullable Request ahead) {
             if (ahead == null) {
-                unhindered.add((double) (request.ownEndNanos - request.begunNanos));
+                double nanos = (double) (request.ownEndNanos - request.begunNanos);
+                // The spacing is clipped too, so one long request must not count in full here.
+                unhindered.add(unhindered.samples() == 0 ? nanos : Math.min(nanos, 2 * unhindered.value()));
                 return;
             }
             double usual = unhindered.value();

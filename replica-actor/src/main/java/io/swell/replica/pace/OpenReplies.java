@@ -36,7 +36,6 @@ final class OpenReplies {
     private final Terms terms;
     private final InnerQueue.Line line = new InnerQueue.Line();
 
-    /** Both have the oldest first. */
     private final Set<Visit> open = new LinkedHashSet<>();
 
     private final Set<Visit> overdue = new LinkedHashSet<>();
@@ -56,6 +55,7 @@ final class OpenReplies {
     private double usualStay = 1;
 
     private double unansweredStay = 1;
+    private boolean endsAtChildren;
     private boolean hasNamed;
 
     OpenReplies(ActorPace pace, Terms terms, long nowNanos) {
@@ -103,20 +103,39 @@ final class OpenReplies {
             forget(visit);
             return 0;
         }
-        silence.add(false, habits.missing, nowNanos);
+        silence.end();
+        habits.missing.add(visit.isLeftUnanswered);
         habits.laterReply.add((double) tookNanos);
-        double usual = Math.max(1, habits.laterReply.value());
+        if (!visit.isLeftUnanswered) {
+            habits.quickestReplyNanos = Math.min(habits.quickestReplyNanos, tookNanos);
+        }
+        double usual = Math.max(1, pace.replyNanos(habits));
         unansweredStay = (double) Overdue.after(usual) / usual;
-        usualStay = habits.usuallyRepliesLater() ? 1 : 1 + habits.missing.share() * (unansweredStay - 1);
+        endsAtChildren |= visit.isLeftUnanswered;
+        usualStay =
+                habits.usuallyRepliesLater() || endsAtChildren ? 1 : 1 + habits.missing.share() * (unansweredStay - 1);
         repliedNanos = nowNanos;
         widenedNanos = nowNanos;
         longestNanos = Math.max(longestNanos, tookNanos);
         overtakerNanos += Math.max(0, visit.turnEndedNanos - overtakerNanos);
         int together = open.size();
-        if (!open.remove(visit) && !overdue.remove(visit)) {
+        if (overdue.remove(visit)) {
+            reopenQueued();
+        } else if (!open.remove(visit)) {
             doubtful = Math.max(0, doubtful - 1);
         }
         return pace.replied(visit.afterTurn, together, tookNanos, nestedNanos, nowNanos);
+    }
+
+    /** An overdue reply has come from a queue, so the messages behind it have only waited. */
+    private void reopenQueued() {
+        if (pace.mayHaveQueue()) {
+            List<Visit> queued = overdue.stream()
+                    .filter(it -> !isOvertaken(it) && it.endangeredBy == null)
+                    .toList();
+            queued.forEach(overdue::remove);
+            open.addAll(queued);
+        }
     }
 
     void forget(Visit visit) {
@@ -171,7 +190,7 @@ final class OpenReplies {
         Habits habits = requireNonNull(visit.habits);
         long age = nowNanos - visit.turnEndedNanos;
         return (isOvertaken(visit) ? age : Math.min(age, nowNanos - repliedNanos))
-                > (habits.hasRepliedLater() ? Overdue.after(habits.laterReply.value()) : Habits.FIRST_REPLY_NANOS);
+                > (habits.hasRepliedLater() ? Overdue.after(pace.replyNanos(habits)) : Habits.FIRST_REPLY_NANOS);
     }
 
     private boolean isOvertaken(Visit visit) {
@@ -214,7 +233,7 @@ final class OpenReplies {
 
     /** How many may be open. Those that stay unanswered must not leave the actor idle. */
     int most(long nowNanos) {
-        double most = pace.mostOpen() * (silence.isSuspect(nowNanos) ? unansweredStay : usualStay);
+        double most = 1 + Math.rint((pace.mostOpen() - 1) * (silence.isSuspect(nowNanos) ? unansweredStay : usualStay));
         return (int) Math.min(most, hasNamed ? terms.mostNamed() : ActorPace.MOST_OPEN);
     }
 

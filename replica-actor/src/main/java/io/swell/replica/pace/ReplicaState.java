@@ -49,6 +49,9 @@ public final class ReplicaState {
     /** Turns that follow each other within this time need no word from the replica in between. */
     private static final long BURST_NANOS = 2_000_000;
 
+    /** Makes up for the time between two reviews. */
+    private static final long SAVED_REST_NANOS = 200_000_000;
+
     private static final int FEW_TURNS = 8;
 
     private final ActorPace pace;
@@ -70,6 +73,11 @@ public final class ReplicaState {
     private boolean isRestarting;
     private long progressNanos;
     private long unsuspectedNanos;
+
+    /** Until when a failing actor gets no message, and how long one took before. */
+    private long restNanos;
+
+    private long soundNanos;
     private int turnsWithoutReply = FEW_TURNS;
     private long afterRepliesNanos;
 
@@ -78,6 +86,8 @@ public final class ReplicaState {
         this.terms = terms;
         this.replies = new OpenReplies(pace, terms, nowNanos);
         this.unsuspectedNanos = nowNanos;
+        this.restNanos = nowNanos;
+        this.soundNanos = (long) Math.min(LASTING_NANOS, pace.busyNanos());
         pace.limitBy(terms);
     }
 
@@ -125,6 +135,20 @@ public final class ReplicaState {
         visit.isAtChild = true;
     }
 
+    /** Whether many messages of its class get no reply. */
+    public boolean mayStayUnanswered(Visit visit) {
+        return visit.until == Until.FOUND_REPLY && requireNonNull(visit.habits).oftenLacksReplies();
+    }
+
+    /** A child has worked on an ask. Returns whether that is its end. */
+    public boolean childIsDone(Visit visit, long nowNanos) {
+        visit.isLeftUnanswered = !visit.hasEnded
+                && visit.hasHadTurn
+                && mayStayUnanswered(visit)
+                && nowNanos - visit.turnEndedNanos > requireNonNull(visit.habits).quickestReplyNanos / 2;
+        return visit.isLeftUnanswered;
+    }
+
     public void turnEnds(Visit visit, long nestedNanos, long nowNanos) {
         pending--;
         isAwaited = pending > 0;
@@ -136,9 +160,18 @@ public final class ReplicaState {
         boolean isOpen = !visit.hasEnded && visit.until != Until.END_OF_TURN && replies.add(visit, nowNanos);
         if (!isOpen) {
             visit.becomes(Verdict.DONE);
-            failures.add(visit.hasFailed, requireNonNull(visit.habits).failures, nowNanos);
+            countEnd(visit, nowNanos);
         }
         learn(visit, isOpen, Math.max(0, nowNanos - visit.begunNanos - nestedNanos), nowNanos);
+    }
+
+    /** An actor that only fails gets messages no faster than a sound one, or a short outage would use up a long backlog. */
+    private void countEnd(Visit visit, long nowNanos) {
+        failures.add(visit.hasFailed, requireNonNull(visit.habits).failures, nowNanos);
+        restNanos = failures.isSuspect(nowNanos)
+                ? restNanos + Math.max(0, visit.begunNanos - SAVED_REST_NANOS - restNanos) + soundNanos
+                : nowNanos;
+        soundNanos = visit.hasFailed ? soundNanos : (long) Math.min(LASTING_NANOS, pace.busyNanos());
     }
 
     /** A quick turn without a reply is no evidence of health, and the time in which an actor was stuck is no load. */
@@ -147,7 +180,7 @@ public final class ReplicaState {
         boolean isMute = !visit.hasEnded && !isOpen;
         boolean isQuick = habits.isQuick(tookNanos);
         turnsWithoutReply = isMute ? Math.min(FEW_TURNS, turnsWithoutReply + 1) : 0;
-        if (visit.hasFailed && isQuick && habits.hasSlowTurns(nowNanos)) {
+        if (visit.hasFailed && isQuick && pace.busyNanos() >= ActorPace.SLOW_NANOS) {
             return;
         }
         if (isMute && habits.hasSlowTurns(nowNanos)) {
@@ -179,7 +212,7 @@ public final class ReplicaState {
         visit.endedNanos = nowNanos;
         if (visit.hasHadTurn) {
             visit.becomes(Verdict.DONE);
-            failures.add(hasFailed, requireNonNull(visit.habits).failures, nowNanos);
+            countEnd(visit, nowNanos);
             return replies.replied(visit, nestedNanos - visit.nestedInTurnNanos, nowNanos);
         }
         if (visit.until == Until.RESPONSE) {
@@ -270,7 +303,8 @@ public final class ReplicaState {
         }
         if (terms.limit() == Limit.WINDOW) {
             long open = (long) Math.min(allowed, replies.most(nowNanos)) + ahead(messageNanos()) - replies.size();
-            return allowed == 0 ? 0 : (int) Math.max(0, Math.min(open, 1 + ahead(turnNanos())) - pending);
+            boolean rests = failures.isSuspect(nowNanos) && nowNanos - restNanos < 0;
+            return allowed == 0 || rests ? 0 : (int) Math.max(0, Math.min(open, 1 + ahead(turnNanos())) - pending);
         }
         if (hasResponded && !pace.worksAfterReplies() && pending == 1 && pace.turnNanos() > 0) {
             return pace.mailboxDepth(); // its turn is about to end

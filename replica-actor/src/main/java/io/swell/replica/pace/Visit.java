@@ -40,6 +40,7 @@ public class Visit {
     volatile boolean hasHadTurn;
     volatile boolean hasEnded;
     boolean isAtChild;
+    boolean isLeftUnanswered;
     boolean hasFailed;
 
     /** What the actor has thrown while this reply was open. */

@@ -313,7 +313,10 @@ final class ActorInbox {
             }
             begin(own, letter);
             Throwable thrown = life.receive(letter.message(), intercepted);
-            if (thrown == null && markers != null && (isMarking || !isAsk) && !hasEnded()) {
+            if (thrown == null
+                    && markers != null
+                    && !hasEnded()
+                    && (isMarking || !isAsk || read(it -> it.mayStayUnanswered(this)))) {
                 followChild(markers);
             }
             long nowNanos = System.nanoTime();
@@ -333,7 +336,11 @@ final class ActorInbox {
         private void followChild(ChildMarkers below) {
             akka.actor.ActorRef worker = below.findWorker();
             if (worker != null && isAsk) {
-                below.follow(worker, () -> {});
+                below.follow(worker, () -> {
+                    if (read(it -> it.childIsDone(this, System.nanoTime()))) {
+                        accept(null);
+                    }
+                });
             } else if (worker != null) {
                 isMarking = true;
                 synchronized (pace) {

@@ -129,6 +129,23 @@ final class WindowTest {
     }
 
     @Test
+    void anActorThatOnlyFailsTakesNoMoreThanASoundOne() {
+        work(100, 50);
+        int failed = 0;
+        for (int review = 0; review < 50; review++) {
+            for (; state.room(ANY, now) > 0 && failed < 1_000; failed++) {
+                Visit visit = begin(Until.END_OF_TURN);
+                state.ends(visit, true, 0, now);
+                state.turnEnds(visit, 0, now);
+            }
+            pass(100);
+        }
+
+        assertThat(state.state(now)).isEqualTo(SUSPECT);
+        assertThat(failed).as("in 5 s").isBetween(95, 110);
+    }
+
+    @Test
     void aClassWithoutRepliesSoonHoldsNothing() {
         Visit first = leaveOpen(Until.FOUND_REPLY);
         pass(1_100);

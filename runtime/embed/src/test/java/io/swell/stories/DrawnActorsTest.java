@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class DrawnActorsTest {
 
     /** A story has a thread pool on each node. From 100 pools on, a JVM keeps starting threads, which fills two CPUs. */
-    private static final int AT_ONCE = 43;
+    private static final int AT_ONCE = 30;
 
     /** The kinds that are known to remain. Their faults are printed, but do not fail the test. Give each its reason. */
     private static boolean isKnown(Story story, Fault fault) {
@@ -36,6 +36,14 @@ class DrawnActorsTest {
         List<Story> stories =
                 numbers.mapToObj(number -> Story.draw(seed, number)).toList();
         System.out.println("stories.seed=" + seed);
+
+        if (only == null) { // a cold JVM would make the first stories late, on both sides
+            Stage.play(
+                    IntStream.range(0, 8)
+                            .mapToObj(number -> Story.draw(0, number).shortened())
+                            .toList(),
+                    Duration.ZERO);
+        }
 
         List<Integer> failed = new ArrayList<>();
         for (int from = 0; from < stories.size(); from += atOnce) {

@@ -123,6 +123,18 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
                 random.nextInt(4, 10));
     }
 
+    /** Its first fifth. */
+    Story shortened() {
+        Load part = new Load(
+                load.messages() / 5,
+                load.seconds() / 5,
+                load.meanWork(),
+                load.sizes(),
+                load.routees(),
+                load.minReplicas());
+        return new Story(number, seed, caller, kind, part, trouble, troubleAt);
+    }
+
     private static <T> T any(SplittableRandom random, T[] choices) {
         return choices[random.nextInt(choices.length)];
     }
