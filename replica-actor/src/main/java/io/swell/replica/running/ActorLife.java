@@ -15,6 +15,7 @@ import akka.actor.typed.Signal;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.internal.BehaviorImpl;
+import akka.actor.typed.internal.InterceptorImpl;
 import akka.actor.typed.internal.UnstashException;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
@@ -271,7 +272,9 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
             return;
         }
         if (!Behavior.isUnhandled(next)) {
-            current = next == Behaviors.same() || next == current ? current : supervision.watch(next);
+            current = next == Behaviors.same() || next == current || containsThis(next)
+                    ? current
+                    : supervision.watch(next);
         } else if (message instanceof Signal) {
             result = next;
         } else {
@@ -280,6 +283,12 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
             classic.system().eventStream().publish(new UnhandledMessage(message, classic.sender(), classic.self()));
         }
         noteRestart();
+    }
+
+    /** Unstashing into the same behavior passes the messages through this interceptor again, and returns the actor's whole stack. */
+    private boolean containsThis(Behavior<?> behavior) {
+        return behavior instanceof InterceptorImpl<?, ?> layer
+                && (equals(layer.interceptor()) || containsThis(layer.nestedBehavior()));
     }
 
     private Behavior<Object> conclude() {

@@ -193,6 +193,25 @@ final class RouteeReplicaTest {
         assertThat(handled.receiveSeveralMessages(20_000)).startsWith(1, 2).endsWith(20_000);
     }
 
+    @Test
+    void anActorMayUnstashIntoTheSameBehavior() {
+        Behavior<Object> stashing = Behaviors.withStash(
+                1,
+                stash -> Behaviors.receiveMessage(message -> {
+                    if (message.equals("a")) {
+                        return stash.stash("b").unstashAll(Behaviors.same());
+                    }
+                    work(message);
+                    return Behaviors.same();
+                }));
+        start(Routee.of(Behaviors.supervise(stashing).onFailure(SupervisorStrategy.restart())));
+
+        send("a", "c", "a", "d");
+
+        assertThat(receipt().failures()).isEmpty();
+        assertThat(handled.receiveSeveralMessages(4)).containsExactly("b", "c", "b", "d");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"bare", "restart", "resume", "classic"})
     void aFailureCountsForItsMessageAlone(String kind) {
