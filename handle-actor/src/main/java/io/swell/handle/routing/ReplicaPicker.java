@@ -169,7 +169,9 @@ final class ReplicaPicker {
     /** A run that was refused may have no other replica than its keeper. */
     private boolean mayHaveMore(ReplicaLoad suspect) {
         return Objects.requireNonNull(call.order()).keeperOf(call) == suspect
-                || running.history().suspects().allows(suspect, running.replicas(), this::mayUse);
+                || running.history()
+                        .suspects()
+                        .allows(suspect, call.ageNanos(nowNanos), running.replicas(), this::mayUse);
     }
 
     private boolean isAvoided(ReplicaLoad replica) {

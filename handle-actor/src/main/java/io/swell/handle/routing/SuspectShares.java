@@ -12,7 +12,10 @@ import java.util.function.Predicate;
 final class SuspectShares {
 
     /** A suspect gets one in so many messages although others have room, so that it can show that it works. */
-    private static final int PROBE_EVERY = 50;
+    private static final int PROBE_EVERY = 100;
+
+    /** So short a wait for a sound replica is better than a suspect. */
+    private static final long PATIENCE_NANOS = 250_000_000;
 
     /** Rounds that a suspect may catch up on if all are suspect, so that one long turn does not hold up the others. */
     private static final int SAVED_ROUNDS = 4;
@@ -44,7 +47,10 @@ final class SuspectShares {
     }
 
     /** @param mayUse whether the order of the message lets it go to a replica */
-    boolean allows(ReplicaLoad suspect, List<ReplicaLoad> all, Predicate<ReplicaLoad> mayUse) {
+    boolean allows(ReplicaLoad suspect, long waitedNanos, List<ReplicaLoad> all, Predicate<ReplicaLoad> mayUse) {
+        if (waitedNanos < PATIENCE_NANOS && !isProbeDue(suspect) && hasSound(all)) {
+            return false;
+        }
         long next = suspect.nextShare.get();
         return next <= sent.get()
                 || (!hasSound(all)

@@ -151,7 +151,7 @@ class MessageRoutingTest {
             assertThat(new Story(sound, sound, sound, sick).play(1, 1_000, 0).got[3])
                     .isBetween(200, 250);
             assertThat(new Story(sound, sound, sound, sick).play(1_000, 1, 30 * MILLI).got[3])
-                    .isBetween(10, 20);
+                    .isBetween(5, 10);
         }
     }
 

@@ -24,6 +24,9 @@ final class OpenReplies {
     /** A downscale waits so long for a reply that takes longer than any before it. */
     private static final long LONGEST_SURPRISE_NANOS = 120_000_000_000L;
 
+    /** The same if its class often gets no reply, but its whole queue may be stalled. */
+    private static final long LONGEST_PAUSE_NANOS = 15_000_000_000L;
+
     /** Replies that were piped to the actor survive a restart, and those in its state do not. */
     private static final long AFTER_RESTART_NANOS = 1_000_000_000;
 
@@ -99,7 +102,7 @@ final class OpenReplies {
     long replied(Visit visit, long nestedNanos, long nowNanos) {
         Habits habits = requireNonNull(visit.habits);
         long tookNanos = nowNanos - visit.turnEndedNanos;
-        if (visit.isAtChild && tookNanos < WAKING_NANOS) {
+        if (visit.endsAtChild && tookNanos < WAKING_NANOS) {
             forget(visit);
             return 0;
         }
@@ -186,10 +189,14 @@ final class OpenReplies {
     }
 
     /** While replies come in order, a message may only wait for those before it. */
+    private long waitOf(Visit visit, long nowNanos) {
+        long age = nowNanos - visit.turnEndedNanos;
+        return isOvertaken(visit) ? age : Math.min(age, nowNanos - repliedNanos);
+    }
+
     private boolean isOverdue(Visit visit, long nowNanos) {
         Habits habits = requireNonNull(visit.habits);
-        long age = nowNanos - visit.turnEndedNanos;
-        return (isOvertaken(visit) ? age : Math.min(age, nowNanos - repliedNanos))
+        return waitOf(visit, nowNanos)
                 > (habits.hasRepliedLater() ? Overdue.after(pace.replyNanos(habits)) : Habits.FIRST_REPLY_NANOS);
     }
 
@@ -198,6 +205,9 @@ final class OpenReplies {
     }
 
     private Verdict missed(Visit visit, long nowNanos) {
+        if (visit.isAtChild) {
+            return Verdict.SET_ASIDE;
+        }
         Habits habits = requireNonNull(visit.habits);
         if (habits.hasRepliedLater() && isOvertaken(visit)) {
             habits.missing.add(true);
@@ -217,14 +227,17 @@ final class OpenReplies {
                         > Math.max(AFTER_RESTART_NANOS, Overdue.after((double) longestNanos))) {
             return true;
         }
-        return visit.until != Until.RESPONSE && nowNanos - visit.turnEndedNanos > terms.replyTimeoutNanos();
+        return visit.until != Until.RESPONSE
+                && !(visit.isAtChild && mayStillCome(visit, nowNanos))
+                && nowNanos - visit.turnEndedNanos > terms.replyTimeoutNanos();
     }
 
     private boolean mayStillCome(Visit visit, long nowNanos) {
         Habits habits = requireNonNull(visit.habits);
-        boolean isExpected = visit.endangeredBy == null && (habits.usuallyRepliesLater() || !habits.hasRepliedLater());
-        return nowNanos - visit.turnEndedNanos
-                < Math.max(Overdue.after((double) longestNanos), isExpected ? LONGEST_SURPRISE_NANOS : 0);
+        boolean isExpected = visit.isAtChild || habits.usuallyRepliesLater() || !habits.hasRepliedLater();
+        long patience = isExpected ? LONGEST_SURPRISE_NANOS : isOvertaken(visit) ? 0 : LONGEST_PAUSE_NANOS;
+        return waitOf(visit, nowNanos)
+                < Math.max(Overdue.after((double) longestNanos), visit.endangeredBy == null ? patience : 0);
     }
 
     int size() {

@@ -58,6 +58,7 @@ public final class ReplicaState {
     private final Terms terms;
     private final OpenReplies replies;
     private final Mean ownTurn = new Mean(64);
+    private final Mean childTurn = new Mean(16);
     private final Streak failures = new Streak(5);
     private final Streak collapses = new Streak(5);
 
@@ -72,6 +73,7 @@ public final class ReplicaState {
 
     private boolean isRestarting;
     private long progressNanos;
+    private long childOvertimeNanos;
     private long unsuspectedNanos;
 
     /** Until when a failing actor gets no message, and how long one took before. */
@@ -128,25 +130,33 @@ public final class ReplicaState {
         return until == Until.FOUND_REPLY ? habits.mayReplyLater(nowNanos) : until != Until.END_OF_TURN;
     }
 
-    /** Within its turn: no reply is expected, but the end of a child's work will count as one. All such messages are one class. */
-    public void passedToChild(Visit visit, long nowNanos) {
-        visit.habits = pace.habitsOf(Visit.class, false, nowNanos);
-        visit.until = Until.FOUND_REPLY;
+    /** Within its turn. Unless it is an ask, the end of the child's work counts as its reply, and all such messages as one class. */
+    public void passedToChild(Visit visit, boolean isAsk, long nowNanos) {
         visit.isAtChild = true;
+        if (!isAsk) {
+            visit.habits = pace.habitsOf(Visit.class, false, nowNanos);
+            visit.until = Until.FOUND_REPLY;
+            visit.endsAtChild = true;
+        }
     }
 
-    /** Whether many messages of its class get no reply. */
-    public boolean mayStayUnanswered(Visit visit) {
-        return visit.until == Until.FOUND_REPLY && requireNonNull(visit.habits).oftenLacksReplies();
-    }
-
-    /** A child has worked on an ask. Returns whether that is its end. */
-    public boolean childIsDone(Visit visit, long nowNanos) {
-        visit.isLeftUnanswered = !visit.hasEnded
+    /** Returns whether that is its end: it is no ask, or of a class that often gets no reply, and one could have come by now. */
+    public boolean childIsDone(Visit visit, long tookNanos, long nowNanos) {
+        Habits habits = requireNonNull(visit.habits);
+        childTurn.add(
+                (double) (childTurn.samples() < 2 ? tookNanos : Math.min(tookNanos, Overdue.after(childTurn.value()))));
+        visit.isAtChild = false;
+        visit.isLeftUnanswered = visit.until == Until.FOUND_REPLY
                 && visit.hasHadTurn
-                && mayStayUnanswered(visit)
-                && nowNanos - visit.turnEndedNanos > requireNonNull(visit.habits).quickestReplyNanos / 2;
-        return visit.isLeftUnanswered;
+                && !visit.endsAtChild
+                && habits.oftenLacksReplies()
+                && nowNanos - visit.turnEndedNanos > habits.quickestReplyNanos / 2;
+        return !visit.hasEnded && (visit.endsAtChild || visit.isLeftUnanswered);
+    }
+
+    /** Sets for how long a child has been at one message while another waits for it. */
+    public void childHoldsUpFor(long nanos) {
+        childOvertimeNanos = childTurn.samples() == 0 ? 0 : nanos - Overdue.after(childTurn.value());
     }
 
     public void turnEnds(Visit visit, long nestedNanos, long nowNanos) {
@@ -274,6 +284,8 @@ public final class ReplicaState {
     private String suspicion(long nowNanos) {
         if (failures.isSuspect(nowNanos)) {
             return "its actor fails at each message";
+        } else if (childOvertimeNanos > 0) {
+            return "a child of its actor has not finished a message";
         } else if (replies.silence.isSuspect(nowNanos)) {
             return "its actor has stopped replying";
         }
@@ -293,18 +305,20 @@ public final class ReplicaState {
 
     /** For how long a turn has been overdue, or all replies have been missing. A back-off ends by itself. */
     public long hangingNanos(long nowNanos) {
-        return isRestarting ? 0 : Math.max(overtimeNanos(nowNanos), replies.silence.suspectNanos());
+        return isRestarting
+                ? 0
+                : Math.max(overtimeNanos(nowNanos), Math.max(childOvertimeNanos, replies.silence.suspectNanos()));
     }
 
     /** The messages that the actor may get now; of later replies at most {@code allowed} may be open. */
     public int room(int allowed, long nowNanos) {
-        if (overtimeNanos(nowNanos) >= 0) {
+        if (overtimeNanos(nowNanos) >= 0 || (failures.isSuspect(nowNanos) && nowNanos - restNanos < 0)) {
             return 0;
         }
         if (terms.limit() == Limit.WINDOW) {
             long open = (long) Math.min(allowed, replies.most(nowNanos)) + ahead(messageNanos()) - replies.size();
-            boolean rests = failures.isSuspect(nowNanos) && nowNanos - restNanos < 0;
-            return allowed == 0 || rests ? 0 : (int) Math.max(0, Math.min(open, 1 + ahead(turnNanos())) - pending);
+
+            return allowed == 0 ? 0 : (int) Math.max(0, Math.min(open, 1 + ahead(turnNanos())) - pending);
         }
         if (hasResponded && !pace.worksAfterReplies() && pending == 1 && pace.turnNanos() > 0) {
             return pace.mailboxDepth(); // its turn is about to end

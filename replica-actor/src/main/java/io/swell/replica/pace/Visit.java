@@ -39,7 +39,11 @@ public class Visit {
     long nestedInTurnNanos;
     volatile boolean hasHadTurn;
     volatile boolean hasEnded;
+
+    /** Whether a child has its work now, whether the end of that is its reply, and whether it has ended so although it is an ask. */
     boolean isAtChild;
+
+    boolean endsAtChild;
     boolean isLeftUnanswered;
     boolean hasFailed;
 

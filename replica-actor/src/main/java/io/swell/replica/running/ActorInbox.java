@@ -40,7 +40,7 @@ final class ActorInbox {
     private @Nullable SpawningContext replica;
     private @Nullable ChildActors children;
     private @Nullable ChildMarkers markers;
-    private boolean isMarking;
+
     private @Nullable Delivery served;
     private boolean isCalled;
     private boolean isRestarting;
@@ -233,6 +233,12 @@ final class ActorInbox {
 
     /** Carries out what has become due. */
     void review(long nowNanos) {
+        if (markers != null) {
+            long nanos = markers.longestHoldUpNanos(nowNanos);
+            synchronized (pace) {
+                state.childHoldsUpFor(nanos);
+            }
+        }
         read(it -> it.review(nowNanos)).forEach(visit -> ((Turn) visit).carryOut());
     }
 
@@ -274,7 +280,7 @@ final class ActorInbox {
     }
 
     /** One message, from its turn to its end. It accepts the first reply. */
-    private final class Turn extends Visit implements Consumer<@Nullable Throwable> {
+    private final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMarkers.Task {
         private final int index;
 
         /** Null once it has finished: an actor may keep a {@code replyTo} for ever, which must not keep the whole run. */
@@ -285,6 +291,9 @@ final class ActorInbox {
         private boolean isAsk;
         private boolean isCall;
         private long waitedNanos;
+
+        /** For a child. */
+        private long waitedBehindNanos;
 
         Turn(Delivery delivery, int index) {
             this.delivery = delivery;
@@ -313,10 +322,7 @@ final class ActorInbox {
             }
             begin(own, letter);
             Throwable thrown = life.receive(letter.message(), intercepted);
-            if (thrown == null
-                    && markers != null
-                    && !hasEnded()
-                    && (isMarking || !isAsk || read(it -> it.mayStayUnanswered(this)))) {
+            if (thrown == null && markers != null && !hasEnded()) {
                 followChild(markers);
             }
             long nowNanos = System.nanoTime();
@@ -332,21 +338,27 @@ final class ActorInbox {
             carryOut();
         }
 
-        /** Once some work has markers, that of asks gets them too, or the next search would find it again. */
         private void followChild(ChildMarkers below) {
             akka.actor.ActorRef worker = below.findWorker();
-            if (worker != null && isAsk) {
-                below.follow(worker, () -> {
-                    if (read(it -> it.childIsDone(this, System.nanoTime()))) {
-                        accept(null);
-                    }
-                });
-            } else if (worker != null) {
-                isMarking = true;
+            if (worker != null) {
                 synchronized (pace) {
-                    state.passedToChild(this, System.nanoTime());
+                    state.passedToChild(this, isAsk, System.nanoTime());
                 }
-                below.follow(worker, () -> accept(null));
+                below.follow(worker, this);
+            }
+        }
+
+        @Override
+        public void begins(long nowNanos) {
+            synchronized (pace) {
+                waitedBehindNanos = hasHadTurn() ? nowNanos - turnEndedNanos() : 0;
+            }
+        }
+
+        @Override
+        public void isDone(long tookNanos) {
+            if (read(it -> it.childIsDone(this, tookNanos, System.nanoTime()))) {
+                accept(null);
             }
         }
 
@@ -378,7 +390,7 @@ final class ActorInbox {
                 if (isCall && (own == null || error instanceof TimeoutException)) {
                     state.forget(this);
                 } else {
-                    waitedNanos += state.ends(this, error != null, nestedNanos, nowNanos);
+                    waitedNanos += Math.max(waitedBehindNanos, state.ends(this, error != null, nestedNanos, nowNanos));
                 }
             }
             carryOut();

@@ -5,19 +5,22 @@ import akka.actor.ActorRef;
 import akka.actor.ActorRefWithCell;
 import akka.actor.Identify;
 import akka.actor.InternalActorRef;
+import akka.dispatch.Envelope;
 import akka.dispatch.MessageQueue;
 import akka.dispatch.NodeMessageQueue;
 import akka.dispatch.UnboundedDequeBasedMailbox;
 import akka.dispatch.UnboundedMailbox;
 import io.swell.shared.trace.NestedCalls;
 import io.swell.shared.transport.ForwardingRef;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import scala.collection.Iterator;
 
 /**
- * Tells when a child has done the work that an actor has just passed to it. For a message without a reply, that takes the reply's place. The
+ * Tells when a child begins and ends the work that an actor has just passed to it. For a message without a reply, that takes the reply's place. The
  * child gets an {@link Identify} as a marker, which Akka answers behind that work without the child's code. Thread-safe.
  */
 final class ChildMarkers {
@@ -25,9 +28,20 @@ final class ChildMarkers {
     /** Of a parent's children, and of the markers at one child. Both bound the time of a search, since a mailbox counts one by one. */
     private static final int MOST = 32;
 
+    /** One message's work. */
+    interface Task {
+        /** It has waited for the child until now. */
+        void begins(long nowNanos);
+
+        void isDone(long tookNanos);
+    }
+
+    /** The marked tasks of one child, and since when it is at the first. */
+    private record Line(List<Task> tasks, long sinceNanos) {}
+
     private final ActorRef actor;
     private final NestedCalls nested;
-    private final Map<ActorRef, Integer> marked = new ConcurrentHashMap<>();
+    private final Map<ActorRef, Line> marked = new ConcurrentHashMap<>();
 
     ChildMarkers(ActorRef actor, NestedCalls nested) {
         this.actor = actor;
@@ -59,11 +73,26 @@ final class ChildMarkers {
         if (!(child instanceof ActorRefWithCell ref && ref.underlying() instanceof ActorCell cell)) {
             return false;
         }
-        int markers = marked.getOrDefault(child, 0);
+        Line line = marked.get(child);
+        int markers = line == null ? 0 : line.tasks.size();
         return markers < MOST
                 && isPlain(cell.mailbox().messageQueue())
-                && cell.numberOfMessages() + (cell.currentMessage() == null ? 0 : 1) > 2 * markers
+                && loadOf(cell) > 2 * markers
                 && !nested.isHandle(child.path());
+    }
+
+    /** Whether a marker would be answered at once. */
+    static boolean isIdle(ActorRef child) {
+        return child instanceof ActorRefWithCell ref
+                && ref.underlying() instanceof ActorCell cell
+                && isPlain(cell.mailbox().messageQueue())
+                && loadOf(cell) == 0;
+    }
+
+    private static int loadOf(ActorCell cell) {
+        int waiting = cell.numberOfMessages();
+        Envelope current = cell.currentMessage();
+        return waiting + (current == null || current.message() instanceof Identify ? 0 : 1);
     }
 
     /** In a bounded, sorted or shared mailbox, a marker could do harm. */
@@ -73,30 +102,53 @@ final class ChildMarkers {
                 || queue instanceof UnboundedDequeBasedMailbox.MessageQueue;
     }
 
-    /** Runs the action once the worker is done, and any child to which it has passed the work in turn. */
-    void follow(ActorRef worker, Runnable whenDone) {
-        marked.merge(worker, 1, Integer::sum);
-        worker.tell(new Identify(0), new Marker(worker, whenDone));
+    /** Follows the task at the worker, and at any child to which that passes it. */
+    void follow(ActorRef worker, Task task) {
+        marked.merge(
+                worker,
+                new Line(List.of(task), System.nanoTime()),
+                (old, added) -> new Line(
+                        Stream.concat(old.tasks.stream(), Stream.of(task)).toList(), old.sinceNanos));
+        worker.tell(new Identify(0), new Marker(worker, task));
+    }
+
+    /** The longest time for which a child has been at one task while another waits for it. */
+    long longestHoldUpNanos(long nowNanos) {
+        marked.keySet().removeIf(ClassicActor::hasEnded); // a marker can be lost with its mailbox
+        return marked.values().stream()
+                .filter(line -> line.tasks.size() > 1)
+                .mapToLong(line -> nowNanos - line.sinceNanos)
+                .max()
+                .orElse(0);
     }
 
     @SuppressWarnings("serial") // never serialized by Java
     private final class Marker extends ForwardingRef {
         private final ActorRef worker;
-        private final Runnable whenDone;
+        private final Task task;
 
-        Marker(ActorRef worker, Runnable whenDone) {
+        Marker(ActorRef worker, Task task) {
             this.worker = worker;
-            this.whenDone = whenDone;
+            this.task = task;
         }
 
         @Override
         public void $bang(Object identity, ActorRef sender) {
-            marked.computeIfPresent(worker, (same, markers) -> markers == 1 ? null : markers - 1);
+            long nowNanos = System.nanoTime();
+            Line before = marked.get(worker);
+            Line rest = marked.computeIfPresent(
+                    worker,
+                    (same, line) -> line.tasks.size() == 1
+                            ? null
+                            : new Line(List.copyOf(line.tasks.subList(1, line.tasks.size())), nowNanos));
+            if (rest != null) {
+                rest.tasks.get(0).begins(nowNanos);
+            }
             ActorRef next = workerBelow(worker);
             if (next == null) {
-                whenDone.run();
+                task.isDone(before == null ? 0 : nowNanos - before.sinceNanos);
             } else {
-                follow(next, whenDone);
+                follow(next, task);
             }
         }
 

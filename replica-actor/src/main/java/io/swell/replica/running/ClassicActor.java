@@ -1,6 +1,7 @@
 package io.swell.replica.running;
 
 import akka.actor.AbstractActor;
+import akka.actor.Actor;
 import akka.actor.ActorCell;
 import akka.actor.ActorIdentity;
 import akka.actor.ActorRef;
@@ -12,6 +13,7 @@ import akka.actor.Props;
 import akka.actor.SupervisorStrategy;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ExtensibleBehavior;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.TypedActorContext;
@@ -36,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a classic actor as a typed one. The behavior stays in its own {@code receive} for as long as the classic actor is in its, so a
  * replica measures both kinds alike. Akka has no hook around another actor's {@code receive}, but every actor answers an {@link Identify}
- * once the messages before it are done. A {@link BackoffSupervisor} only passes messages on, so its child is asked too.
+ * once the messages before it are done. A supervisor, such as a {@link BackoffSupervisor}, only passes messages on, so its one child is
+ * asked too.
  */
 public final class ClassicActor extends ExtensibleBehavior<Object> {
 
@@ -58,6 +61,7 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
     private final ActorRef parent;
     private final ActorRef actor;
     private final boolean backsOff;
+    private final boolean supervises;
 
     /** Of a {@link BackoffSupervisor}; null during its back-off. */
     private @Nullable ActorRef child;
@@ -82,6 +86,10 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
         }
         this.actor = first;
         this.backsOff = instanceOf(first) instanceof HandleBackoff;
+        this.supervises = hasOwnStrategy(instanceOf(first));
+        if (supervises) {
+            LoggedFailures.of(context.getSystem()).listen(first, failure::set);
+        }
         if (backsOff) {
             findChild();
         }
@@ -107,8 +115,7 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
             findChild();
             return Behaviors.same();
         }
-        ActorRef worker = child;
-        Object before = worker == null ? null : instanceOf(worker);
+        ActorRef worker = backsOff ? child : supervisedChild();
         Answer answer = new Answer((InternalActorRef) parent);
         // Waking another thread, and being woken by it, takes ten times as long as the rest of a message.
         ThreadsOnDemand.runHere(() -> {
@@ -122,15 +129,29 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
         if (!isAlive(answer.awaitFrom(actor))) {
             return Behaviors.stopped();
         }
-        if (worker != null && !(hasCaughtUp(worker) && instanceOf(worker) == before)) {
-            failure.set(new IllegalStateException("the actor has failed below its BackoffSupervisor"));
+        if (worker != null && !hasCaughtUp(worker) && backsOff) {
+            failure.compareAndSet(null, new IllegalStateException("the actor has stopped below its BackoffSupervisor"));
         }
         return Behaviors.same();
     }
 
     @Override
     public Behavior<Object> receiveSignal(TypedActorContext<Object> same, Signal signal) {
+        if (signal instanceof PostStop && supervises) {
+            LoggedFailures.of(context.getSystem()).forget(actor);
+        }
         return signal instanceof Terminated ? Behaviors.stopped() : Behaviors.same();
+    }
+
+    /** The only child of a supervisor; null if that is busy, since it then has work of its own. */
+    private @Nullable ActorRef supervisedChild() {
+        if (!supervises
+                || !(actor instanceof ActorRefWithCell ref)
+                || ref.children().sizeCompare(1) != 0) {
+            return null;
+        }
+        ActorRef only = ref.children().headOption().getOrElse(() -> null);
+        return only != null && ChildMarkers.isIdle(only) ? only : null;
     }
 
     private void findChild() throws InterruptedException {
@@ -161,12 +182,16 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
         return answer.awaitFrom(asked);
     }
 
+    @SuppressWarnings("ReferenceEquality") // strategies are equal whatever they decide
+    private static boolean hasOwnStrategy(@Nullable Object instance) {
+        return instance instanceof Actor it && it.supervisorStrategy() != SupervisorStrategy.defaultStrategy();
+    }
+
     @SuppressWarnings("deprecation") // exact for an actor of this JVM
-    private static boolean hasEnded(ActorRef local) {
+    static boolean hasEnded(ActorRef local) {
         return local.isTerminated();
     }
 
-    /** A restart replaces it. */
     private static @Nullable Object instanceOf(ActorRef local) {
         return local instanceof ActorRefWithCell ref && ref.underlying() instanceof ActorCell cell
                 ? cell.actor()

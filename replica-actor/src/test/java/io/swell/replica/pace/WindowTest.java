@@ -146,6 +146,19 @@ final class WindowTest {
     }
 
     @Test
+    void aChildThatHoldsUpMessagesMakesItSuspect() {
+        Visit visit = begin(Until.END_OF_TURN);
+        state.passedToChild(visit, false, now);
+        state.turnEnds(visit, 0, now);
+        assertThat(state.childIsDone(visit, 200 * MILLI, now)).isTrue();
+
+        state.childHoldsUpFor(500 * MILLI);
+        assertThat(state.state(now)).isEqualTo(SERVING);
+        state.childHoldsUpFor(700 * MILLI);
+        assertThat(state.state(now)).isEqualTo(SUSPECT);
+    }
+
+    @Test
     void aClassWithoutRepliesSoonHoldsNothing() {
         Visit first = leaveOpen(Until.FOUND_REPLY);
         pass(1_100);

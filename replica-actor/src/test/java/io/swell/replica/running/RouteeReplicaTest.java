@@ -4,6 +4,7 @@ import static io.swell.replica.running.ReplicaFixture.REPLICA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.AbstractActor;
+import akka.actor.OneForOneStrategy;
 import akka.actor.Props;
 import akka.actor.Status;
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
@@ -13,6 +14,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Routers;
+import akka.japi.pf.DeciderBuilder;
 import akka.pattern.BackoffOpts;
 import akka.pattern.BackoffSupervisor;
 import akka.pattern.StatusReply;
@@ -79,6 +81,27 @@ final class RouteeReplicaTest {
         @Override
         public Receive createReceive() {
             return receiveBuilder().matchAny(RouteeReplicaTest.this::work).build();
+        }
+    }
+
+    private static final class Resuming extends AbstractActor {
+        private final akka.actor.ActorRef child;
+
+        Resuming(Props props) {
+            child = getContext().actorOf(props);
+        }
+
+        @Override
+        public akka.actor.SupervisorStrategy supervisorStrategy() {
+            return new OneForOneStrategy(DeciderBuilder.matchAny(any -> akka.actor.SupervisorStrategy.resume())
+                    .build());
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .matchAny(message -> child.forward(message, getContext()))
+                    .build();
         }
     }
 
@@ -242,6 +265,18 @@ final class RouteeReplicaTest {
         fixture.whileTimersRun(BACK_OFF, () -> awaitPace(ServingState.SERVING));
         send("c");
         assertThat(handled.receiveSeveralMessages(2)).containsExactly("a", "c");
+    }
+
+    @Test
+    void aFailureCountsBelowAClassicSupervisorOfTheProgram() {
+        start(Routee.ofClassic(
+                Props.create(Resuming.class, () -> new Resuming(Props.create(Classic.class, Classic::new)))));
+
+        send("a", "bad", "b");
+
+        assertThat(receipt().failures())
+                .extracting(RunReceipt.FailedMessage::index)
+                .containsExactly(1);
     }
 
     @Test

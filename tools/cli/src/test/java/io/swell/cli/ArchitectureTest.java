@@ -149,6 +149,7 @@ class ArchitectureTest {
                         "ChildMarkers",
                         "ClassicActor",
                         "ForwardingRef",
+                        "LoggedFailures",
                         "ReplyRef",
                         "Supervision",
                         "WatchedReplyTo");
