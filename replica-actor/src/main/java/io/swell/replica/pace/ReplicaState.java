@@ -298,8 +298,10 @@ public final class ReplicaState {
             String why = isRestarting ? "its actor waits for its restart" : "its actor has not finished a message";
             return Optional.of(new Sickness(ServingState.STUCK, why));
         }
+        // Each message is lost until a failing actor has a substitute, so that is not put off.
+        long lasting = failures.isSuspect(nowNanos) ? 0 : LASTING_NANOS;
         return Optional.of(suspicion(nowNanos))
-                .filter(why -> !why.isEmpty() && nowNanos - unsuspectedNanos >= LASTING_NANOS)
+                .filter(why -> !why.isEmpty() && nowNanos - unsuspectedNanos >= lasting)
                 .map(why -> new Sickness(ServingState.SUSPECT, why));
     }
 

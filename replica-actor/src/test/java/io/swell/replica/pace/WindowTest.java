@@ -138,6 +138,7 @@ final class WindowTest {
                 state.ends(visit, true, 0, now);
                 state.turnEnds(visit, 0, now);
             }
+            assertThat(state.sickness(now)).as("from the first streak on").isPresent();
             pass(100);
         }
 

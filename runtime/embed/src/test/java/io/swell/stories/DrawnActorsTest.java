@@ -22,8 +22,19 @@ class DrawnActorsTest {
         if (fault == Fault.DOUBLED || fault == Fault.OVERTAKEN) {
             return false;
         }
-        // Nothing shows work in a stash that has no reply.
-        return story.kind().work() == Work.STASH && story.kind().replies() == Replies.NONE;
+        Story.Kind kind = story.kind();
+        // Only replies show a stash, so the work of messages without one is guessed or not seen.
+        if (kind.work() == Work.STASH && kind.replies() != Replies.ALL) {
+            return true;
+        }
+        return switch (story.trouble()) {
+            // An outage within the first seconds also meets the backlog of the start, which the control does not have.
+            case PARTNER_FAILS -> fault == Fault.LOST;
+            // The control's routee dies at its first exception. Swell restarts the actor, and goes on trying it.
+            case BROKEN_ACTOR ->
+                fault == Fault.LOST && kind.api() == Story.Api.TYPED && kind.supervisor() == Story.Supervisor.NONE;
+            default -> false;
+        };
     }
 
     @Test
