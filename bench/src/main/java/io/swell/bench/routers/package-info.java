@@ -1,4 +1,4 @@
-/** Swell's router beside Akka's. Begin with {@link io.swell.bench.routers.RouterBench}. */
+/** Internal. Swell's router beside Akka's. Begin with {@link io.swell.bench.routers.RouterBench}. */
 @NullMarked
 package io.swell.bench.routers;
 

@@ -1,4 +1,4 @@
-/** What a router and the replica of an actor tell each other beyond a call: runs of messages, and the pace of the actor. */
+/** Internal. What a router and the replica of an actor tell each other beyond a call: runs of messages, and the pace of the actor. */
 @NullMarked
 package io.swell.shared.protocol.runs;
 

@@ -92,8 +92,12 @@ class DemoWorkloadTest {
         ConfigObject readme = ConfigFactory.parseString(block).getObject("swell.deployments");
 
         assertThat(CONFIG.getString("thumbnails.handler")).isEqualTo(DemoActor.class.getName());
+        assertThat(CONFIG.getString("thumbnails.max-ongoing-requests"))
+                .as("handles call it, which have no window")
+                .isEqualTo("auto");
         assertThat(readme.values())
-                .containsExactly(CONFIG.getObject("thumbnails").withoutKey("handler"));
+                .containsExactly(
+                        CONFIG.getObject("thumbnails").withoutKey("handler").withoutKey("max-ongoing-requests"));
     }
 
     @Test
