@@ -61,6 +61,7 @@ final class InnerQueue {
 
         private boolean isOpen = true;
         private boolean isLost;
+        private boolean mayLackReply;
 
         private Request(long begunNanos) {
             this.begunNanos = begunNanos;
@@ -76,8 +77,10 @@ final class InnerQueue {
     static final class Line {
         private final @Nullable Request[] latest = new Request[MOST_LANES];
 
-        Request begin(long nowNanos) {
+        /** @param mayLackReply whether its lane may be free although it is open */
+        Request begin(boolean mayLackReply, long nowNanos) {
             Request request = new Request(nowNanos);
+            request.mayLackReply = mayLackReply;
             @Nullable Request[] ahead = NONE_AHEAD;
             for (int i = MOST_LANES - 1; i >= 0; i--) {
                 Request earlier = latest[i];
@@ -122,11 +125,11 @@ final class InnerQueue {
             if (usual == 0 || ahead.isLost) {
                 return;
             }
-            if (ahead.isOpen) {
+            if (ahead.isOpen && ahead.mayLackReply) {
                 ahead.overtakenBy |= 1 << (count - 1);
                 return;
             }
-            long gap = Math.max(0, request.ownEndNanos - ahead.repliedNanos);
+            long gap = ahead.isOpen ? 0 : Math.max(0, request.ownEndNanos - ahead.repliedNanos);
             if (gap < usual / TOGETHER_DIVISOR) {
                 wasNotBehind();
                 return;

@@ -78,7 +78,7 @@ final class OpenReplies {
         }
         hasNamed |= visit.until == Until.NAMED_REPLY;
         widenedNanos = open.isEmpty() ? nowNanos : widenedNanos;
-        visit.afterTurn = line.begin(nowNanos);
+        visit.afterTurn = line.begin(visit.until != Until.RESPONSE, nowNanos);
         open.add(visit);
         // A written number limits only what the program has named.
         if (terms.limit() == Limit.WRITTEN_SLOTS ? visit.until == Until.FOUND_REPLY : isForgottenCall(visit)) {

@@ -107,6 +107,20 @@ final class ReplicaStateTest {
     }
 
     @Test
+    void callsThatOvertakeAnOpenOneShowThatItTakesSeveral() {
+        for (int i = 0; i < 10; i++) {
+            Visit visit = begin();
+            state.turnEnds(visit, 0, now);
+            now += 20 * MILLI;
+            if (i != 5) {
+                state.ends(visit, false, 0, now);
+            }
+        }
+
+        assertThat(pace.read().kind()).isNotEqualTo(ActorUse.Kind.ONE_SO_FAR);
+    }
+
+    @Test
     void anActorThatWritesFullBatchesInItsTurnGetsNoLimit() {
         for (int i = 1; i <= 200; i++) {
             Visit visit = begin();
