@@ -55,12 +55,15 @@ class ActorReplicaTest {
             .start();
     private final Swell swell = node(0, "handle").start();
 
+    /** Does not answer for an empty parcel. */
     static Behavior<Weigh> scales() {
         return Behaviors.supervise(Behaviors.<Weigh>receiveMessage(weigh -> {
-                    if (weigh.parcel().grams() <= 0) {
-                        throw new IllegalArgumentException("the scales are empty");
+                    if (weigh.parcel().grams() < 0) {
+                        throw new IllegalArgumentException("the scales are broken");
                     }
-                    weigh.replyTo().tell(new Postage(2 * weigh.parcel().grams()));
+                    if (weigh.parcel().grams() > 0) {
+                        weigh.replyTo().tell(new Postage(2 * weigh.parcel().grams()));
+                    }
                     return Behaviors.same();
                 }))
                 .onFailure(SupervisorStrategy.restart().withLoggingEnabled(false));
@@ -106,7 +109,15 @@ class ActorReplicaTest {
     }
 
     @Test
-    void restartsOfTheActorHoldUpNoOtherCall() {
+    void anExceptionFailsItsCallAlthoughASupervisorHandlesIt() {
+        var postage = swell.handle("postage", Parcel.class, Postage.class);
+
+        assertThat(failureOf(postage.call(new Parcel(-1)))).hasMessageContaining("the scales are broken");
+        assertThat(postage.call(new Parcel(1))).succeedsWithin(PATIENCE);
+    }
+
+    @Test
+    void missingRepliesOfTheActorHoldUpNoOtherCall() {
         losesMoreRepliesThanItHasSlots(
                 swell.handle("postage", Parcel.class, Postage.class), new Parcel(1), new Parcel(0));
     }
