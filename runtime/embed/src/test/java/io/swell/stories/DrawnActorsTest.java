@@ -27,6 +27,12 @@ class DrawnActorsTest {
         if (kind.work() == Work.STASH && kind.replies() != Replies.ALL) {
             return true;
         }
+        // After a long wait in a stash, a message may have been counted as one that gets no reply.
+        if (kind.work() == Work.STASH
+                && story.load().sizes() == Story.Sizes.UNEVEN
+                && (fault == Fault.MISCOUNTED_LOST || fault == Fault.MISCOUNTED_LATE)) {
+            return true;
+        }
         return switch (story.trouble()) {
             // An outage within the first seconds also meets the backlog of the start, which the control does not have.
             case PARTNER_FAILS -> fault == Fault.LOST;
