@@ -156,7 +156,7 @@ public final class ActorWindows implements Capacity {
         };
     }
 
-    /** As of the latest step, whatever is in flight. */
+    /** The fullness of the latest step. Messages in flight do not count. */
     @Override
     public Fullness fullness(double running, int replicas) {
         return new Fullness(busy(), fullest(), reach(), 1);

@@ -232,7 +232,7 @@ public final class ReplicaState {
         return 0;
     }
 
-    /** Nobody waits for its reply any more. */
+    /** Ends a visit whose request has failed or timed out. */
     public void forget(Visit visit) {
         visit.hasEnded = true;
         visit.becomes(Verdict.LOST);

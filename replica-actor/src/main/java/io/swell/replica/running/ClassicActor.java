@@ -182,7 +182,7 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
         return answer.awaitFrom(asked);
     }
 
-    @SuppressWarnings("ReferenceEquality") // strategies are equal whatever they decide
+    @SuppressWarnings("ReferenceEquality") // equals ignores the decider of a strategy
     private static boolean hasOwnStrategy(@Nullable Object instance) {
         return instance instanceof Actor it && it.supervisorStrategy() != SupervisorStrategy.defaultStrategy();
     }
