@@ -22,6 +22,8 @@ final class ActorWatch {
     private final Answers answers;
     private final PaceNews routers;
     private Optional<Sickness> told = Optional.empty();
+    /** Calls need no pace, which takes the lock that the actor's thread uses too. */
+    private boolean hasRouters;
 
     ActorWatch(ActorInbox inbox, Work.Site site, RunningRequests requests, MessageDoor door, Answers answers) {
         this.inbox = inbox;
@@ -41,23 +43,30 @@ final class ActorWatch {
     }
 
     void arrives(Execute execute, long nowNanos) {
+        hasRouters |= execute.routed().isPresent();
         if (readsPace(execute)) {
             routers.heardFrom(execute.replyTo(), pace(nowNanos), nowNanos);
         }
     }
 
     void answer(Inquire question, long nowNanos) {
+        hasRouters = true;
         routers.tell(question.replyTo(), pace(nowNanos), nowNanos);
     }
 
     /** To be called after each event, and before each answer. */
     void follow(long nowNanos) {
+        ServingState state = hasRouters ? tellRouters(nowNanos) : ServingState.SERVING;
+        inbox.takeSetAside(state == ServingState.STUCK).forEach(requests::setAside);
+    }
+
+    private ServingState tellRouters(long nowNanos) {
         ReplicaPace pace = pace(nowNanos);
         routers.publish(pace, nowNanos);
         if (!pace.state().takesMessages()) {
             giveBack(false);
         }
-        inbox.takeSetAside(pace.state() == ServingState.STUCK).forEach(requests::setAside);
+        return pace.state();
     }
 
     /** Returns the messages that the actor has not begun to their routers. */
