@@ -28,6 +28,8 @@ public final class ActorPace {
     /** Enough open replies to show a stash. Once replies overlap, so many times their number may be open. */
     private static final int CREDIT = 8;
 
+    final StashPace stash = new StashPace();
+
     private final Map<Class<?>, Habits> habits = new HashMap<>();
     private final Mean laterReply = new Mean(TURNS);
     private int credit = CREDIT;
@@ -110,7 +112,7 @@ public final class ActorPace {
     }
 
     private int lanes() {
-        return queue == null ? 0 : queue.lanes();
+        return queue == null || stash.isQueue() ? 0 : queue.lanes();
     }
 
     /** The replies that one actor may have open. One more than its lanes goes on testing their number. */
@@ -124,7 +126,7 @@ public final class ActorPace {
     }
 
     boolean mayHaveQueue() {
-        return lanes() > 0 || !queue().hasSeenOverlaps();
+        return !stash.isQueue() && (lanes() > 0 || !queue().hasSeenOverlaps());
     }
 
     boolean hasLaterReplies() {
@@ -139,7 +141,12 @@ public final class ActorPace {
 
     /** For which a message keeps the whole actor busy. */
     double busyNanos() {
-        return Math.max(turn.value(), lanes() > 0 ? openNanos() : 0);
+        return Math.max(turn.value(), queueNanos());
+    }
+
+    /** For which a message takes up the queue behind the actor's {@code receive}; 0 if none is known. */
+    private double queueNanos() {
+        return lanes() > 0 ? openNanos() : stash.messageNanos();
     }
 
     boolean hasLongTurns() {
@@ -204,16 +211,15 @@ public final class ActorPace {
             return use;
         }
         boolean isBounded = hasNamedReplies && use.kind() == Kind.MANY && !answersInItsTurn();
-        return new ActorUse(
-                use.kind(),
-                isBounded ? mostNamed : use.slots(),
-                Math.max(nanos, lanes() > 0 ? openNanos() : 0) / 1e9,
-                true);
+        return new ActorUse(use.kind(), isBounded ? mostNamed : use.slots(), Math.max(nanos, queueNanos()) / 1e9, true);
     }
 
     private ActorUse useWith(double nanos) {
         if (turn.samples() == 0) {
             return ActorUse.NONE;
+        }
+        if (stash.isQueue()) {
+            return ActorUse.of(Kind.INNER_QUEUE, stash.limit(), Math.max(nanos, queueNanos()));
         }
         if (answersInItsTurn()) {
             return nanos < SLOW_NANOS

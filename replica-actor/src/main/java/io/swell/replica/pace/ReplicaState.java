@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * <pre>
  * delivered ─► turnBegins ─► turnEnds ─► ends, with a reply or a failure; that may also come within the turn
- *     └─► withdrawn              └─► {@link OpenReplies}
+ *     └─► withdrawn              └─► {@link StashedVisits} ─► {@link OpenReplies}
  * </pre>
  *
  * <p>Callers hold the lock of its {@link ActorPace}, which it shares with its siblings. Times are in nanoseconds. The waits of nested calls
@@ -57,6 +57,7 @@ public final class ReplicaState {
     private final ActorPace pace;
     private final Terms terms;
     private final OpenReplies replies;
+    private final StashedVisits stashed;
     private final Mean ownTurn = new Mean(64);
     private final Mean childTurn = new Mean(16);
     private final Streak failures = new Streak(5);
@@ -87,6 +88,7 @@ public final class ReplicaState {
         this.pace = pace;
         this.terms = terms;
         this.replies = new OpenReplies(pace, terms, nowNanos);
+        this.stashed = new StashedVisits(pace.stash, nowNanos);
         this.unsuspectedNanos = nowNanos;
         this.restNanos = nowNanos;
         this.soundNanos = (long) Math.min(LASTING_NANOS, pace.busyNanos());
@@ -159,20 +161,54 @@ public final class ReplicaState {
         childOvertimeNanos = childTurn.samples() == 0 ? 0 : nanos - Overdue.after(childTurn.value());
     }
 
-    public void turnEnds(Visit visit, long nestedNanos, long nowNanos) {
+    /** Within its turn. Its work begins, and its reply is awaited, only once it {@link #leaveStash leaves} the stash. */
+    public void passedToStash(Visit visit) {
+        visit.isStashed = true;
+    }
+
+    /** Returns the visits of so many messages that have left the stash. If the actor {@code hasThrown}, the unanswered ones fail. */
+    public List<Visit> leaveStash(int messages, boolean hasThrown, long nowNanos) {
+        List<Visit> left = stashed.leave(messages, hasThrown, nowNanos);
+        if (hasThrown) {
+            left.stream().filter(it -> !it.hasEnded).forEach(it -> ends(it, true, 0, nowNanos));
+        }
+        return unstash(left, nowNanos);
+    }
+
+    private List<Visit> unstash(List<Visit> visits, long nowNanos) {
+        for (Visit visit : visits) {
+            visit.inStashNanos = nowNanos - visit.turnEndedNanos;
+            visit.begunNanos += visit.inStashNanos;
+            hasBegunWork(visit, nowNanos);
+        }
+        return visits;
+    }
+
+    /** Returns other visits that may have a new verdict. */
+    public List<Visit> turnEnds(Visit visit, long nestedNanos, long nowNanos) {
         pending--;
         isAwaited = pending > 0;
         hasResponded = false;
         progressNanos = nowNanos;
         visit.turnEndedNanos = nowNanos;
-        visit.hasHadTurn = true;
         visit.nestedInTurnNanos = nestedNanos;
+        if (visit.isStashed) {
+            stashed.add(visit, nowNanos);
+            return List.of();
+        }
+        hasBegunWork(visit, nowNanos);
+        return unstash(stashed.bypass(visit, nowNanos), nowNanos);
+    }
+
+    private void hasBegunWork(Visit visit, long nowNanos) {
+        visit.turnEndedNanos = nowNanos;
+        visit.hasHadTurn = true;
         boolean isOpen = !visit.hasEnded && visit.until != Until.END_OF_TURN && replies.add(visit, nowNanos);
         if (!isOpen) {
             visit.becomes(Verdict.DONE);
             countEnd(visit, nowNanos);
         }
-        learn(visit, isOpen, Math.max(0, nowNanos - visit.begunNanos - nestedNanos), nowNanos);
+        learn(visit, isOpen, Math.max(0, nowNanos - visit.begunNanos - visit.nestedInTurnNanos), nowNanos);
     }
 
     /** An actor that only fails gets messages no faster than a sound one, or a short outage would use up a long backlog. */
@@ -241,18 +277,23 @@ public final class ReplicaState {
 
     /** Returns the visits that time has given a new verdict. To be called several times a second, unless it {@link #isAtRest}. */
     public List<Visit> review(long nowNanos) {
-        List<Visit> judged = new ArrayList<>(0);
+        List<Visit> judged = new ArrayList<>(unstash(stashed.releaseOverdue(nowNanos), nowNanos));
+        if (state(nowNanos) == ServingState.STUCK) {
+            stashed.followed().stream()
+                    .filter(it -> it.becomes(Verdict.SET_ASIDE))
+                    .forEach(judged::add);
+        }
         unsuspectedNanos = suspicion(nowNanos).isEmpty() ? nowNanos : unsuspectedNanos;
         replies.review(judged, nowNanos);
         return judged;
     }
 
     public boolean isAtRest(long nowNanos) {
-        return !isAwaited && state(nowNanos) == ServingState.SERVING && !mayReply(nowNanos);
+        return !isAwaited && state(nowNanos) == ServingState.SERVING && stashed.size() == 0 && !mayReply(nowNanos);
     }
 
     public boolean mayReply(long nowNanos) {
-        return replies.mayCome(nowNanos);
+        return replies.mayCome(nowNanos) || stashed.mayHaveWork(nowNanos);
     }
 
     public ServingState state(long nowNanos) {
@@ -268,7 +309,7 @@ public final class ReplicaState {
         if (isRestarting) {
             return Math.max(0, nowNanos - progressNanos);
         }
-        return isAwaited ? nowNanos - progressNanos - overdueNanos() : -1;
+        return Math.max(isAwaited ? nowNanos - progressNanos - overdueNanos() : -1, stashed.overtimeNanos(nowNanos));
     }
 
     private long overdueNanos() {
@@ -318,7 +359,7 @@ public final class ReplicaState {
             return 0;
         }
         if (terms.limit() == Limit.WINDOW) {
-            long open = (long) Math.min(allowed, replies.most(nowNanos)) + ahead(messageNanos()) - replies.size();
+            long open = (long) mostOpen(allowed, nowNanos) + ahead(messageNanos()) - open();
 
             return allowed == 0 ? 0 : (int) Math.max(0, Math.min(open, 1 + ahead(turnNanos())) - pending);
         }
@@ -329,19 +370,33 @@ public final class ReplicaState {
         return isInLongTurn ? 0 : Math.max(0, pace.mailboxDepth() - pending);
     }
 
+    private int open() {
+        return replies.size() + stashed.followedCount();
+    }
+
+    private int mostOpen(int allowed, long nowNanos) {
+        boolean stashes = stashed.size() > 0 || pace.stash.isQueue();
+        return Math.min(allowed, stashes ? open() + stashed.room(nowNanos) : replies.most(nowNanos));
+    }
+
     private static int ahead(double nanosOfEach) {
         return nanosOfEach == 0 ? 0 : (int) Math.min(ActorPace.MOST_OPEN, ReplicaPace.MOST_AHEAD_NANOS / nanosOfEach);
     }
 
     /** For which a message fills the window; 0 while that is not known. */
     private double messageNanos() {
-        return replies.size() > 0 && !pace.hasLaterReplies() ? 0 : Math.max(turnNanos(), pace.openNanos());
+        if (pace.stash.isQueue()) {
+            return Math.max(turnNanos(), pace.stash.messageNanos());
+        }
+        boolean isUnknown = stashed.size() > 0 || (replies.size() > 0 && !pace.hasLaterReplies());
+        return isUnknown ? 0 : Math.max(turnNanos(), pace.openNanos());
     }
 
     /** What routers should know. */
     public ReplicaPace pace(int allowed, long nowNanos) {
-        double turns = pace.answersInItsTurn() || turnNanos() == 0 ? 1 : 1 + BURST_NANOS / turnNanos();
-        int lanes = (int) Math.max(1, Math.min(Math.min(allowed, replies.most(nowNanos)), replies.size() + turns));
+        boolean endsInTurn = pace.answersInItsTurn() && stashed.size() == 0 && !pace.stash.isQueue();
+        double turns = endsInTurn || turnNanos() == 0 ? 1 : 1 + BURST_NANOS / turnNanos();
+        int lanes = (int) Math.max(1, Math.min(mostOpen(allowed, nowNanos), open() + turns));
         return new ReplicaPace(
                 state(nowNanos),
                 (long) Math.ceil(messageNanos()),

@@ -37,6 +37,8 @@ public class Visit {
     long turnEndedNanos;
     long endedNanos;
     long nestedInTurnNanos;
+    long inStashNanos;
+    boolean isStashed;
     volatile boolean hasHadTurn;
     volatile boolean hasEnded;
 
@@ -61,8 +63,16 @@ public class Visit {
         return hasEnded;
     }
 
+    public final boolean hasFailed() {
+        return hasFailed;
+    }
+
     public final long turnEndedNanos() {
         return turnEndedNanos;
+    }
+
+    public final long inStashNanos() {
+        return inStashNanos;
     }
 
     public final Verdict verdict() {

@@ -12,11 +12,12 @@ import io.swell.shared.text.Failures;
 import io.swell.shared.trace.NestedCalls;
 import io.swell.shared.trace.ThreadContext;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -36,7 +37,7 @@ final class ActorInbox {
     private final ReplicaState state;
     private final boolean hasWindow;
     private final Deque<Delivery> waiting = new ArrayDeque<>(2);
-    private final List<ActiveRequest> setAside = new ArrayList<>(0);
+    private final Queue<ActiveRequest> setAside = new ConcurrentLinkedQueue<>();
     private @Nullable SpawningContext replica;
     private @Nullable ChildActors children;
     private @Nullable ChildMarkers markers;
@@ -139,7 +140,7 @@ final class ActorInbox {
             new TurnOrigin(request, delivery.end)
                     .asOriginOf(() -> request.step().withinTrace(() -> giveTurns(delivery)));
         } finally {
-            request.waits().leave(read(any -> delivery.isFinished()), System.nanoTime());
+            request.waits().leave(delivery.end.isDone() || read(any -> delivery.isFinished()), System.nanoTime());
         }
     }
 
@@ -181,7 +182,7 @@ final class ActorInbox {
         if (children != null) {
             children.turnHasEnded();
         }
-        if (delivery != null) {
+        if (delivery != null && !delivery.end.isDone()) {
             settle(delivery, false);
         }
         if (hasNews) {
@@ -231,6 +232,26 @@ final class ActorInbox {
         }
     }
 
+    /** On the actor's thread. So many messages have left its stash, in a turn that has ended with {@code thrown}. */
+    void leftStash(int messages, @Nullable Throwable thrown) {
+        List<Visit> left;
+        synchronized (pace) {
+            left = state.leaveStash(messages, thrown != null, System.nanoTime());
+            for (Visit visit : left) {
+                Turn turn = (Turn) visit;
+                turn.failure = turn.failure == null && turn.hasFailed() ? thrown : turn.failure;
+            }
+        }
+        carryOutAll(left);
+        wakeReplica();
+    }
+
+    private static void carryOutAll(List<Visit> judged) {
+        for (int i = 0; i < judged.size(); i++) {
+            ((Turn) judged.get(i)).carryOut();
+        }
+    }
+
     /** Carries out what has become due. */
     void review(long nowNanos) {
         if (markers != null) {
@@ -239,11 +260,14 @@ final class ActorInbox {
                 state.childHoldsUpFor(nanos);
             }
         }
-        read(it -> it.review(nowNanos)).forEach(visit -> ((Turn) visit).carryOut());
+        carryOutAll(read(it -> it.review(nowNanos)));
     }
 
     /** The requests that have given up their slots since the last call, and the one in its turn if the actor {@code isStuck}. */
     List<ActiveRequest> takeSetAside(boolean isStuck) {
+        if (!isStuck && setAside.isEmpty()) {
+            return List.of();
+        }
         synchronized (pace) {
             if (isStuck && served != null && served.request != null && served.isOfRouter()) {
                 setAside.add(served.request);
@@ -322,20 +346,25 @@ final class ActorInbox {
             }
             begin(own, letter);
             Throwable thrown = life.receive(letter.message(), intercepted);
-            if (thrown == null && markers != null && !hasEnded()) {
+            boolean isStashed = thrown == null && life.hasStashed();
+            if (thrown == null && markers != null && !hasEnded() && !isStashed) {
                 followChild(markers);
             }
             long nowNanos = System.nanoTime();
             long nestedNanos = own.nestedWaitNanos();
+            List<Visit> overtaken;
             synchronized (pace) {
-                if (thrown != null) {
+                if (isStashed) {
+                    state.passedToStash(this);
+                } else if (thrown != null) {
                     life.requestHasFailed(delivery != null);
                     failure = thrown;
                     state.ends(this, true, nestedNanos, nowNanos);
                 }
-                state.turnEnds(this, nestedNanos, nowNanos);
+                overtaken = state.turnEnds(this, nestedNanos, nowNanos);
             }
             carryOut();
+            carryOutAll(overtaken);
         }
 
         private void followChild(ChildMarkers below) {
@@ -398,6 +427,9 @@ final class ActorInbox {
 
         /** Applies the state's verdict to the request. */
         void carryOut() {
+            if (delivery == null) {
+                return;
+            }
             Delivery own;
             boolean isOver;
             boolean isInTurn;
@@ -414,7 +446,7 @@ final class ActorInbox {
                     failure = failure == null && verdict() == Verdict.LOST ? whyLost() : failure;
                     own.finish(index, failure);
                     if (index == 0 && own.request != null && waitedNanos > 0) {
-                        own.request.waitedInActor(waitedNanos);
+                        own.request.waitedInActor(waitedNanos + inStashNanos());
                     }
                 }
             }

@@ -44,6 +44,12 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
         INSTANCE
     }
 
+    private enum Source {
+        REQUEST,
+        MAILBOX,
+        SIGNAL
+    }
+
     /** The only exception that Swell's own supervisor handles. */
     private static final class Restart extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -57,6 +63,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
 
     private final Routee<M> routee;
     private final Supervision supervision = new Supervision();
+    private final StashWatch stashes = new StashWatch();
     private final CompletableFuture<Void> setUp = new CompletableFuture<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -80,6 +87,8 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
 
     /** Whether a request has had its turn since the latest setup. */
     private boolean hasHadRequest;
+    /** Unstashing can pass messages through here within a turn. */
+    private boolean isInTurn;
 
     ActorLife(Routee<M> routee) {
         super(Object.class);
@@ -168,6 +177,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
                 return first;
             }
             current = supervision.watch(first);
+            stashes.reset();
             noteRestart();
             return Behaviors.ignore();
         } catch (Throwable e) {
@@ -189,7 +199,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
     @Override
     public Behavior<Object> aroundReceive(TypedActorContext<Object> own, Object message, ReceiveTarget<Object> unused) {
         if (message != Call.INSTANCE) {
-            interpret(message, false);
+            turn(message, Source.MAILBOX);
             return conclude();
         }
         try {
@@ -204,7 +214,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
     @Override
     public Behavior<Object> aroundSignal(TypedActorContext<Object> own, Signal signal, SignalTarget<Object> unused) {
         if (!(signal instanceof PreRestart || signal instanceof PostStop)) {
-            interpret(signal, true);
+            turn(signal, Source.SIGNAL);
             return conclude();
         }
         try {
@@ -235,8 +245,8 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
         }
         try {
             return scopes == null
-                    ? interpret(message, false)
-                    : scopes.<@Nullable Throwable>inScopes(() -> interpret(message, false));
+                    ? turn(message, Source.REQUEST)
+                    : scopes.<@Nullable Throwable>inScopes(() -> turn(message, Source.REQUEST));
         } catch (Throwable ofScope) {
             return ofScope;
         }
@@ -245,6 +255,36 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
     /** @param wasOpen whether its caller learns of that */
     void requestHasFailed(boolean wasOpen) {
         isReported = wasOpen;
+    }
+
+    /** Whether the latest request's message has gone into a stash. */
+    boolean hasStashed() {
+        return stashes.hasStashed();
+    }
+
+    private @Nullable Throwable turn(Object message, Source source) {
+        boolean isNested = isInTurn;
+        isInTurn = true;
+        Throwable thrown = interpret(message, source == Source.SIGNAL);
+        isInTurn = isNested;
+        if (!isNested) {
+            lookAtStashes(source == Source.REQUEST, thrown);
+        }
+        return thrown;
+    }
+
+    private void lookAtStashes(boolean wasRequest, @Nullable Throwable thrown) {
+        ActorInbox requests = requireNonNull(inbox);
+        if (!requests.hasWindow()) {
+            return;
+        }
+        if (thrown != null || supervision.isRestarting()) {
+            stashes.reset();
+        }
+        int left = stashes.look(unhandled == null ? current : Behaviors.empty(), requireNonNull(context), wasRequest);
+        if (left > 0) {
+            requests.leftStash(left, thrown);
+        }
     }
 
     private @Nullable Throwable interpret(Object message, boolean isSignal) {

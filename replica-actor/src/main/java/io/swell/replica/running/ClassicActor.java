@@ -6,8 +6,10 @@ import akka.actor.ActorCell;
 import akka.actor.ActorIdentity;
 import akka.actor.ActorRef;
 import akka.actor.ActorRefWithCell;
+import akka.actor.DeadLetterSuppression;
 import akka.actor.Identify;
 import akka.actor.InternalActorRef;
+import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.OneForOneStrategy;
 import akka.actor.Props;
 import akka.actor.SupervisorStrategy;
@@ -21,6 +23,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.dispatch.Dispatchers;
+import akka.dispatch.Envelope;
 import akka.dispatch.MessageDispatcher;
 import akka.japi.pf.DeciderBuilder;
 import akka.pattern.BackoffSupervisor;
@@ -34,6 +37,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import scala.collection.immutable.Vector;
 
 /**
  * Runs a classic actor as a typed one. The behavior stays in its own {@code receive} for as long as the classic actor is in its, so a
@@ -46,8 +50,9 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
     /** A message with the {@code sender()} that the classic actor sees. */
     record Sent(Object message, akka.actor.typed.ActorRef<Object> sender) {}
 
-    private enum Own {
-        FIND_CHILD
+    private enum Own implements NoSerializationVerificationNeeded, DeadLetterSuppression {
+        FIND_CHILD,
+        READ_STASH
     }
 
     /** Has as many threads as its actors need, so the one that waits never keeps the other from running. */
@@ -55,6 +60,9 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
 
     /** Nothing announces the end of a back-off, or that a question was lost with a stopping actor's mailbox. */
     private static final Duration PAUSE = Duration.ofMillis(50);
+
+    /** Nor that a message has left a stash. */
+    private static final Duration STASH_PAUSE = Duration.ofMillis(10);
 
     private final ActorContext<Object> context;
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
@@ -65,6 +73,12 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
 
     /** Of a {@link BackoffSupervisor}; null during its back-off. */
     private @Nullable ActorRef child;
+
+    /** As of the latest answer of the actor that does the work. */
+    private volatile @Nullable Vector<Envelope> stash;
+
+    private @Nullable Object latest;
+    private boolean willReadStash;
 
     private ClassicActor(ActorContext<Object> context, Props props) throws InterruptedException {
         String own = context.getExecutionContext() instanceof MessageDispatcher it ? it.id() : "";
@@ -109,19 +123,42 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
         return failure.getAndSet(null);
     }
 
+    /** While that is above 0, this behavior gets turns in which it reads the stash again. */
+    int stashSize() {
+        Vector<Envelope> read = stash;
+        int size = read == null ? 0 : read.length();
+        if (size > 0 && !willReadStash) {
+            willReadStash = true;
+            context.scheduleOnce(STASH_PAUSE, context.getSelf(), Own.READ_STASH);
+        }
+        return size;
+    }
+
+    boolean hasStashedLatest() {
+        Vector<Envelope> read = stash;
+        return read != null && read.length() > 0 && read.last().message() == latest;
+    }
+
     @Override
     public Behavior<Object> receive(TypedActorContext<Object> same, Object message) throws InterruptedException {
         if (message == Own.FIND_CHILD) {
+            if (stashSize() > 0) {
+                failure.compareAndSet(null, stoppedBelow());
+            }
+            stash = null;
             findChild();
             return Behaviors.same();
         }
+        stash = null;
+        willReadStash &= message != Own.READ_STASH;
+        latest = message instanceof Sent sent ? sent.message() : message;
         ActorRef worker = backsOff ? child : supervisedChild();
         Answer answer = new Answer((InternalActorRef) parent);
         // Waking another thread, and being woken by it, takes ten times as long as the rest of a message.
         ThreadsOnDemand.runHere(() -> {
             if (message instanceof Sent sent) {
                 actor.tell(sent.message(), Adapter.toClassic(sent.sender()));
-            } else {
+            } else if (message != Own.READ_STASH) {
                 actor.tell(message, Adapter.toClassic(context).sender());
             }
             actor.tell(new Identify(0), answer);
@@ -130,9 +167,13 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
             return Behaviors.stopped();
         }
         if (worker != null && !hasCaughtUp(worker) && backsOff) {
-            failure.compareAndSet(null, new IllegalStateException("the actor has stopped below its BackoffSupervisor"));
+            failure.compareAndSet(null, stoppedBelow());
         }
         return Behaviors.same();
+    }
+
+    private static IllegalStateException stoppedBelow() {
+        return new IllegalStateException("the actor has stopped below its BackoffSupervisor");
     }
 
     @Override
@@ -200,7 +241,7 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
 
     /** Takes an answer on the thread that gives it. */
     @SuppressWarnings("serial") // never serialized by Java
-    private static final class Answer extends ForwardingRef {
+    private final class Answer extends ForwardingRef {
         private final BlockingQueue<Object> arrived = new LinkedBlockingQueue<>();
         private final InternalActorRef asker;
 
@@ -220,6 +261,12 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
 
         @Override
         public void $bang(Object message, ActorRef sender) {
+            if (message instanceof ActorIdentity identity) {
+                // On its thread, and behind the messages that it has unstashed.
+                Vector<Envelope> read = Stashes.ofClassic(
+                        identity.getActorRef().map(ClassicActor::instanceOf).orElse(null));
+                stash = read == null ? stash : read;
+            }
             arrived.add(message);
         }
 

@@ -3,7 +3,9 @@ package io.swell.replica.running;
 import static io.swell.replica.running.ReplicaFixture.REPLICA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.Done;
 import akka.actor.AbstractActor;
+import akka.actor.AbstractActorWithStash;
 import akka.actor.OneForOneStrategy;
 import akka.actor.Props;
 import akka.actor.Status;
@@ -12,8 +14,10 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Routers;
+import akka.actor.typed.javadsl.StashBuffer;
 import akka.japi.pf.DeciderBuilder;
 import akka.pattern.BackoffOpts;
 import akka.pattern.BackoffSupervisor;
@@ -214,6 +218,70 @@ final class RouteeReplicaTest {
 
         assertThat(receipt().failures()).isEmpty();
         assertThat(handled.receiveSeveralMessages(20_000)).startsWith(1, 2).endsWith(20_000);
+    }
+
+    /** Works on one message until it gets {@link Done}, and tells the caller when it stashes. */
+    private final class ClassicStashing extends AbstractActorWithStash {
+        private boolean isBusy;
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .match(Done.class, done -> {
+                        isBusy = false;
+                        unstashAll();
+                    })
+                    .match(String.class, any -> isBusy, any -> {
+                        stash();
+                        caller.getRef().tell(Adapter.toTyped(getSelf()));
+                    })
+                    .matchAny(message -> {
+                        work(message);
+                        isBusy = true;
+                    })
+                    .build();
+        }
+    }
+
+    /** The same, with a new stash for each message if {@code shared} is null. */
+    private Behavior<Object> idle(@Nullable StashBuffer<Object> shared) {
+        return Behaviors.receive((context, message) -> {
+            work(message);
+            return shared == null
+                    ? Behaviors.withStash(9, own -> busy(context.getSelf(), own, idle(null)))
+                    : busy(context.getSelf(), shared, idle(shared));
+        });
+    }
+
+    private Behavior<Object> busy(ActorRef<Object> self, StashBuffer<Object> stash, Behavior<Object> afterwards) {
+        return Behaviors.receive(Object.class)
+                .onMessageEquals(Done.done(), () -> stash.unstashAll(afterwards))
+                .onAnyMessage(message -> {
+                    stash.stash(message);
+                    caller.getRef().tell(self);
+                    return Behaviors.same();
+                })
+                .build();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"typed", "one for each state", "classic"})
+    void aMessageWithoutAReplyCountsUntilItHasLeftAStash(String kind) {
+        start(
+                switch (kind) {
+                    case "classic" -> Routee.ofClassic(Props.create(ClassicStashing.class, ClassicStashing::new));
+                    case "typed" -> Routee.of(Behaviors.withStash(9, this::idle));
+                    default -> Routee.of(idle(null));
+                });
+
+        send("a", "b", Done.done(), "bad");
+        assertThat(handled.receiveSeveralMessages(2)).containsExactly("a", "b");
+        ((ActorRef<?>) caller.receiveSeveralMessages(2).get(1)).unsafeUpcast().tell(Done.done());
+        fixture.time.timePasses(Duration.ofMillis(20));
+
+        assertThat(receipt().failures())
+                .extracting(RunReceipt.FailedMessage::index)
+                .containsExactly(3);
     }
 
     @Test

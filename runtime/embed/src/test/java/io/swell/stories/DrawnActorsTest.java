@@ -3,11 +3,10 @@ package io.swell.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.stories.Outcome.Fault;
-import io.swell.stories.Story.Replies;
-import io.swell.stories.Story.Work;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -17,30 +16,26 @@ class DrawnActorsTest {
     /** A story has a thread pool on each node. From 100 pools on, a JVM keeps starting threads, which fills two CPUs. */
     private static final int AT_ONCE = 30;
 
-    /** The kinds that are known to remain. Their faults are printed, but do not fail the test. Give each its reason. */
-    private static boolean isKnown(Story story, Fault fault) {
-        if (fault == Fault.DOUBLED || fault == Fault.OVERTAKEN) {
-            return false;
-        }
-        Story.Kind kind = story.kind();
-        // Only replies show a stash, so the work of messages without one is guessed or not seen.
-        if (kind.work() == Work.STASH && kind.replies() != Replies.ALL) {
-            return true;
-        }
-        // After a long wait in a stash, a message may have been counted as one that gets no reply.
-        if (kind.work() == Work.STASH
-                && story.load().sizes() == Story.Sizes.UNEVEN
-                && (fault == Fault.MISCOUNTED_LOST || fault == Fault.MISCOUNTED_LATE)) {
-            return true;
-        }
-        return switch (story.trouble()) {
-            // An outage within the first seconds also meets the backlog of the start, which the control does not have.
-            case PARTNER_FAILS -> fault == Fault.LOST;
-            // The control's routee dies at its first exception. Swell restarts the actor, and goes on trying it.
-            case BROKEN_ACTOR ->
-                fault == Fault.LOST && kind.api() == Story.Api.TYPED && kind.supervisor() == Story.Supervisor.NONE;
-            default -> false;
-        };
+    private static final int MOST_DRAWN = 100_000;
+    /** From the need for a replica to its first message: a report, a decision and a start. */
+    private static final double SCALING_SECONDS = 2;
+
+    /** The two kinds that are known to remain. Their losses are printed, and fail the test only beyond what their cause explains. */
+    private static boolean isKnown(Outcome outcome, Fault fault) {
+        Story story = outcome.story();
+        int more = outcome.swell().ledger.lost() - outcome.control().ledger.lost();
+        double seconds = more * story.load().seconds() / story.load().messages();
+        return fault == Fault.LOST
+                && seconds <= SCALING_SECONDS
+                && switch (story.trouble()) {
+                    // An early outage also meets the backlog of the start, which the control does not have.
+                    case PARTNER_FAILS -> story.troubleAt() <= 6;
+                    // The control's routee dies at its first exception. Swell restarts the actor, until it has a
+                    // substitute.
+                    case BROKEN_ACTOR ->
+                        story.kind().api() == Story.Api.TYPED && story.kind().supervisor() == Story.Supervisor.NONE;
+                    default -> false;
+                };
     }
 
     @Test
@@ -48,10 +43,13 @@ class DrawnActorsTest {
         long seed = Long.getLong("stories.seed", 1);
         int atOnce = Integer.getInteger("stories.at-once", AT_ONCE);
         Integer only = Integer.getInteger("story");
-        IntStream numbers =
-                only == null ? IntStream.range(0, Integer.getInteger("stories", AT_ONCE)) : IntStream.of(only);
-        List<Story> stories =
-                numbers.mapToObj(number -> Story.draw(seed, number)).toList();
+        Pattern wanted = Pattern.compile(System.getProperty("stories.with", ""));
+        List<Story> stories = (only == null ? IntStream.range(0, MOST_DRAWN) : IntStream.of(only))
+                .mapToObj(number -> Story.draw(seed, number))
+                .filter(story -> wanted.matcher(story.toString()).find())
+                .limit(Integer.getInteger("stories", AT_ONCE))
+                .toList();
+        assertThat(stories).as("stories with %s", wanted).isNotEmpty();
         System.out.println("stories.seed=" + seed);
 
         if (only == null) { // a cold JVM would make the first stories late, on both sides
@@ -66,7 +64,7 @@ class DrawnActorsTest {
         for (int from = 0; from < stories.size(); from += atOnce) {
             List<Story> some = stories.subList(from, Math.min(from + atOnce, stories.size()));
             for (Outcome outcome : Stage.play(some, Duration.ofSeconds(5))) {
-                if (!outcome.faults().stream().allMatch(fault -> isKnown(outcome.story(), fault))) {
+                if (!outcome.faults().stream().allMatch(fault -> isKnown(outcome, fault))) {
                     failed.add(outcome.story().number());
                     System.out.println("failed " + outcome);
                 } else if (!outcome.faults().isEmpty()) {

@@ -151,6 +151,7 @@ class ArchitectureTest {
                         "ForwardingRef",
                         "LoggedFailures",
                         "ReplyRef",
+                        "Stashes",
                         "Supervision",
                         "WatchedReplyTo");
     }

@@ -1,0 +1,74 @@
+package io.swell.replica.pace;
+
+/**
+ * How an actor uses its stash. It is a <i>queue</i> if messages leave it while others stay. A stash that is always emptied as a whole only
+ * awaits a start or collects a batch, and more replicas would not shorten that. Guarded by the lock of its {@link ActorPace}; times are in
+ * nanoseconds.
+ */
+final class StashPace {
+
+    private static final int MOST_EVIDENCE = 8;
+    private static final int OVERTAKING = -4;
+    /** So much work keeps a classic actor busy between two looks at its stash. */
+    private static final long AHEAD_NANOS = 30_000_000;
+
+    private final Mean spacing = new Mean(64);
+    private int evidence;
+    /** The messages that last left a queue together. */
+    private int step = 1;
+    /** What a stash may hold that is not known to be a queue. */
+    private int credit = 4;
+
+    boolean isQueue() {
+        return evidence > 0;
+    }
+
+    /** The messages that one actor may have in its stash. */
+    int limit() {
+        double ahead = AHEAD_NANOS / Math.max(1, spacing.value());
+        return isQueue() ? (int) Math.min(ActorPace.MOST_OPEN, step + ahead) : credit;
+    }
+
+    /** For which a message keeps the next one in a queue; 0 without a queue. */
+    double messageNanos() {
+        return isQueue() ? spacing.value() : 0;
+    }
+
+    /** The time without progress after which the stash gets more. */
+    long overdueNanos() {
+        return isQueue() ? Overdue.after(step * spacing.value()) : Habits.FIRST_REPLY_NANOS;
+    }
+
+    /** So many messages have left, this long after the actor had begun the ones before them. */
+    void left(int messages, int remaining, long afterNanos) {
+        double nanos = spacing.samples() < 2 ? afterNanos : Math.min(afterNanos, 2 * overdueNanos());
+        if (remaining > 0) {
+            evidence = Math.min(MOST_EVIDENCE, evidence + 1);
+            step = messages;
+        } else if (!isQueue()) {
+            credit = (int) Math.min(ActorPace.MOST_OPEN, Math.max(credit, 4L * messages));
+        } else if (messages > 1) {
+            step = Math.max(step, messages + 1); // it might have taken more
+        }
+        if (isQueue()) {
+            spacing.add(nanos / messages);
+        }
+    }
+
+    /** A message was not stashed, so the work before it has taken at most this time. */
+    void wasFreeAfter(long nanos) {
+        if (isQueue() && nanos < spacing.value()) {
+            spacing.add((double) nanos);
+        }
+    }
+
+    /** A message has passed others of its class, as in a stash that has one line for each key. */
+    void wasOvertaken() {
+        evidence = Math.max(OVERTAKING * MOST_EVIDENCE, evidence + OVERTAKING);
+    }
+
+    /** The actor may be waiting for a further message. */
+    void hasHeldBack() {
+        credit = Math.min(ActorPace.MOST_OPEN, 2 * credit);
+    }
+}

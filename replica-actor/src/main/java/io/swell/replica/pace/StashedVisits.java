@@ -1,0 +1,126 @@
+package io.swell.replica.pace;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a {@link ReplicaState} that follows the messages in its actor's stash. They are taken to leave it in order. */
+final class StashedVisits {
+
+    private final StashPace pace;
+    private final Deque<Visit> visits = new ArrayDeque<>(0);
+    /** Messages ahead of those, which are no longer followed. */
+    private int released;
+    /** Of the class that was stashed last. Other classes, such as queries, may be answered at any time. */
+    private @Nullable Habits stashedClass;
+
+    /** An actor that throws while it unstashes leaves the rest where it is. */
+    private boolean hasThrown;
+
+    private long begunNanos;
+    private long waitingSinceNanos;
+    private long stashedNanos;
+
+    StashedVisits(StashPace pace, long nowNanos) {
+        this.pace = pace;
+        this.begunNanos = nowNanos;
+    }
+
+    int size() {
+        return released + visits.size();
+    }
+
+    void add(Visit visit, long nowNanos) {
+        waitingSinceNanos = size() == 0 ? nowNanos : waitingSinceNanos;
+        stashedNanos = nowNanos;
+        stashedClass = visit.habits;
+        visits.add(visit);
+    }
+
+    /** The actor has begun a message without stashing it. Returns those that it has overtaken, which hold nothing up. */
+    List<Visit> bypass(Visit visit, long nowNanos) {
+        if (stashedClass != null && visit.habits != stashedClass) {
+            return List.of();
+        }
+        long sinceNanos = nowNanos - begunNanos;
+        begunNanos = visit.hasFailed ? begunNanos : nowNanos;
+        if (size() == 0) {
+            pace.wasFreeAfter(sinceNanos);
+            return List.of();
+        }
+        if (!hasThrown) {
+            pace.wasOvertaken();
+        }
+        return take(size());
+    }
+
+    /** @param isByFailure such a time says nothing about the work */
+    List<Visit> leave(int messages, boolean isByFailure, long nowNanos) {
+        int leaving = Math.min(messages, size());
+        if (leaving <= 0) {
+            return List.of();
+        }
+        hasThrown = isByFailure;
+        if (!isByFailure) {
+            pace.left(leaving, size() - leaving, nowNanos - begunNanos);
+        }
+        begunNanos = nowNanos;
+        waitingSinceNanos = nowNanos;
+        return take(leaving);
+    }
+
+    private List<Visit> take(int messages) {
+        int ofReleased = Math.min(messages, released);
+        released -= ofReleased;
+        List<Visit> taken = new ArrayList<>(messages - ofReleased);
+        while (taken.size() < messages - ofReleased) {
+            taken.add(visits.remove());
+        }
+        return taken;
+    }
+
+    /** Returns the visits that are no longer followed: a stash that is no known queue must not hold back other messages for long. */
+    List<Visit> releaseOverdue(long nowNanos) {
+        if (pace.isQueue() || !isOverdue(nowNanos)) {
+            return List.of();
+        }
+        if (size() >= pace.limit()) {
+            pace.hasHeldBack();
+        }
+        waitingSinceNanos = nowNanos;
+        List<Visit> all = List.copyOf(visits);
+        released += all.size();
+        visits.clear();
+        return all;
+    }
+
+    private boolean isOverdue(long nowNanos) {
+        return size() > 0 && nowNanos - waitingSinceNanos > pace.overdueNanos();
+    }
+
+    /** Negative if it is overfull. An overdue queue takes one more message, since an actor that has resumed after a failure may unstash only after its next one. */
+    int room(long nowNanos) {
+        int room = pace.limit() - size();
+        return pace.isQueue() && isOverdue(nowNanos) ? Math.max(1, room) : room;
+    }
+
+    /** Negative unless that message was stashed too. */
+    long overtimeNanos(long nowNanos) {
+        return pace.isQueue() && isOverdue(stashedNanos) ? Math.max(0, nowNanos - stashedNanos) : -1;
+    }
+
+    List<Visit> followed() {
+        return List.copyOf(visits);
+    }
+
+    int followedCount() {
+        return visits.size();
+    }
+
+    /** Nothing shows the end of the last message's work, so that gets the usual time. */
+    boolean mayHaveWork(long nowNanos) {
+        return !visits.isEmpty() || (pace.isQueue() && (released > 0 || nowNanos - begunNanos < pace.overdueNanos()));
+    }
+}

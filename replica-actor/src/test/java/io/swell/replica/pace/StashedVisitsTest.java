@@ -1,0 +1,117 @@
+package io.swell.replica.pace;
+
+import static io.swell.shared.protocol.hosts.ServingState.SERVING;
+import static io.swell.shared.protocol.hosts.ServingState.STUCK;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.swell.replica.pace.Visit.Verdict;
+import org.junit.jupiter.api.Test;
+
+/** An actor behind routers that stashes, and never replies, in virtual time. */
+final class StashedVisitsTest {
+
+    private static final long MILLI = 1_000_000;
+    private static final int ANY = Integer.MAX_VALUE;
+
+    private final ActorPace pace = new ActorPace();
+    private long now = -7_000 * MILLI;
+    private final ReplicaState state =
+            new ReplicaState(pace, new ReplicaState.Terms(ReplicaState.Limit.WINDOW, 200, 60_000 * MILLI, 0), now);
+
+    private Visit deliver(boolean isStashed) {
+        Visit visit = new Visit();
+        state.delivered(1, now);
+        state.turnBegins(visit, String.class, Visit.Until.END_OF_TURN, now);
+        if (isStashed) {
+            state.passedToStash(visit);
+        }
+        now += 1_000;
+        state.turnEnds(visit, 0, now);
+        return visit;
+    }
+
+    private int fillStash() {
+        int messages = 0;
+        for (; state.room(ANY, now) > 0; messages++) {
+            deliver(true);
+        }
+        return messages;
+    }
+
+    private void pass(long millis) {
+        now += millis * MILLI;
+        state.review(now);
+    }
+
+    /** Leaves one message in the stash, which it returns. */
+    private Visit workOneAtATime() {
+        deliver(false);
+        deliver(true);
+        Visit last = deliver(true);
+        pass(200);
+        state.leaveStash(1, false, now);
+        return last;
+    }
+
+    @Test
+    void aQueueHoldsOneMessageAndShowsItsWorkAndWaits() {
+        Visit waiting = workOneAtATime();
+        assertThat(state.room(ANY, now)).isZero();
+        assertThat(waiting.verdict()).isEqualTo(Verdict.HOLDS_ITS_SLOT);
+
+        pass(200);
+
+        assertThat(state.leaveStash(1, false, now)).containsExactly(waiting);
+        assertThat(waiting.inStashNanos()).isEqualTo(400 * MILLI);
+        assertThat(pace.read().seconds()).isCloseTo(0.2, within(0.001));
+        assertThat(state.mayReply(now + 200 * MILLI)).as("a downscale waits").isTrue();
+        assertThat(state.mayReply(now + 1_000 * MILLI)).isFalse();
+    }
+
+    @Test
+    void aQueueThatHangsIsStuckAfterOneMoreMessage() {
+        Visit waiting = workOneAtATime();
+        pass(700);
+
+        assertThat(fillStash()).isOne();
+
+        pass(1_100);
+        assertThat(state.state(now)).isEqualTo(STUCK);
+        assertThat(waiting.verdict()).isEqualTo(Verdict.SET_ASIDE);
+    }
+
+    @Test
+    void aStashThatIsEmptiedAsAWholeGetsEverMoreAndIsNoLoad() {
+        for (int batch = 0; batch < 4; batch++) {
+            int messages = fillStash();
+            pass(100);
+            state.leaveStash(messages, false, now);
+        }
+
+        assertThat(fillStash()).isGreaterThan(1_000);
+        assertThat(pace.read().seconds()).isLessThan(0.001);
+    }
+
+    @Test
+    void anActorThatWaitsForItsHundredthMessageGetsIt() {
+        int messages = 0;
+        for (int second = 0; second < 6; second++) {
+            messages += fillStash();
+            pass(1_100);
+        }
+
+        assertThat(messages).isGreaterThan(100);
+        assertThat(state.state(now)).isEqualTo(SERVING);
+    }
+
+    @Test
+    void aStashThatOthersOvertakeIsNoQueue() {
+        Visit waiting = workOneAtATime();
+
+        deliver(false);
+
+        assertThat(waiting.verdict()).isEqualTo(Verdict.DONE);
+        assertThat(state.room(ANY, now)).isGreaterThan(1_000);
+    }
+}
