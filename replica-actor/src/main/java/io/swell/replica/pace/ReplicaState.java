@@ -41,7 +41,7 @@ public final class ReplicaState {
     public record Terms(Limit limit, int mostNamed, long replyTimeoutNanos, long expectedNanos) {}
 
     /** What is over within this time is not worth another replica. */
-    private static final long LASTING_NANOS = 1_000_000_000;
+    static final long LASTING_NANOS = 1_000_000_000;
 
     /** Counts as usual until a turn was timed, so that a first long job is load. */
     private static final long FIRST_TURN_NANOS = 60_000_000_000L;

@@ -39,9 +39,9 @@ final class StashPace {
         return isQueue() ? Overdue.after(step * spacing.value()) : Habits.FIRST_REPLY_NANOS;
     }
 
-    /** So many messages have left, this long after the actor had begun the ones before them. */
+    /** So many messages have left, this long after the actor had begun the ones before them. The time in which it was stuck is no load. */
     void left(int messages, int remaining, long afterNanos) {
-        double nanos = spacing.samples() < 2 ? afterNanos : Math.min(afterNanos, 2 * overdueNanos());
+        double nanos = spacing.samples() < 2 ? afterNanos : Math.min(afterNanos, overdueNanos() + ReplicaState.LASTING_NANOS);
         if (remaining > 0) {
             evidence = Math.min(MOST_EVIDENCE, evidence + 1);
             step = messages;
