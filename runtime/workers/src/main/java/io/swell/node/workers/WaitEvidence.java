@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses between the two measures of waits, and says when neither holds. Timestamps are exact, but those of a replay are old, so they
- * count only while the queue's counts allow such waits. Counts need no clock, but assume that jobs begin in order. In any order, no job
+ * Chooses between the two measures of waits, and says when neither holds. Timestamps are exact, but those of a replay are old, and a
+ * producer's clock may be ahead. So they count only while the queue's counts allow such waits. Counts need no clock, but assume that jobs begin in order. In any order, no job
  * has waited for longer than since the queue was empty. Times are in seconds.
  */
 final class WaitEvidence {
@@ -41,6 +41,11 @@ final class WaitEvidence {
     /** Late jobs that the last counts have shown, and whose timestamps may still be on their way. */
     private long countedEarly;
 
+    /** Late jobs that only the counts have shown, though jobs have timestamps. Those may be wrong, or on their way. */
+    private long unconfirmed;
+
+    private int readingsUnconfirmed;
+
     private String doubt = "";
     private double doubtEnds;
 
@@ -53,6 +58,8 @@ final class WaitEvidence {
             possible.remove();
         }
         double overtaken = overtaken(reading);
+        boolean seemTooShort = disorder.isEmpty()
+                && lastOldest > Math.max(jobs.longestSeconds() + 1.0, reading.goal() / 2) + TOLERANCE;
         last = reading;
         lastOldest = Math.max((double) byCounts.oldestSeconds(), overtaken);
 
@@ -62,7 +69,9 @@ final class WaitEvidence {
                         || jobs.longestSeconds() + 1 <= reading.goal()
                         || jobs.longestSeconds() <= Collections.max(possible) + TOLERANCE);
         long lateByTimestamps = Math.max(0, jobs.late() - before.jobs().late());
-        long late = isTimed ? Math.max(0, lateByTimestamps - countedEarly) : lateByCounts;
+        long late = isTimed
+                ? atLeast(seemTooShort && !areTrue ? lateByCounts : 0, Math.max(0, lateByTimestamps - countedEarly))
+                : lateByCounts;
         countedEarly = jobs.timestamps() == JobTally.Timestamps.NO_JOBS ? lateByCounts + countedEarly / 2 : 0;
 
         long oldest = Math.max(
@@ -78,6 +87,14 @@ final class WaitEvidence {
                         !reading.backlog().traits().contains(Trait.KEEPS_JOBS),
                         Optional.of(unmeasured(reading, overtaken, isTimed, byCounts))
                                 .filter(why -> !why.isEmpty())));
+    }
+
+    /** The higher of both numbers of late jobs, without those that the counts have shown in an earlier reading. */
+    private long atLeast(long byCounts, long byTimestamps) {
+        long late = Math.max(byCounts, byTimestamps - unconfirmed);
+        readingsUnconfirmed = byCounts > 0 ? 0 : Math.min(READINGS, readingsUnconfirmed + 1);
+        unconfirmed = readingsUnconfirmed < READINGS ? unconfirmed + late - byTimestamps : 0;
+        return late;
     }
 
     /** For how long a job may have been overtaken. Busy consumers nearly always hold a few jobs, which are about to begin. */

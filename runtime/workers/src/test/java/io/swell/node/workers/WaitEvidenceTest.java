@@ -43,6 +43,36 @@ class WaitEvidenceTest {
     }
 
     @Test
+    void aClockThatIsAheadHidesNoLateJob() {
+        for (long longestByTimestamps : new long[] {0, 25}) {
+            read(SOME, timed(0, longestByTimestamps), 0, 40);
+
+            assertThat(read(SOME, timed(0, longestByTimestamps), 5, 40).late()).isEqualTo(5);
+        }
+        assertThat(read(SOME, timed(1, 31), 5, 40).late()).isEqualTo(5);
+    }
+
+    @Test
+    void aLateJobCountsOnceIfItsTimestampArrivesAfterTheCounts() {
+        read(SOME, timed(0, 0), 0, 40);
+
+        long late = read(SOME, timed(0, 0), 2, 40).late()
+                + read(SOME, timed(0, 0), 0, 41).late()
+                + read(SOME, timed(2, 40), 0, 42).late();
+
+        assertThat(late).isEqualTo(2);
+        assertThat(read(SOME, timed(5, 42), 3, 42).late()).isEqualTo(3);
+    }
+
+    @Test
+    void countsThatLagDoNotOverruleTrueTimestamps() {
+        Backlog lagging = SOME.traits(Set.of(Backlog.Trait.TRUE_TIMESTAMPS));
+        read(lagging, timed(0, 0), 0, 60);
+
+        assertThat(read(lagging, timed(0, 0), 9, 60).late()).isZero();
+    }
+
+    @Test
     void trueTimestampsCorrectCountsThatLag() {
         Backlog lagging = SOME.traits(Set.of(Backlog.Trait.TRUE_TIMESTAMPS));
         read(lagging, timed(0, 0), 0, 1);
