@@ -202,7 +202,7 @@ final class RabbitAdapter implements BrokerAdapter {
     }
 
     private String disorder(boolean oneHoldsMuch) {
-        if (deliveries.havePriorities()) {
+        if (deliveries.differInPriority() && (deliveries.areCounted() || !queues.ignorePriorities())) {
             return "messages have priorities";
         } else if (deliveries.failing().areFailing()) {
             return "failing messages return to its head";

@@ -24,8 +24,9 @@ final class RabbitDeliveries {
     private final LongAccumulator largestBytes = new LongAccumulator(Math::max, USUAL_BYTES);
     private final LongAccumulator shortestTtlMillis = new LongAccumulator(Math::min, Long.MAX_VALUE);
 
+    private final LongAccumulator lowestPriority = new LongAccumulator(Math::min, Long.MAX_VALUE);
+    private final LongAccumulator highestPriority = new LongAccumulator(Math::max, 0);
     private volatile boolean areCounted;
-    private volatile boolean havePriorities;
 
     /** Whether a message has had the delivery count of a quorum queue. */
     boolean areCounted() {
@@ -41,9 +42,9 @@ final class RabbitDeliveries {
         return largestBytes.get();
     }
 
-    /** Whether a message has had a priority above the lowest. Those with a lower one may never be seen. */
-    boolean havePriorities() {
-        return havePriorities;
+    /** Messages of equal priority keep their order. A lower one shows only once such a message is delivered. */
+    boolean differInPriority() {
+        return lowestPriority.get() < highestPriority.get();
     }
 
     FailingMessages failing() {
@@ -91,9 +92,9 @@ final class RabbitDeliveries {
         if (!areCounted && properties.getHeaders().containsKey("x-delivery-count")) {
             areCounted = true;
         }
-        if (!havePriorities && Objects.requireNonNullElse(properties.getPriority(), 0) > 0) {
-            havePriorities = true;
-        }
+        int priority = Objects.requireNonNullElse(properties.getPriority(), 0);
+        lowestPriority.accumulate(priority);
+        highestPriority.accumulate(priority);
         if (properties.getExpiration() != null) {
             shortestTtlMillis.accumulate(RabbitQueues.number(properties.getExpiration()));
         }

@@ -80,6 +80,17 @@ final class RabbitQueues {
                 .anyMatch(queue -> "quorum".equals(queue.getArguments().get("x-queue-type")));
     }
 
+    /** Whether the application declares each as a classic queue without priorities. No policy of the broker can add those. */
+    boolean ignorePriorities() {
+        return !includeQuorum()
+                && declared.stream()
+                        .filter(queue ->
+                                queue.shouldDeclare() && !queue.getArguments().containsKey("x-max-priority"))
+                        .map(Queue::getActualName)
+                        .toList()
+                        .containsAll(names());
+    }
+
     /** The lowest value that the application declares for this argument; {@link Long#MAX_VALUE} for none. */
     long lowest(String argument) {
         return declared.stream()

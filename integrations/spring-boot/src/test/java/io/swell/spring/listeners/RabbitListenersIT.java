@@ -160,15 +160,61 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
         }
     }
 
+    @Import(RabbitServer.Application.class)
+    static class Declaring {
+        @Bean
+        static org.springframework.amqp.core.Queue own(@Value("${queue}") String name) {
+            QueueBuilder queue = QueueBuilder.durable(name);
+            return (name.endsWith("-ranked") ? queue.maxPriority(5) : queue).build();
+        }
+    }
+
+    /** One message with the first priority runs, and nine with the second follow it. */
+    private void sendWithPriorities(ListenerNode node, int first, int second) {
+        node.scale(1);
+        node.awaitStatus(status ->
+                status.running() == 1 && status.more().oldestJobSeconds().isPresent());
+        await().until(() -> broker().admin().getQueueInfo(queue).getConsumerCount() == 2);
+        for (int i = 0; i < 10; i++) {
+            int priority = i == 0 ? first : second;
+            broker().admin().getRabbitTemplate().convertAndSend("", queue, "invoice", message -> {
+                message.getMessageProperties().setPriority(priority);
+                return message;
+            });
+            await().until(() -> node.running() > 0);
+        }
+    }
+
+    @Test
+    void oneFixedPriorityKeepsWaitsMeasured() {
+        queue += "-ranked";
+        checkWaitsAreMeasured(5, 5);
+    }
+
+    @Test
+    void prioritiesThatTheQueueIgnoresKeepWaitsMeasured() {
+        queue += "-plain";
+        checkWaitsAreMeasured(1, 5);
+    }
+
+    private void checkWaitsAreMeasured(int firstPriority, int secondPriority) {
+        try (ListenerNode node = node(Declaring.class, SCALING + "slo.wait=1s", SCALING + "max-replicas=1")) {
+            sendWithPriorities(node, firstPriority, secondPriority);
+            node.awaitStatus(status -> status.more().oldestJobSeconds().orElse(0) > 5);
+            var unmeasured = node.status().more().unmeasured();
+            node.letAllRun();
+
+            assertThat(unmeasured).isEmpty();
+            node.awaitStatus(status ->
+                    status.more().lateness().filter(it -> it.late() > 0.5).isPresent());
+        }
+    }
+
     @Test
     void givesNoShareWhileAJobMayBeOvertaken() {
-        try (ListenerNode node = node(SCALING + "slo.wait=1s", SCALING + "max-replicas=1")) {
-            for (int i = 0; i < 10; i++) {
-                broker().admin().getRabbitTemplate().convertAndSend("", queue, "urgent", message -> {
-                    message.getMessageProperties().setPriority(5);
-                    return message;
-                });
-            }
+        queue += "-ranked";
+        try (ListenerNode node = node(Declaring.class, SCALING + "slo.wait=1s", SCALING + "max-replicas=1")) {
+            sendWithPriorities(node, 1, 5);
             node.awaitStatus(status -> status.more().unmeasured().orElse("").endsWith("messages have priorities"));
             node.letAllRun();
             node.awaitStatus(status -> status.ongoing() == 0);
