@@ -1,5 +1,6 @@
 package io.swell.replica.running;
 
+import akka.Done;
 import akka.actor.typed.ActorSystem;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
@@ -9,6 +10,7 @@ import io.swell.shared.json.JsonParameters;
 import io.swell.shared.json.JsonResults;
 import io.swell.shared.json.PayloadJson;
 import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.payload.GenericTypes;
 import io.swell.shared.protocol.service.JsonRouting;
 import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.timer.SameThread;
@@ -52,11 +54,15 @@ final class JsonCalls {
                     "the handler does not declare the type of its requests; write it as a class that implements"
                             + " RequestHandler<MyRequest, MyResponse>, or declare that as the result of create in a factory class");
         }
+        RouteeHandler<?> routee = (Object) handler instanceof RouteeHandler<?> it ? it : null;
         if (call.equals(JsonCall.DESCRIPTION)) {
             return CompletableFuture.completedFuture(
                     typed.types().describe(PayloadJson.get(system)).asReply());
         } else if (call.equals(JsonCall.EXAMPLES)) {
-            return CompletableFuture.completedFuture(typed.results().examples(typed.parameters()));
+            JsonResults results = routee == null
+                    ? typed.results()
+                    : repliesTo(GenericTypes.rawClass(typed.types().request()));
+            return CompletableFuture.completedFuture(results.examples(typed.parameters()));
         } else if (typed.types().isStream() && !call.readsStreams()) {
             return refuse("the handler answers with a stream, " + JsonCall.NO_STREAMS);
         }
@@ -64,13 +70,20 @@ final class JsonCalls {
         if (read.refusal() != null) {
             return CompletableFuture.completedFuture(read.refusal());
         }
+        Object request = Objects.requireNonNull(read.arguments()[0]);
+        boolean isAsk = routee != null
+                && !ReplyFields.of(request).emptyReplyTos(request).isEmpty();
+        JsonResults results = isAsk ? repliesTo(request.getClass()) : typed.results();
         CompletionStage<Object> answer =
-                InterceptedRequest.handle(handler, Objects.requireNonNull(read.arguments()[0]), context);
+                InterceptedRequest.handle(routee == null ? handler : routee::ask, request, context);
         return answer == null
                 ? null
                 : answer.thenApplyAsync(
-                        response -> response == null ? null : reply(call, response, typed.results()),
-                        SameThread.INSTANCE);
+                        response -> response == null ? null : reply(call, response, results), SameThread.INSTANCE);
+    }
+
+    private JsonResults repliesTo(Class<?> message) {
+        return new JsonResults(system, ReplyFields.replyTypeOf(message), JsonRouting.PLAIN);
     }
 
     private @Nullable Typed typesOf(RequestHandler<?, ?> handler) {
@@ -92,7 +105,7 @@ final class JsonCalls {
             return results.stream(StreamTypes.publisherOf(response, system), call, Thrown::of);
         }
         try {
-            return results.reply(response, call);
+            return results.reply(response instanceof Done ? null : response, call);
         } catch (NotSerializableException e) {
             throw new CompletionException(e);
         }

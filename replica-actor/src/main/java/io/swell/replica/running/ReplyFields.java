@@ -1,11 +1,19 @@
 package io.swell.replica.running;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Adapter;
+import akka.pattern.StatusReply;
+import io.swell.shared.protocol.payload.GenericTypes;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -86,6 +94,52 @@ final class ReplyFields {
             constructor = null;
             return message;
         }
+    }
+
+    /** The fields of a message from JSON that are for replies, and have no reference. */
+    List<Field> emptyReplyTos(Object message) throws IllegalAccessException {
+        List<Field> empty = new ArrayList<>();
+        for (int index : replyTos) {
+            Field field = fields.get(index);
+            if (field.trySetAccessible() && field.get(message) == null) {
+                empty.add(field);
+            }
+        }
+        return empty;
+    }
+
+    /** Puts the reference into those fields. Only a record is copied for that, so nobody else may have the message yet. */
+    Object withReplyTo(Object message, ActorRef<?> replyTo) throws ReflectiveOperationException {
+        Map<Field, Object> supplied = new HashMap<>();
+        for (Field field : emptyReplyTos(message)) {
+            supplied.put(field, field.getType() == ActorRef.class ? replyTo : Adapter.toClassic(replyTo));
+        }
+        Constructor<?> copier = message instanceof Record ? copierOf(message.getClass(), fields) : null;
+        if (copier == null) {
+            for (Field field : supplied.keySet()) {
+                field.set(message, supplied.get(field));
+            }
+            return message;
+        }
+        Object[] values = new Object[fields.size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = supplied.getOrDefault(fields.get(i), fields.get(i).get(message));
+        }
+        return copier.newInstance(values);
+    }
+
+    /** The declared type of the replies to this class, without a {@link StatusReply} around it; {@link Void} if it names no single one. */
+    static Type replyTypeOf(Class<?> type) {
+        ReplyFields own = BY_CLASS.get(type);
+        Type reply = own.replyTos.length == 1
+                ? argumentOf(own.fields.get(own.replyTos[0]).getGenericType())
+                : Void.class;
+        return GenericTypes.rawClass(reply) == StatusReply.class ? argumentOf(reply) : reply;
+    }
+
+    private static Type argumentOf(Type type) {
+        Type argument = type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[0] : Void.class;
+        return argument instanceof Class || argument instanceof ParameterizedType ? argument : Void.class;
     }
 
     private boolean hasReference(Object message) throws IllegalAccessException {

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import akka.pattern.Patterns;
+import akka.pattern.StatusReply;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
@@ -19,6 +20,7 @@ import io.swell.shared.protocol.ReplicaCommand.Routed;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.UnreadableRequest;
 import io.swell.shared.protocol.runs.MessageRun;
+import io.swell.shared.transport.ReplyRef;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.util.Objects;
@@ -31,7 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A handler whose requests are the messages of an actor's own protocol. Replies do not pass through it.
+ * A handler whose requests are the messages of an actor's own protocol. Only the replies to calls in JSON pass through it.
  *
  * @param <M> class of the actor's messages
  */
@@ -90,6 +92,29 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
                 ? own.execute().routed().flatMap(Routed::sender).orElse(null)
                 : null;
         return actor.inbox().deliver(context, 1, (i, onReply) -> letterOf(request, sender, onReply, context));
+    }
+
+    /**
+     * Delivers a message from JSON, whose caller is no actor, and answers with the first reply. A classic actor gets a sender too, but need not
+     * use it. Without a reply, the answer is {@link Done}.
+     */
+    CompletionStage<Object> ask(Object read, RequestContext context) throws ReflectiveOperationException {
+        CompletableFuture<Object> reply = new CompletableFuture<>();
+        ActorRef<Object> replyTo = ReplyRef.completing(reply, system);
+        ReplyFields fields = ReplyFields.of(read);
+        boolean awaitsReply = !fields.emptyReplyTos(read).isEmpty();
+        Object message = awaitsReply ? fields.withReplyTo(read, replyTo) : read;
+        ActorRef<Object> sender = routee.isClassic() ? replyTo : null;
+        context.onAbandoned(() -> reply.completeExceptionally(ActorInbox.noReply()));
+        return actor.inbox()
+                .deliver(context, 1, (i, onReply) -> letterOf(message, sender, onReply, context))
+                .whenComplete((done, failure) -> {
+                    if (failure != null || !awaitsReply) {
+                        reply.complete(Done.done());
+                    }
+                })
+                .thenCompose(done -> reply)
+                .thenApply(value -> value instanceof StatusReply<?> status ? status.getValue() : value);
     }
 
     /** Watches the {@code replyTo} that the program has named, or else all references to which a reply may go. */

@@ -2,6 +2,7 @@ package io.swell.shared.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import akka.actor.typed.ActorRef;
 import akka.util.ByteString;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -211,6 +212,11 @@ final class JsonExamples {
         }
     }
 
+    /** A caller in JSON has no actor to name. */
+    private static boolean isActor(BeanPropertyDefinition field) {
+        return field.getRawPrimaryType() == ActorRef.class || field.getRawPrimaryType() == akka.actor.ActorRef.class;
+    }
+
     /** The creation of one example. */
     private final class Walk {
 
@@ -297,7 +303,7 @@ final class JsonExamples {
             }
             (isRequest ? mapper.getDeserializationConfig().introspect(type) : description)
                     .findProperties().stream()
-                            .filter(field -> !isRequest || field.couldDeserialize())
+                            .filter(field -> !isRequest || (field.couldDeserialize() && !isActor(field)))
                             .forEach(field -> example.putIfAbsent(
                                     field.getName(),
                                     formatted(field).orElseGet(() -> Constraints.of(field.getPrimaryMember())
