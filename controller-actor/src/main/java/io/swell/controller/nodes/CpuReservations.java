@@ -124,6 +124,7 @@ final class CpuReservations {
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
     private final DeployedSpecs specs;
+    private final boolean hasPools;
     private final long beganMicros;
     private final Map<DeploymentId, Use> uses = new HashMap<>();
     private long observedMicros;
@@ -138,7 +139,8 @@ final class CpuReservations {
     /** The step of an idle replica. Those of all deployments together reserve at most half a replica, or they would fill nodes that do nothing. */
     private double idleStep;
 
-    CpuReservations(Autoscaler autoscaler, ReplicaFleet fleet, DeployedSpecs specs, long nowMicros) {
+    CpuReservations(Autoscaler autoscaler, ReplicaFleet fleet, DeployedSpecs specs, boolean hasPools, long nowMicros) {
+        this.hasPools = hasPools;
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.specs = specs;
@@ -386,7 +388,9 @@ final class CpuReservations {
         if (wanted == 0 || wanted == idleStep || Math.abs(wanted - use.step) >= stride) {
             use.step = stride * Math.rint(wanted / stride);
         }
-        int least = config.autoscaling().minReplicas();
+        int least = autoscaler.of(config.id()).expectsLoad(observedMicros)
+                ? replicas
+                : config.autoscaling().minReplicas();
         return new Reservation(true, Math.pow(2, use.step / STEPS), least > 1 ? least : 0);
     }
 
@@ -401,12 +405,16 @@ final class CpuReservations {
         return Math.max(idleStep, STEPS * Math.log(Math.max(0, Math.min(1, share))) / Math.log(2));
     }
 
-    /** An override or a schedule provides for load that has not come yet. A server may use its whole node. */
+    /**
+     * An override or a schedule provides nodes for load that has not come yet. But a node runs far more actors than it has CPUs, so without a
+     * pool that would only keep them from starting. A server may use its whole node.
+     */
     private boolean shares(DeploymentConfig config) {
         DeploymentScaler scaler = autoscaler.of(config.id());
         return config.autoscaling().overlays().shareWhenQuiet()
                 && Packing.cpu(config.resources()) > 0
                 && !config.resources().amounts().containsKey(ResourceAmounts.SERVER)
-                && !scaler.expectsLoad(observedMicros);
+                && (!scaler.expectsLoad(observedMicros)
+                        || (!hasPools && scaler.account().calls().haveWindows()));
     }
 }

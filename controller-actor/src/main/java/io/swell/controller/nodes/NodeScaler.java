@@ -97,7 +97,7 @@ public final class NodeScaler {
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.specs = specs;
-        this.reservations = new CpuReservations(autoscaler, fleet, specs, nowMicros);
+        this.reservations = new CpuReservations(autoscaler, fleet, specs, !pools.isEmpty(), nowMicros);
         this.beganMicros = nowMicros;
         this.dueMicros = nowMicros;
         this.sampleMicros = nowMicros;

@@ -11,7 +11,7 @@ import java.util.Map;
  *
  * @param mayShare whether the share follows the deployment's use
  * @param share of the declared {@code cpu}; above 0 and at most 1
- * @param redundant its {@code min-replicas} if there are several, and otherwise 0. Small shares must not put all of them on one node
+ * @param redundant its {@code min-replicas} or ordered replicas if there are several, and otherwise 0. Small shares must not put all of them on one node
  */
 public record Reservation(boolean mayShare, double share, int redundant) {
     /** Of a deployment that never shares. */
