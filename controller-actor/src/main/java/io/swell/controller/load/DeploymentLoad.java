@@ -17,6 +17,7 @@ public final class DeploymentLoad implements RequestCounts {
     private final DeploymentId id;
     private final int ordinal;
     private final DeploymentLoads loads;
+    private long unansweredAtRemoval;
 
     DeploymentLoad(DeploymentId id, int ordinal, DeploymentLoads loads) {
         this.id = id;
@@ -85,6 +86,20 @@ public final class DeploymentLoad implements RequestCounts {
     /** Requests that have failed since the last one that succeeded. */
     public long failuresInARow() {
         return loads.failuresInARow(ordinal);
+    }
+
+    /** For a name without a deployment: whether it has handles, and requests have failed since it was removed, if it ever existed. */
+    public boolean isCalledInVain() {
+        return handles() > 0 && unanswered() > unansweredAtRemoval;
+    }
+
+    /** The requests that are ongoing may still fail. */
+    void removed() {
+        unansweredAtRemoval = unanswered() + ongoing();
+    }
+
+    private long unanswered() {
+        return loads.counted(ordinal, FAILURES) + loads.counted(ordinal, REJECTIONS);
     }
 
     public Counters counters() {

@@ -94,6 +94,7 @@ final class DeploymentLoads {
     void release(DeploymentId id) {
         DeploymentLoad load = byName.get(id.name());
         if (load != null) {
+            load.removed();
             kept.clear(load.ordinal());
             unused.set(load.ordinal(), rows[load.ordinal()] == 0);
         }

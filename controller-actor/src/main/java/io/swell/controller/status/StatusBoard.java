@@ -51,6 +51,9 @@ public final class StatusBoard {
     /** Far below a frame: with three resources a host takes 150 bytes. */
     private static final int MOST_HOSTS = 500;
 
+    /** Callers can use any number of names. */
+    private static final int MOST_UNKNOWN = 20;
+
     private final Term term;
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
@@ -146,8 +149,18 @@ public final class StatusBoard {
                 pager.deployments(),
                 pager.processes(),
                 new MessageCounts(reports, heartbeats, urgent, snapshots, refusedEntries, hostReports),
-                from.equals(StatusPage.Cursor.START) ? pools.all() : Optional.empty());
+                from.equals(StatusPage.Cursor.START) ? pools.all() : Optional.empty(),
+                from.equals(StatusPage.Cursor.START) && !statuses.isTakingOver() ? unknownDeployments() : List.of());
         return new StatusPage(status, pager.next(), pager.isLast());
+    }
+
+    private List<String> unknownDeployments() {
+        return autoscaler.load().deployments().stream()
+                .filter(load -> specs.config(load.id()) == null && load.isCalledInVain())
+                .map(load -> load.id().name())
+                .sorted()
+                .limit(MOST_UNKNOWN)
+                .toList();
     }
 
     /** The status of one deployment with all its decisions, as far as they fit a page. */

@@ -1,6 +1,7 @@
 package io.swell.shared.protocol;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param processes in order of address
  * @param messages messages that the controller received in its term
  * @param nodes empty without node pools, and in the first seconds of a term
+ * @param unknownDeployments names that routers or handles send to, and that no deployment has; the first 20
  */
 public record ClusterStatus(
         Term term,
@@ -28,7 +30,21 @@ public record ClusterStatus(
         List<DeploymentStatus> deployments,
         List<ProcessStatus> processes,
         MessageCounts messages,
-        Optional<NodesStatus> nodes) {
+        Optional<NodesStatus> nodes,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                List<String> unknownDeployments) {
+
+    /** Without unknown deployments. */
+    public ClusterStatus(
+            Term term,
+            long grantedIntervalMillis,
+            long lagMillis,
+            List<DeploymentStatus> deployments,
+            List<ProcessStatus> processes,
+            MessageCounts messages,
+            Optional<NodesStatus> nodes) {
+        this(term, grantedIntervalMillis, lagMillis, deployments, processes, messages, nodes, List.of());
+    }
 
     /** Without node pools. */
     public ClusterStatus(

@@ -204,22 +204,26 @@ final class ManagementRoutes {
                         .status(0)
                         .thenCombine(
                                 DifferingNodes.find(system),
-                                (status, differing) ->
-                                        JsonResponses.ok(view(status.deployments(), differing, status.nodes()))),
+                                (status, differing) -> JsonResponses.ok(view(
+                                        status.deployments(), differing, status.nodes(), status.unknownDeployments()))),
                 () -> controller
                         .last()
                         .all()
                         .map(known -> JsonResponses.old(
-                                view(known.value(), List.of(), Optional.empty()), known.age(), absence())));
+                                view(known.value(), List.of(), Optional.empty(), List.of()), known.age(), absence())));
     }
 
     private DeploymentsView view(
-            List<DeploymentStatus> deployments, List<String> differingNodes, Optional<NodesStatus> nodes) {
+            List<DeploymentStatus> deployments,
+            List<String> differingNodes,
+            Optional<NodesStatus> nodes,
+            List<String> unknown) {
         return new DeploymentsView(
                 deployments.stream().map(DeploymentView::of).toList(),
                 differingNodes,
                 nodes.orElse(null),
-                IndispensableNodes.ofPair(system));
+                IndispensableNodes.ofPair(system),
+                unknown);
     }
 
     CompletionStage<HttpResponse> deployment(DeploymentId deployment) {

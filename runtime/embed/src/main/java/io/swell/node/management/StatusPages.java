@@ -64,6 +64,7 @@ final class StatusPages {
                 List.copyOf(deployments),
                 List.copyOf(processes),
                 first.messages(),
-                first.nodes());
+                first.nodes(),
+                first.unknownDeployments());
     }
 }

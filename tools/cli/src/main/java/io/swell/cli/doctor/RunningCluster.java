@@ -53,6 +53,7 @@ public final class RunningCluster {
                         + ": return CompletableFuture.supplyAsync(…, replica.executor())");
             }
         }
+        findings.addAll(status.unknownSentences());
         status.differingNodes()
                 .forEach(
                         node -> findings.add(

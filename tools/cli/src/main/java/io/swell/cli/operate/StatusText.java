@@ -26,6 +26,7 @@ final class StatusText {
 
     static List<String> of(DeploymentsView view, ZoneId zone) {
         List<String> lines = new ArrayList<>(ofAll(view.deployments(), zone));
+        lines.addAll(view.unknownSentences());
         view.differingNodes()
                 .forEach(node -> lines.add(
                         node + " declares other deployments than the controller's node; its log names the keys"));
