@@ -26,6 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -45,6 +47,7 @@ final class DoctorCommand extends Subcommand {
     private final List<String> findings = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final List<String> examined = new ArrayList<>();
+    private boolean isFileNamed;
 
     @Parameters(
             paramLabel = "FILE",
@@ -71,12 +74,12 @@ final class DoctorCommand extends Subcommand {
         Flags flags = new Flags();
         Optional<Path> named = flags.input("FILE", file);
         NodeChoice.Given given = node.read(flags);
+        isFileNamed = named.or(given::config).isPresent();
         Optional<Path> config =
                 named.or(given::config).or(() -> given.url().isPresent() ? Optional.empty() : usualFile());
         Optional<ServiceClassPath> classPath = UserClasses.given().map(ServiceClassPath::new);
         if (config.isEmpty() && classPath.isEmpty() && given.url().isEmpty()) {
-            throw new BadInput(
-                    List.of("no application.conf, .yaml or .properties is here: give FILE, --class-path or --url"));
+            examineUsualNode(given.token());
         }
 
         Optional<ServiceClassPath> service = classPath.filter(ServiceClassPath::isOfService);
@@ -89,6 +92,16 @@ final class DoctorCommand extends Subcommand {
         }
         print();
         return findings.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
+    }
+
+    /** The one that {@code swell status} would ask. */
+    private void examineUsualNode(Optional<String> token) {
+        ManagementSettings endpoint = NodeChoice.endpoint(Optional.empty());
+        if (!ClusterPort.isRefused(endpoint.host(), endpoint.port())) {
+            throw new BadInput(List.of("no application.conf, .yaml or .properties is here, and no node runs at "
+                    + endpoint.url() + ": give FILE, --class-path or --url"));
+        }
+        examineNode(new NodeConnection(endpoint.url(), token), List.of());
     }
 
     private static Optional<Path> usualFile() {
@@ -142,12 +155,24 @@ final class DoctorCommand extends Subcommand {
         examined.add("the running cluster");
         try {
             DeploymentsView status = connection.deployments();
-            findings.addAll(RunningCluster.findings(status, declared));
+            boolean isOtherProgram = !isFileNamed && haveNothingInCommon(status, declared);
+            if (isOtherProgram) {
+                notes.add(
+                        "the file: the running cluster has none of its deployments; to examine the cluster's own file, run swell doctor FILE");
+            }
+            findings.addAll(RunningCluster.findings(status, isOtherProgram ? List.of() : declared));
             notes.addAll(RunningCluster.notes(status));
             findings.addAll(connection.findings());
         } catch (NotDone e) {
             findings.add(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static boolean haveNothingInCommon(DeploymentsView status, List<DeploymentConfig> declared) {
+        Set<String> names = declared.stream().map(each -> each.id().name()).collect(Collectors.toSet());
+        return !names.isEmpty()
+                && !status.deployments().isEmpty()
+                && status.deployments().stream().noneMatch(each -> names.contains(each.name()));
     }
 
     private void print() throws IOException {

@@ -82,15 +82,19 @@ final class NodeChoice {
         return new Given(address, file, OwnToken.of(token, System.getenv()));
     }
 
-    /** URL of a node with this configuration, from its own machine. */
-    private static URI configuredUrl(Optional<Path> file) {
+    /** The endpoint of a node with this configuration, or else with the usual one. */
+    static ManagementSettings endpoint(Optional<Path> file) {
         Config written = CheckedFiles.orDefault(file)
                 .or(SettingsFiles::ofSpringProject)
                 .map(SettingsFiles::readManagement)
                 .map(ConfigurationFile::config)
                 .orElse(ConfigFactory.empty());
-        ManagementSettings management =
-                SwellSettings.fromConfig(NodeMain.withDefaults(written)).management();
+        return SwellSettings.fromConfig(NodeMain.withDefaults(written)).management();
+    }
+
+    /** URL of a node with this configuration, from its own machine. */
+    private static URI configuredUrl(Optional<Path> file) {
+        ManagementSettings management = endpoint(file);
         if (management.port() == 0) {
             throw BadInput.of("--url", "must be given where swell.management.port is 0", null);
         }
