@@ -14,6 +14,7 @@ import io.swell.controller.history.ClusterSample;
 import io.swell.controller.history.DeploymentSample;
 import io.swell.controller.history.DeploymentSample.Levels;
 import io.swell.controller.history.DeploymentSample.Requests;
+import io.swell.controller.history.DeploymentSample.Work;
 import io.swell.controller.history.HistoryActor.DeploymentsChanged;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.Reporters;
@@ -47,6 +48,7 @@ final class HistoryWriter {
         final DeploymentLoad load;
         DeploymentScaler scaler;
         Requests requests;
+        Work work;
         ReplicaCounts replicas = ReplicaCounts.NONE;
 
         /** The counter at the end of the last of the {@link ArrivalPeriods}. */
@@ -64,6 +66,7 @@ final class HistoryWriter {
             this.load = load;
             this.scaler = scaler;
             this.requests = counted(load);
+            this.work = new Work(load.answers(), load.workedMicros());
             this.arrivals = load.arrivals();
             read(nowMicros);
         }
@@ -265,7 +268,10 @@ final class HistoryWriter {
                 requests.equals(last.requests) && load.ongoing() == 0 ? CallUse.NONE : slots.use());
         if (!levels.equals(last.levels) || !requests.equals(last.requests)) {
             double ongoing = last.meanOngoing(publishedMicros, nowMicros);
-            changed.add(new DeploymentSample(last.deployment, requests.since(last.requests), ongoing, levels));
+            Work work = new Work(load.answers(), load.workedMicros());
+            changed.add(new DeploymentSample(
+                    last.deployment, requests.since(last.requests), ongoing, levels, work.since(last.work)));
+            last.work = work;
             last.levels = levels;
             last.requests = requests;
         }

@@ -9,8 +9,22 @@ import io.swell.shared.id.DeploymentId;
  * @param requests counted since the previous sample
  * @param ongoing requests waiting or running since the previous sample, on average
  * @param now levels that hold until the next sample that names the deployment
+ * @param work since the previous sample
  */
-public record DeploymentSample(DeploymentId deployment, Requests requests, double ongoing, Levels now) {
+public record DeploymentSample(DeploymentId deployment, Requests requests, double ongoing, Levels now, Work work) {
+
+    /** Without work. */
+    public DeploymentSample(DeploymentId deployment, Requests requests, double ongoing, Levels now) {
+        this(deployment, requests, ongoing, now, new Work(0, 0));
+    }
+
+    /** Answers, and the time of requests at replicas as callers count it, with their trips. */
+    public record Work(long answers, long micros) {
+
+        public Work since(Work earlier) {
+            return new Work(answers - earlier.answers, micros - earlier.micros);
+        }
+    }
 
     /** Requests by outcome; {@code arrivals} counts all. */
     public record Requests(long arrivals, long failures, long rejections, long late) {

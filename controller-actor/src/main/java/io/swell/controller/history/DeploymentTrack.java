@@ -2,6 +2,7 @@ package io.swell.controller.history;
 
 import io.swell.controller.history.DeploymentSample.Levels;
 import io.swell.controller.history.DeploymentSample.Requests;
+import io.swell.controller.slots.CallUse;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.history.DeploymentHistory;
 import io.swell.shared.protocol.history.DeploymentHistory.Measure;
@@ -52,6 +53,11 @@ final class DeploymentTrack {
 
     /** Adds a sample. */
     void add(DeploymentSample sample, long fromMillis, long toMillis) {
+        CallUse use = sample.now().use();
+        if (use.actor().isKnown() || (hasReplay() && use.calls() > 0)) {
+            replay().measured(use.actor());
+            replay().worked(toMillis, sample.work());
+        }
         if (levels == null) {
             levels = sample.now();
             heldMillis = fromMillis;

@@ -6,7 +6,9 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.ServiceTimes;
 import io.swell.shared.load.WaitHistogram;
 import io.swell.shared.protocol.history.ReplayHistory;
+import io.swell.shared.protocol.hosts.ActorUse;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
@@ -29,6 +31,7 @@ final class ReplayTrack {
     private final StartSample starts;
     private float[] weights = {};
     private int handles;
+    private ActorUse actor = ActorUse.NONE;
 
     /** The newest step that was written, counted from 1970. */
     private long newest = -1;
@@ -42,15 +45,37 @@ final class ReplayTrack {
         handles = presentHandles;
     }
 
+    /** Takes in what hosts have measured of running calls. A new host knows less of the actor than earlier ones did. */
+    void measured(ActorUse latest) {
+        if (latest.showsItsKind() || !actor.showsItsKind() || latest.equals(ActorUse.NONE)) {
+            actor = latest;
+        }
+    }
+
+    /** Service times leave out the trip, during which an actor idles if it gets no message ahead. */
+    void worked(long atMillis, DeploymentSample.Work work) {
+        long step = Math.floorDiv(atMillis - 1, SERVICE_STEP_MILLIS);
+        if (countsTrips() && reach(step)) {
+            ends[cell(step)] += (float) work.answers();
+            serviceSeconds[cell(step)] += (float) (work.micros() / 1e6);
+        }
+    }
+
+    /** Beside a second's work the trip is small, and a step may have work but no answer. */
+    private boolean countsTrips() {
+        return actor.lanes() > 0 && !actor.letsRequestsWait() && actor.seconds() < 1;
+    }
+
     /** Adds requests that ended between two instants, spread evenly. */
     void served(long fromMillis, long toMillis, ServiceTimes times) {
+        double seconds = actor.letsRequestsWait() ? times.requests() * actor.laneSeconds() : times.seconds();
         for (long at = fromMillis; at < toMillis; ) {
             long step = Math.floorDiv(at, SERVICE_STEP_MILLIS);
             long end = Math.min(toMillis, (step + 1) * SERVICE_STEP_MILLIS);
             double share = (double) (end - at) / (toMillis - fromMillis);
-            if (reach(step)) {
+            if (reach(step) && !countsTrips()) {
                 ends[cell(step)] += (float) (share * times.requests());
-                serviceSeconds[cell(step)] += (float) (share * times.seconds());
+                serviceSeconds[cell(step)] += (float) (share * seconds);
             }
             at = end;
         }
@@ -78,6 +103,7 @@ final class ReplayTrack {
         weights = copy.serviceWeights().clone();
         starts.take(copy.starts());
         handles = copy.handles();
+        actor = copy.actor().orElse(ActorUse.NONE);
     }
 
     /** The values between two multiples of {@link ReplayHistory#SERVICE_STEP_MILLIS}. */
@@ -93,7 +119,8 @@ final class ReplayTrack {
                 part(serviceSeconds, fromMillis, toMillis),
                 weights.clone(),
                 starts.since(fromMillis / 1_000),
-                handles);
+                handles,
+                Optional.of(actor).filter(ActorUse::isKnown));
     }
 
     private float[] part(float[] ring, long fromMillis, long toMillis) {

@@ -43,6 +43,10 @@ public record CallUse(
                 cpu, calls, waitingForCpu, new CallHeap.Reading(fill, itsCalls, 1), measuredSlots, poolSlots, actor);
     }
 
+    public CallUse withActor(ActorUse its) {
+        return new CallUse(cpu, calls, waitingForCpu, heap, measuredSlots, poolSlots, its);
+    }
+
     private static CallUse of(HostUse host, HostUse.Share share) {
         boolean isPoolFull = share.waitingForPool() >= Math.max(1, CROWDED_POOL * share.calls());
         return new CallUse(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.ServiceTimes;
 import io.swell.shared.protocol.history.ReplayHistory;
+import io.swell.shared.protocol.hosts.ActorUse;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -60,6 +61,28 @@ class ReplayTrackTest {
                 .hasSize(StartSample.MOST)
                 .startsWith(7, 8, 101)
                 .endsWith(400);
+    }
+
+    @Test
+    void keepsAnActorsOwnTimeThoughANewHostKnowsLess() {
+        ActorUse children = new ActorUse(ActorUse.Kind.INNER_QUEUE, 4, 0.125, true, 4);
+        track.measured(children);
+        track.measured(new ActorUse(ActorUse.Kind.UNKNOWN, 0, 0.001, true));
+        track.served(START, START + 5_000, new ServiceTimes(ECHO, 9, new int[] {0, 8}));
+        ReplayTrack copy = new ReplayTrack(new StartSample());
+        copy.take(hourFrom(START));
+
+        assertThat(hourFrom(START).serviceSeconds()).startsWith(4, 0);
+        assertThat(copy.between(ECHO, START, START + HOUR).actor()).contains(children);
+    }
+
+    @Test
+    void theTripCountsForAnActorThatGetsNoMessageAhead() {
+        track.measured(new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 0.2, true, 1));
+        track.worked(START + 2_000, new DeploymentSample.Work(8, 2_000_000));
+        track.served(START, START + 5_000, new ServiceTimes(ECHO, 1.6, new int[] {0, 8}));
+
+        assertThat(hourFrom(START).serviceSeconds()).startsWith(2, 0);
     }
 
     @Test

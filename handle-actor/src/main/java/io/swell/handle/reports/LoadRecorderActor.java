@@ -18,6 +18,7 @@ import io.swell.shared.load.ServiceTally;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.PusherCommand;
+import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.recording.LoadRow;
 import io.swell.shared.recording.LoadSample;
@@ -205,7 +206,8 @@ public final class LoadRecorderActor extends AbstractBehavior<LoadRecorderActor.
                         share -> new LoadRow.Hosted(
                                 Math.round(share.calls() * millis),
                                 Math.round(share.cpu() * millis),
-                                Math.round(share.waitingForCpu() * millis))));
+                                Math.round(share.waitingForCpu() * millis),
+                                share.actor().orElse(ActorUse.NONE))));
     }
 
     private Behavior<Command> onFinish(Finish message) {

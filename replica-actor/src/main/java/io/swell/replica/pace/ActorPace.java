@@ -206,12 +206,17 @@ public final class ActorPace {
         double nanos = turnsSinceReading >= TURNS / 2 ? (double) nanosSinceReading / turnsSinceReading : turn.value();
         turnsSinceReading = 0;
         nanosSinceReading = 0;
-        ActorUse use = useWith(nanos);
+        ActorUse use = useWith(nanos).withLanes(stash.isQueue() || answersInItsTurn() ? 1 : lanes());
         if (!hasWindow) {
             return use;
         }
         boolean isBounded = hasNamedReplies && use.kind() == Kind.MANY && !answersInItsTurn();
-        return new ActorUse(use.kind(), isBounded ? mostNamed : use.slots(), Math.max(nanos, queueNanos()) / 1e9, true);
+        return new ActorUse(
+                use.kind(),
+                isBounded ? mostNamed : use.slots(),
+                Math.max(nanos, queueNanos()) / 1e9,
+                true,
+                use.lanes());
     }
 
     private ActorUse useWith(double nanos) {

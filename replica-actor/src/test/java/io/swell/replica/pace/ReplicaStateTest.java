@@ -36,7 +36,7 @@ final class ReplicaStateTest {
     @Test
     void anActorThatBlocksTakesOneRequestAtATime() {
         answerInTurn(3, 200 * MILLI);
-        assertThat(pace.read()).isEqualTo(new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 0.2));
+        assertThat(pace.read()).isEqualTo(new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 0.2).withLanes(1));
 
         Visit visit = begin();
         assertThat(state.room(ANY, now)).isZero();
@@ -82,7 +82,7 @@ final class ReplicaStateTest {
         state.turnEnds(visit, 0, now + 200 * MILLI);
 
         assertThat(state.takeSecondsAfterReplies()).isEqualTo(0.2);
-        assertThat(pace.read()).isEqualTo(new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 0.2));
+        assertThat(pace.read()).isEqualTo(new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 0.2).withLanes(1));
         now += 200 * MILLI;
         state.ends(begin(), false, 0, now);
         assertThat(state.room(ANY, now)).as("it is known to go on").isZero();

@@ -11,6 +11,7 @@ import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadSnapshot;
+import io.swell.shared.protocol.hosts.ActorUse;
 import java.util.List;
 
 /**
@@ -42,10 +43,14 @@ public record LoadRow(
         List<Integer> serviceCounts,
         Hosted hosted) {
 
-    /** The time of requests in replicas, and its parts on a CPU and waiting for one. */
-    public record Hosted(long millis, long cpuMillis, long cpuWaitMillis) {
+    /**
+     * The time of requests in replicas, and its parts on a CPU and waiting for one.
+     *
+     * @param actor as last measured; none before format 4
+     */
+    public record Hosted(long millis, long cpuMillis, long cpuWaitMillis, ActorUse actor) {
 
-        public static final Hosted NONE = new Hosted(0, 0, 0);
+        public static final Hosted NONE = new Hosted(0, 0, 0, ActorUse.NONE);
 
         public Hosted {
             if (millis < 0 || cpuMillis < 0 || cpuWaitMillis < 0) {

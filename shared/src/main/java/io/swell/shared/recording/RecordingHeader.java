@@ -17,7 +17,7 @@ import java.util.zip.CRC32;
 public record RecordingHeader(long startMillis, long process, long beginMillis, int version) {
 
     static final int BYTES = 37;
-    static final int VERSION = 3;
+    static final int VERSION = 4;
 
     private static final byte[] MAGIC = "SWELLREC".getBytes(StandardCharsets.US_ASCII);
 

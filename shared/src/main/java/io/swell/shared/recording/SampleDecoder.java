@@ -3,6 +3,7 @@ package io.swell.shared.recording;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.WaitHistogram;
 import io.swell.shared.protocol.columns.Varint;
+import io.swell.shared.protocol.hosts.ActorUse;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -110,7 +111,22 @@ final class SampleDecoder {
                 format < 2 ? List.of() : serviceCounts(in),
                 format < 3
                         ? LoadRow.Hosted.NONE
-                        : new LoadRow.Hosted(Varint.read(in), Varint.read(in), Varint.read(in)));
+                        : new LoadRow.Hosted(Varint.read(in), Varint.read(in), Varint.read(in), actor(in)));
+    }
+
+    private ActorUse actor(ByteBuffer in) {
+        long nanos = format < 4 ? 0 : Varint.read(in);
+        if (nanos == 0) {
+            return ActorUse.NONE;
+        }
+        int kind = Math.toIntExact(Varint.read(in));
+        int slots = Math.toIntExact(Varint.read(in));
+        boolean hasWindow = Varint.read(in) != 0;
+        int lanes = Math.toIntExact(Varint.read(in));
+        if (nanos < 0 || kind < 0 || kind >= SampleEncoder.KINDS.size() || slots < 0 || lanes < 0) {
+            throw new IllegalArgumentException("must hold actors of a known kind, without negative values");
+        }
+        return new ActorUse(SampleEncoder.KINDS.get(kind), slots, nanos / 1e9, hasWindow, lanes);
     }
 
     private static List<Integer> serviceCounts(ByteBuffer in) {

@@ -3,6 +3,8 @@ package io.swell.shared.recording;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.WaitHistogram;
 import io.swell.shared.protocol.columns.Varint;
+import io.swell.shared.protocol.hosts.ActorUse;
+import io.swell.shared.protocol.hosts.ActorUse.Kind;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -19,18 +21,23 @@ import java.util.zip.Deflater;
  * gets the next number with its first row since the header; its name, length first, stands there once.
  *
  * <p>Format 1 has the first six values of a {@link LoadRow}. Format 2 adds late requests, replicas with sign, and the counts
- * of service times, their number first. Format 3 adds the three times of {@link LoadRow.Hosted}.
+ * of service times, their number first. Format 3 adds the three times of {@link LoadRow.Hosted}. Format 4 adds its actor: the
+ * nanoseconds of a request, and unless those are 0, the index of its kind, its slots, 1 or 0 for a window, and its lanes.
  */
 final class SampleEncoder {
 
     /** Most rows of a sample; the others go into a further one of the same period. */
     static final int MOST_ROWS = 1_024;
 
+    /** Their order is part of the format. */
+    static final List<Kind> KINDS =
+            List.of(Kind.ONE_SO_FAR, Kind.UNKNOWN, Kind.LONG_TURNS, Kind.MANY, Kind.INNER_QUEUE);
+
     /** Size of a full block, in bytes before compression. */
     private static final int FULL = 64 * 1024;
 
-    /** Most bytes of a row: fourteen numbers, a name and a histogram. */
-    private static final int LONGEST_ROW = 14 * 10 + 63 + 5 * WaitHistogram.BUCKETS;
+    /** Most bytes of a row: nineteen numbers, a name and a histogram. */
+    private static final int LONGEST_ROW = 19 * 10 + 63 + 5 * WaitHistogram.BUCKETS;
 
     private static final int LONGEST_HEAD = 3 * 10;
 
@@ -78,7 +85,19 @@ final class SampleEncoder {
         Varint.write(row.hosted().millis(), plain);
         Varint.write(row.hosted().cpuMillis(), plain);
         Varint.write(row.hosted().cpuWaitMillis(), plain);
+        addActor(row.hosted().actor());
         return number;
+    }
+
+    private void addActor(ActorUse actor) {
+        long nanos = Math.round(actor.seconds() * 1e9);
+        Varint.write(nanos, plain);
+        if (nanos > 0) {
+            Varint.write(KINDS.indexOf(actor.kind()), plain);
+            Varint.write(actor.slots(), plain);
+            Varint.write(actor.hasWindow() ? 1 : 0, plain);
+            Varint.write(actor.lanes(), plain);
+        }
     }
 
     private void reserve(int bytes) {

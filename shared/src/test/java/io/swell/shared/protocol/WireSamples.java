@@ -424,7 +424,8 @@ final class WireSamples {
                 new float[] {0.5f},
                 new float[] {0, 3},
                 List.of(new ReplayHistory.Start(1_900_000_000, 2_900)),
-                12);
+                12,
+                Optional.empty());
     }
 
     private static DeploymentHistory history() {

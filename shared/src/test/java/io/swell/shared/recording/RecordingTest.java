@@ -105,9 +105,9 @@ class RecordingTest {
                 .isInstanceOf(DamagedRecording.class)
                 .hasMessageMatching("a frame must be complete, but the file ends within it, at byte \\d+");
         byte[] later = whole.clone();
-        later[8] = 4;
+        later[8] = 5;
         Files.write(file, later);
-        assertThatThrownBy(this::readAll).hasMessage("a frame must be of version 1 to 3, is of version 4, at byte 0");
+        assertThatThrownBy(this::readAll).hasMessage("a frame must be of version 1 to 4, is of version 5, at byte 0");
         Files.writeString(file, "second,requests\n");
         assertThatThrownBy(this::readAll).hasMessage("a frame must start like a recording, at byte 0");
     }
@@ -174,7 +174,7 @@ class RecordingTest {
         List<LoadSample> samples = Recordings.samples(new Random(8), 10, 3);
         Recordings.write(RecordingWriter.old(file), UNBOUNDED, samples, 1);
         byte[] later = Files.readAllBytes(RecordingWriter.old(file));
-        later[8] = 4; // its version
+        later[8] = 5; // its version
         Files.write(file, later);
 
         Recordings.write(file, UNBOUNDED, samples, 1);

@@ -1,6 +1,7 @@
 package io.swell.shared.recording;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.recording.RecordingReader.Entry;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -42,10 +43,23 @@ final class Recordings {
                         any(random),
                         any(random),
                         random.nextInt(100) - 1,
-                        random.ints(random.nextInt(5), 0, 1_000).boxed().toList()));
+                        random.ints(random.nextInt(5), 0, 1_000).boxed().toList(),
+                        new LoadRow.Hosted(any(random), any(random), any(random), actor(random))));
             }
         }
         return rows;
+    }
+
+    private static ActorUse actor(Random random) {
+        ActorUse.Kind[] kinds = ActorUse.Kind.values();
+        return random.nextBoolean()
+                ? ActorUse.NONE
+                : new ActorUse(
+                        kinds[random.nextInt(kinds.length)],
+                        random.nextInt(300),
+                        random.nextInt(1, Integer.MAX_VALUE) / 1e9,
+                        random.nextBoolean(),
+                        random.nextInt(33));
     }
 
     /** A number of random length in bits, so that every length in bytes occurs. */

@@ -19,14 +19,18 @@ public record Callers(double timeoutSeconds, Optional<Routing> balancer) {
     public static final Callers PATIENT = new Callers(NO_TIMEOUT, Optional.empty());
 
     /**
-     * With the timeout of a handle, and for a server the default of most load balancers. Jobs have no timeout in their queue. Nor have calls
+     * With the timeout of a handle, and for a server the default of most load balancers. Jobs and a router's messages have none. Nor have calls
      * that would exceed it without being late, since their callers must have set a longer one.
      */
     static Callers of(DeploymentConfig config, SwellSettings settings, Trace trace, Duration slo) {
         double timeout = settings.handle().requestTimeout().toMillis() / 1e3;
         boolean isTooShort = slo.toMillis() / 1e3 + trace.work() / Math.max(1, trace.size()) >= timeout;
         return new Callers(
-                isTooShort || config.autoscaling().policy().equals(BacklogConfig.POLICY) ? NO_TIMEOUT : timeout,
+                isTooShort
+                                || trace.actor().hasWindow()
+                                || config.autoscaling().policy().equals(BacklogConfig.POLICY)
+                        ? NO_TIMEOUT
+                        : timeout,
                 config.isServer() ? Optional.of(Routing.IN_TURN) : Optional.empty());
     }
 

@@ -215,15 +215,17 @@ public record Conditions(
 
     /**
      * The slots of a deployment for what cannot measure them, such as a fixed fleet. For {@code auto}, they are the requests that fill
-     * a replica's processors, and without CPU times the default. A server has its threads, unless it has a limit.
+     * a replica's processors, and without CPU times the default. A server has its threads, unless it has a limit. An actor has
+     * what it works on at a time.
      */
     public static int slots(DeploymentConfig config, Trace trace) {
         if (config.isServer()) {
             return config.measuresSlots() ? POD_THREADS : config.maxOngoingRequests();
         }
-        return config.measuresSlots() && trace.hasCpu()
+        int slots = config.measuresSlots() && trace.hasCpu()
                 ? filling(trace, cpuOf(config), config.maxOngoingRequests())
                 : SlotConfig.of(config).first();
+        return new SimulatedActor(config, trace).atATime(slots);
     }
 
     /** The concurrent requests that keep so many processors busy, up to a bound. */

@@ -1,5 +1,6 @@
 package io.swell.simulator;
 
+import io.swell.shared.protocol.hosts.ActorUse;
 import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -16,6 +17,7 @@ public final class Trace {
     private final long startMillis;
     private final double horizon;
     private final int callers;
+    private final ActorUse actor;
 
     /** Null if CPU times are not known. */
     private final @Nullable Cpu cpu;
@@ -28,7 +30,9 @@ public final class Trace {
             long startMillis,
             double horizon,
             int callers,
-            @Nullable Cpu cpu) {
+            @Nullable Cpu cpu,
+            ActorUse actor) {
+        this.actor = actor;
         this.cpu = cpu;
         this.callers = callers;
         this.horizon = horizon;
@@ -53,22 +57,22 @@ public final class Trace {
 
     /** The same without a copy; the columns must not be changed any more. */
     public static Trace of(NumberColumn arrivals, NumberColumn services) {
-        return new Trace(arrivals, services, 0, 0, Integer.MAX_VALUE, null);
+        return new Trace(arrivals, services, 0, 0, Integer.MAX_VALUE, null, ActorUse.NONE);
     }
 
     /** The same requests, starting at another time of day. The columns are shared. */
     public Trace startingAt(long epochMillis) {
-        return new Trace(arrivals, services, epochMillis, horizon, callers, cpu);
+        return new Trace(arrivals, services, epochMillis, horizon, callers, cpu, actor);
     }
 
     /** The same requests, within a period of known length in seconds. The columns are shared. */
     public Trace lasting(double seconds) {
-        return new Trace(arrivals, services, startMillis, seconds, callers, cpu);
+        return new Trace(arrivals, services, startMillis, seconds, callers, cpu, actor);
     }
 
     /** The same requests from so many callers in a loop: a request arrives at its time, or later when a caller has its answer. */
     public Trace fromCallers(int count) {
-        return new Trace(arrivals, services, startMillis, horizon, count, cpu);
+        return new Trace(arrivals, services, startMillis, horizon, count, cpu, actor);
     }
 
     /** Most requests that are ongoing at a time. */
@@ -83,7 +87,13 @@ public final class Trace {
             later.add(arrival(i) + idleSeconds);
         }
         return new Trace(
-                later, services, startMillis - Math.round(idleSeconds * 1e3), horizon + idleSeconds, callers, cpu);
+                later,
+                services,
+                startMillis - Math.round(idleSeconds * 1e3),
+                horizon + idleSeconds,
+                callers,
+                cpu,
+                actor);
     }
 
     /** Until when a run goes on at least, in seconds, since idle replicas cost too; 0 if it ends with the last request. */
@@ -123,7 +133,18 @@ public final class Trace {
 
     /** The same for requests that were seen to use so many processors, whatever their replicas reserved. */
     public Trace computing(IntToDoubleFunction seconds, double seenProcessors) {
-        return new Trace(arrivals, services, startMillis, horizon, callers, new Cpu(seconds, seenProcessors));
+        return new Trace(arrivals, services, startMillis, horizon, callers, new Cpu(seconds, seenProcessors), actor);
+    }
+
+    /** The same requests for this actor. Its host has measured the CPU too, so without CPU times it has used none. */
+    public Trace servedBy(ActorUse measured) {
+        Cpu used = cpu == null && measured.isKnown() ? new Cpu(request -> 0, 0) : cpu;
+        return new Trace(arrivals, services, startMillis, horizon, callers, used, measured);
+    }
+
+    /** {@link ActorUse#NONE} unless an actor is known to have served the requests. */
+    public ActorUse actor() {
+        return actor;
     }
 
     double seenProcessors() {
@@ -224,7 +245,7 @@ public final class Trace {
             if (size() == 0) {
                 throw new IllegalStateException("a trace must have a request");
             }
-            return new Trace(arrivals, services, 0, 0, Integer.MAX_VALUE, null);
+            return new Trace(arrivals, services, 0, 0, Integer.MAX_VALUE, null, ActorUse.NONE);
         }
     }
 }

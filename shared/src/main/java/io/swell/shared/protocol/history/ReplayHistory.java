@@ -1,7 +1,10 @@
 package io.swell.shared.protocol.history;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.ActorUse;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a replay needs of a deployment beside its {@link DeploymentHistory}.
@@ -13,6 +16,7 @@ import java.util.List;
  * @param serviceWeights histogram of service times, with the buckets of {@link io.swell.shared.load.WaitHistogram}
  * @param starts of replicas, oldest first; a sample if there were many
  * @param handles of all processes when the last request arrived
+ * @param actor as last measured, if the handler is one
  */
 public record ReplayHistory(
         DeploymentId deployment,
@@ -22,7 +26,8 @@ public record ReplayHistory(
         float[] serviceSeconds,
         float[] serviceWeights,
         List<Start> starts,
-        int handles) {
+        int handles,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ActorUse> actor) {
 
     public static final int SERVICE_STEP_MILLIS = 20_000;
 

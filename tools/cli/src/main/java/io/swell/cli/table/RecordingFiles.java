@@ -3,6 +3,7 @@ package io.swell.cli.table;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.load.WaitHistogram;
+import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.recording.DamagedRecording;
 import io.swell.shared.recording.LoadRow;
 import io.swell.shared.recording.LoadSample;
@@ -11,6 +12,7 @@ import io.swell.shared.recording.RecordingReader;
 import io.swell.shared.recording.RecordingReader.Entry;
 import io.swell.simulator.trace.LoadedTrace;
 import io.swell.simulator.trace.RealRun;
+import io.swell.simulator.trace.RecordedActor;
 import io.swell.simulator.trace.RecordedCpu;
 import io.swell.simulator.trace.RecordedLoad;
 import io.swell.simulator.trace.RecordedSpan;
@@ -148,15 +150,18 @@ final class RecordingFiles {
                 .flatMap(List::stream)
                 .sorted(Comparator.comparingLong(Found::toMillis))
                 .toList();
+        RecordedActor actor = actor(all);
         List<RecordedSpan> spans = found.values().stream()
                 .flatMap(rows -> RecordedSpan.withJumps(spans(rows)).stream())
+                .map(actor::withOwnTime)
                 .toList();
         RecordedLoad counts = new RecordedLoad(
                 deployment,
                 earliestMillis,
                 spans,
                 shape(all),
-                found.values().stream().map(RecordingFiles::cpu).reduce(RecordedCpu.NONE, RecordedCpu::plus));
+                found.values().stream().map(RecordingFiles::cpu).reduce(RecordedCpu.NONE, RecordedCpu::plus),
+                actor.usual());
         long untilMillis = Math.max(endMillis, all.get(all.size() - 1).toMillis());
         Optional<RealRun> ran = ran(all, untilMillis);
         // Format 1 does not say when it ended.
@@ -167,6 +172,17 @@ final class RecordingFiles {
                 false,
                 Optional.of(counts),
                 ran);
+    }
+
+    private RecordedActor actor(List<Found> all) {
+        Map<Double, ActorUse> readings = new TreeMap<>();
+        for (Found each : all) {
+            ActorUse use = each.row().hosted().actor();
+            if (use.isKnown()) {
+                readings.put(seconds(each.toMillis()), use);
+            }
+        }
+        return new RecordedActor(readings);
     }
 
     private static RecordedCpu cpu(List<Found> ofProcess) {

@@ -10,6 +10,7 @@ import io.swell.shared.id.HandleId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.load.LoadMeter;
+import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.recording.LoadRow;
 import io.swell.shared.recording.LoadSample;
 import io.swell.shared.recording.LoadSampler;
@@ -322,6 +323,33 @@ class RecordingFilesTest {
 
         assertThat(play("", file).size()).isEqualTo(13);
         assertThat(warnings).isEmpty();
+    }
+
+    /** The bytes are those that version 0.9 wrote. */
+    @Test
+    void playsAndContinuesARecordingOfFormat3() throws IOException {
+        String written =
+                "U1dFTExSRUMDAAABi8/laAAAAAAAAAAABwAAAAAAAAAARNhuvkIdxM+q0hpjeMHOyMCSmpyRz8nJwLDguxkDAxNDC/shZgYARQjg3ubgAAAAAAAAA+g=";
+        Path file = Files.write(folder.resolve("old.rec"), Base64.getDecoder().decode(written));
+        assertThat(play("lognormal:cv=0", file).cpuWork()).isCloseTo(0.45, within(1e-9));
+
+        record("old.rec", START, second(5, ECHO, 4, 0.1));
+
+        assertThat(play("", file).size()).isEqualTo(13);
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void takesAnActorsTimeFromItsHostSinceTheCallersIncludesTheStash() throws IOException {
+        ActorUse actor = new ActorUse(ActorUse.Kind.INNER_QUEUE, 3, 0.1, true, 1);
+        LoadRow hosted = new LoadRow(ECHO, 0, 0, 0, 0, 0, 0, 0, 1, List.of(), new LoadRow.Hosted(4_000, 500, 0, actor));
+        Path host = record("host.rec", START + 1, new LoadSample(0, 1_000, List.of(hosted)));
+
+        var trace = play("lognormal:cv=0", record("caller.rec", START, second(0, ECHO, 10, 0.4)), host);
+
+        assertThat(trace.actor()).isEqualTo(actor);
+        assertThat(trace.work()).isCloseTo(1, within(1e-9));
+        assertThat(trace.cpuWork()).isCloseTo(0.5, within(1e-9));
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.swell.shared.protocol.HistoryAnswer;
 import io.swell.shared.protocol.history.DeploymentHistory;
 import io.swell.shared.protocol.history.DeploymentHistory.Measure;
 import io.swell.shared.protocol.history.ReplayHistory;
+import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.simulator.MeasuredStarts;
 import io.swell.simulator.trace.RealRun;
 import io.swell.simulator.trace.RecordedCpu;
@@ -71,7 +72,8 @@ public final class RememberedLoad {
         float[] none = {};
         this.fine = history.replays().stream()
                 .findFirst()
-                .orElse(new ReplayHistory(deployment, startMillis, new int[0], none, none, none, List.of(), 0));
+                .orElse(new ReplayHistory(
+                        deployment, startMillis, new int[0], none, none, none, List.of(), 0, Optional.empty()));
     }
 
     /** Start of the load, in milliseconds since 1970. */
@@ -88,7 +90,13 @@ public final class RememberedLoad {
         double[] weights = IntStream.range(0, fine.serviceWeights().length)
                 .mapToDouble(bucket -> fine.serviceWeights()[bucket])
                 .toArray();
-        RecordedLoad counts = new RecordedLoad(deployment, startMillis, spans, new ServiceShape(weights), cpu());
+        RecordedLoad counts = new RecordedLoad(
+                deployment,
+                startMillis,
+                spans,
+                new ServiceShape(weights),
+                cpu(),
+                fine.actor().orElse(ActorUse.NONE));
         return new PastLoad(
                 seed -> counts.trace(Optional.empty(), limit, new SplittableRandom(seed)),
                 counts.requests(),

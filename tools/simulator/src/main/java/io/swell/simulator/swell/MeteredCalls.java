@@ -5,17 +5,21 @@ import static io.swell.simulator.swell.SimulatedPusher.nanos;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.load.LoadMeter;
 import io.swell.simulator.Scaler;
+import io.swell.simulator.SimulatedActor;
+import io.swell.simulator.Trace;
 
 /** Counts the simulated calls of a deployment as a handle would. Those of a server are left to its {@linkplain PlayedServer nodes}. */
 abstract class MeteredCalls implements Scaler {
 
     final DeploymentConfig config;
     final SimulatedPusher pusher;
+    final SimulatedActor actor;
 
     private final LoadMeter meter;
     private final double sloWait;
 
-    MeteredCalls(DeploymentConfig config, SimulatedPusher pusher) {
+    MeteredCalls(DeploymentConfig config, Trace trace, SimulatedPusher pusher) {
+        this.actor = new SimulatedActor(config, trace);
         this.config = config;
         this.pusher = pusher;
         this.meter = config.isServer() ? new LoadMeter(0) : pusher.meter(config.id());
@@ -49,6 +53,11 @@ abstract class MeteredCalls implements Scaler {
         if (forSlot <= sloWait && forSlot + forCpu > sloWait) {
             meter.late(nanos(now));
         }
+    }
+
+    @Override
+    public void served(int replica, double seconds) {
+        actor.served(seconds);
     }
 
     @Override

@@ -184,7 +184,8 @@ final class PlayedController implements Effects {
 
     @Override
     public void resized(DeploymentId deployment, int slots) {
-        requireNonNull(deployments.get(deployment)).requests.setSlots(slots);
+        PlayedDeployment played = requireNonNull(deployments.get(deployment));
+        played.requests.setSlots(played.actor.atATime(slots));
     }
 
     @Override

@@ -29,7 +29,7 @@ final class PlayedDeployment extends MeteredCalls {
     final Map<Integer, WarmUp> warmUps = new HashMap<>();
 
     PlayedDeployment(ClusterSimulation.Load load, SimulatedPusher pusher, Agenda agenda) {
-        super(load.deployment(), pusher);
+        super(load.deployment(), load.trace(), pusher);
         this.conditions = load.conditions();
         this.hasCpu = load.trace().hasCpu();
 
@@ -50,6 +50,7 @@ final class PlayedDeployment extends MeteredCalls {
 
     @Override
     public void served(int replica, double seconds) {
+        super.served(replica, seconds);
         WarmUp warmUp = warmUps.isEmpty() ? null : warmUps.get(replica);
         if (warmUp != null) {
             warmUp.served(SimulatedPusher.nanos(seconds));

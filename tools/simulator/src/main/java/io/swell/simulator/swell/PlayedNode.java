@@ -282,7 +282,9 @@ final class PlayedNode {
                 "",
                 false,
                 "",
-                replica.isWarming)));
+                replica.isWarming,
+                replica.deployment.actor.hasWindow(),
+                Optional.empty())));
         HostNode node = new HostNode(
                 pool.name(),
                 id,

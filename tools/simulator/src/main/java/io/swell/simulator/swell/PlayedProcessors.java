@@ -70,7 +70,7 @@ final class PlayedProcessors {
             Tenant tenant = each.getValue();
             Cores.Use use = tenant.cores.take(agenda.now());
             HostUse.Share share = tenant.smoothed.add(use, each.getKey().config.id(), tenant.replicas, count);
-            shares.add(share);
+            shares.add(share.withActor(each.getKey().actor.use()));
             cpu += use.cpu();
             isUsedUp |= share.starved();
             Heap heap = each.getKey().conditions.heap();

@@ -31,10 +31,6 @@ public record SwellPolicy(
     public Outcome play(Trace trace, Conditions conditions, Witness witness) {
         Conditions warm = conditions.withWarmReplicas(conditions.bounded(conditions.warmReplicas()));
         return Simulation.run(
-                name,
-                trace,
-                warm,
-                pool -> new SwellScaler(this, trace.startMillis(), conditions, pool, witness),
-                witness);
+                name, trace, warm, pool -> new SwellScaler(this, trace, conditions, pool, witness), witness);
     }
 }

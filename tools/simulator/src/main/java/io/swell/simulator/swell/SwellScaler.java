@@ -3,6 +3,7 @@ package io.swell.simulator.swell;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
 import io.swell.controller.pace.TickSchedule;
+import io.swell.controller.slots.ActorStates;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.status.DecisionText;
 import io.swell.shared.id.DeploymentId;
@@ -12,6 +13,7 @@ import io.swell.simulator.Cadence;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Heap;
 import io.swell.simulator.SimulatedPool;
+import io.swell.simulator.Trace;
 import io.swell.simulator.Witness;
 import java.time.Duration;
 import java.util.Map;
@@ -39,10 +41,10 @@ final class SwellScaler extends MeteredCalls {
     private double newsAt = NO_NEWS;
     private boolean hasBottleneck;
 
-    /** @param startMillis time of day at second 0, in milliseconds since 1970 */
-    SwellScaler(SwellPolicy policy, long startMillis, Conditions conditions, SimulatedPool pool, Witness witness) {
+    SwellScaler(SwellPolicy policy, Trace trace, Conditions conditions, SimulatedPool pool, Witness witness) {
         super(
                 policy.deployment(),
+                trace,
                 new SimulatedPusher(
                         policy.deployment().id(),
                         new LoadMeter(0),
@@ -61,9 +63,9 @@ final class SwellScaler extends MeteredCalls {
         autoscaler.load().admit(SimulatedPusher.PROCESS, true, true);
         PlayedDeployment.deploy(autoscaler, policy.deployment(), pool.hasCpu());
         this.measureAt = pool.hasCpu() && !isServer ? 1 : NO_NEWS;
-        autoscaler.wallTime(startMillis, 0);
+        autoscaler.wallTime(trace.startMillis(), 0);
         autoscaler.adopt(id, pool.target());
-        autoscaler.observeRunning(id, pool.running());
+        observeReplicas();
     }
 
     @Override
@@ -89,10 +91,11 @@ final class SwellScaler extends MeteredCalls {
             autoscaler.observeUse(Map.of(
                     id,
                     new CallUse(share.cpu(), share.calls(), share.waitingForCpu(), 0, 0)
-                            .withHeapOfReplica(heap.fill(callsEach), callsEach)));
+                            .withHeapOfReplica(heap.fill(callsEach), callsEach)
+                            .withActor(actor.use())));
         }
         if (newsAt <= now) {
-            autoscaler.observeRunning(id, pool.running());
+            observeReplicas();
             newsAt = NO_NEWS;
         }
         if (nextTickMicros <= nowMicros) {
@@ -103,7 +106,7 @@ final class SwellScaler extends MeteredCalls {
             witness.decided(now, decision.before(), decision.target(), () -> DecisionText.of(decision));
         }
         if (!autoscaler.takeResized().isEmpty()) {
-            pool.setSlots(autoscaler.of(id).slots().present());
+            pool.setSlots(actor.atATime(autoscaler.of(id).slots().present()));
             witness.resized(now, pool.slots());
         }
         if (hasBottleneck != autoscaler.of(id).bottleneck().finding().isPresent()) {
@@ -114,6 +117,11 @@ final class SwellScaler extends MeteredCalls {
             nextTickMicros = ticks.set(autoscaler.dueMicros());
         }
         return autoscaler.target(id);
+    }
+
+    private void observeReplicas() {
+        autoscaler.observeRunning(id, pool.running());
+        autoscaler.observeActors(id, new ActorStates(actor.hasWindow(), 0, 0, 0));
     }
 
     /** What {@code explain} says about a missed goal. */

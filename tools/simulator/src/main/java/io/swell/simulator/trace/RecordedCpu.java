@@ -20,6 +20,11 @@ public record RecordedCpu(double inSlots, double computing, double waiting, doub
                 inSlots + other.inSlots, computing + other.computing, waiting + other.waiting, peak + other.peak);
     }
 
+    /** For requests that were worked on for at most so long in all, and otherwise waited in their actor. */
+    RecordedCpu within(double seconds) {
+        return new RecordedCpu(Math.min(inSlots, seconds), computing, waiting, peak);
+    }
+
     /** The share of a recorded service time that is no wait for a CPU. The simulation adds that wait by itself. */
     double ownShare() {
         return computing == 0 || inSlots == 0 ? 1 : Math.min(1, Math.max(computing, inSlots - waiting) / inSlots);

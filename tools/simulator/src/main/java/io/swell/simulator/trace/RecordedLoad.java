@@ -2,6 +2,7 @@ package io.swell.simulator.trace;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.simulator.Trace;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -26,16 +27,21 @@ public final class RecordedLoad {
     private final ServiceMeans means;
     private final ServiceShape shape;
     private final RecordedCpu cpu;
+    private final ActorUse actor;
 
     /** @param startMillis start of the trace, in milliseconds since 1970 */
-    public RecordedLoad(DeploymentId deployment, long startMillis, List<RecordedSpan> spans, ServiceShape shape) {
-        this(deployment, startMillis, spans, shape, RecordedCpu.NONE);
-    }
-
-    /** The same with CPU times. */
     public RecordedLoad(
-            DeploymentId deployment, long startMillis, List<RecordedSpan> spans, ServiceShape shape, RecordedCpu cpu) {
-        this.cpu = cpu;
+            DeploymentId deployment,
+            long startMillis,
+            List<RecordedSpan> spans,
+            ServiceShape shape,
+            RecordedCpu cpu,
+            ActorUse actor) {
+        this.actor = actor;
+        this.cpu = actor.lanes() > 0
+                ? cpu.within(
+                        spans.stream().mapToDouble(RecordedSpan::busySeconds).sum())
+                : cpu;
         this.shape = shape;
         this.deployment = deployment;
         this.startMillis = startMillis;
@@ -75,7 +81,7 @@ public final class RecordedLoad {
             }
             trace.add(arrival, service(law, mean, services.at(arrival)));
         }
-        return cpu.addTo(trace.build()).startingAt(startMillis);
+        return cpu.addTo(trace.build()).servedBy(actor).startingAt(startMillis);
     }
 
     private double service(Optional<ServiceLaw> law, double mean, RandomGenerator random) {

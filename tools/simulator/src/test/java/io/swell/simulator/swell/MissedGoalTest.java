@@ -61,7 +61,7 @@ class MissedGoalTest {
                 trace,
                 conditions,
                 pool -> {
-                    scaler.add(new SwellScaler(policy, 0, conditions, pool, Witness.NOBODY));
+                    scaler.add(new SwellScaler(policy, trace, conditions, pool, Witness.NOBODY));
                     return scaler.get(0);
                 },
                 Witness.NOBODY);

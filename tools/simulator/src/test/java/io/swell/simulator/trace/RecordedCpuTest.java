@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.simulator.Trace;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,8 @@ class RecordedCpuTest {
                         0,
                         List.of(new RecordedSpan(0, 10, 100, 100, 50)),
                         new ServiceShape(new double[0]),
-                        cpu)
+                        cpu,
+                        ActorUse.NONE)
                 .trace(Optional.empty(), new RequestLimit(1_000), new SplittableRandom(1));
     }
 

@@ -37,10 +37,10 @@ public record Report(
     public String heading() {
         return String.format(
                 Locale.ROOT,
-                "%s: %s; %d slots, cold start %s, goal %s, %d warm, %d..%d replicas%s, seed %d",
+                "%s: %s; %s, cold start %s, goal %s, %d warm, %d..%d replicas%s, seed %d",
                 files.stream().map(Path::toString).collect(Collectors.joining(" ")),
                 trace.summary(),
-                conditions.slots(),
+                conditions.slots() == 1 ? "1 slot" : conditions.slots() + " slots",
                 Figures.seconds(conditions.coldStartSeconds()),
                 Figures.seconds(conditions.sloSeconds()),
                 conditions.bounded(conditions.warmReplicas()),
