@@ -74,8 +74,8 @@ final class DeploymentTrack {
                     sample.requests().arrivals());
             ring.spread(Measure.FAILURES, fromMillis, toMillis, (double)
                     sample.requests().failures());
-            ring.add(
-                    Measure.REJECTIONS, toMillis - 1, (double) sample.requests().rejections());
+            ring.spread(Measure.REJECTIONS, fromMillis, toMillis, (double)
+                    sample.requests().rejections());
             ring.spread(Measure.LATE, fromMillis, toMillis, (double)
                     sample.requests().late());
         }

@@ -87,12 +87,16 @@ class ClusterHistoryTest {
     @Test
     void showsASteadyRateAlthoughSamplesAreLongerThanSteps() {
         for (long now = START; now < START + 200_000; now += 2_150) {
-            sample(now, now + 2_150, echo(43, 0, 1));
+            sample(
+                    now,
+                    now + 2_150,
+                    new DeploymentSample(ECHO, new Requests(43, 43, 43, 43), 0, new Levels(0, 0, 1, 1, 0, 0)));
         }
 
         DeploymentHistory steps = history.steps(ECHO, 2_000, START, 90);
         for (int step = 0; step < steps.steps(); step++) {
             assertThat(steps.amount(step, Measure.ARRIVALS)).isCloseTo(40, within(0.1f));
+            assertThat(steps.amount(step, Measure.REJECTIONS)).isCloseTo(40, within(0.1f));
         }
     }
 
