@@ -44,7 +44,7 @@ record VerdictText(Tally total, VerdictContext context, boolean follows) {
         }
         return remedy.byNodes().mayHelp()
                 ? Optional.empty()
-                : Optional.of("Keep your HPA, and follow the advice above: more nodes would probably not help.");
+                : Optional.of("More nodes would probably not help: follow the advice above.");
     }
 
     private Optional<String> choice() {
@@ -52,13 +52,13 @@ record VerdictText(Tally total, VerdictContext context, boolean follows) {
             return Optional.empty();
         }
         if (follows) {
-            return Optional.of("Keep your HPA: your nodes follow Swell's number already.");
+            return Optional.of("Keep your set-up: your nodes follow Swell's number already.");
         }
         return gain(total.get(Count.HPA_NODE_SECONDS), Count.HPA_LATE)
-                .map(why -> "Let Swell lead your HPA: " + why)
+                .map(why -> "Let Swell lead your autoscaler: " + why)
                 .or(() -> gain(total.get(Count.SWELL_NODE_SECONDS) + total.get(Count.SECONDS), Count.SWELL_LATE)
                         .map(why -> "Let Swell take control: " + why))
-                .or(() -> Optional.of("Keep your HPA: Swell would bring no clear gain."));
+                .or(() -> Optional.of("Keep your set-up: Swell would bring no clear gain."));
     }
 
     private Optional<String> gain(double nodeSeconds, Count estimate) {

@@ -90,7 +90,7 @@ class VerdictsTest {
 
         assertThat(verdict().sentence())
                 .isEqualTo(
-                        "Let Swell lead your HPA: that would cost less. In 6 days you ran 720 node-hours, and 0 % of the requests were late."
+                        "Let Swell lead your autoscaler: that would cost less. In 6 days you ran 720 node-hours, and 0 % of the requests were late."
                                 + " An HPA that follows Swell would have run 432 node-hours (40 % less), and an estimated 0 % would have been late."
                                 + " In control, Swell would have run 576 node-hours,"
                                 + " with its controller, and an estimated 0 % would have been late. Swell would cost 20 % less.");
@@ -103,7 +103,7 @@ class VerdictsTest {
 
         run(540, 2, 2, 1);
         assertThat(verdict().sentence())
-                .startsWith("Keep your HPA: Swell would bring no clear gain. In 10 minutes you ran 20 node-minutes")
+                .startsWith("Keep your set-up: Swell would bring no clear gain. In 10 minutes you ran 20 node-minutes")
                 .endsWith("cost 50 % more.");
         assertThat(verdict().notes().get(0)).endsWith("Without it, Swell would cost the same.");
     }
@@ -187,7 +187,8 @@ class VerdictsTest {
     void aSettingComesBeforeAnyNodes() {
         run(200, 2, 2, 1);
         run(1_000, 2, 6, 3);
-        assertThat(verdict().sentence()).startsWith("Let Swell lead your HPA: far fewer requests would be late.");
+        assertThat(verdict().sentence())
+                .startsWith("Let Swell lead your autoscaler: far fewer requests would be late.");
 
         cures = List.of(new Remedy.Worded(Part.CONNECTIONS, Relief.LIKELY, Map.of("size", "40"), 1, ""));
         assertThat(verdict().sentence()).startsWith("First set size to 40: then 1 node would do.");
@@ -201,7 +202,7 @@ class VerdictsTest {
         run(400, 2, 6, 3);
 
         assertThat(totals().swellLate()).isEqualTo(totals().late());
-        assertThat(verdict().sentence()).startsWith("Keep your HPA").contains("would probably not help");
+        assertThat(verdict().sentence()).startsWith("More nodes would probably not help");
     }
 
     @Test
@@ -226,7 +227,7 @@ class VerdictsTest {
 
         assertThat(totals().late()).isPositive().isEqualTo(totals().swellLate()).isEqualTo(totals().hpaLate());
         assertThat(totals().hpaNodeSeconds()).isCloseTo(totals().ranNodeSeconds(), within(20.0));
-        assertThat(verdict().sentence()).startsWith("Keep your HPA: your nodes follow");
+        assertThat(verdict().sentence()).startsWith("Keep your set-up: your nodes follow");
     }
 
     @Test
