@@ -206,6 +206,21 @@ tests:
           - { labels: '{alertname="SwellNodeSilent", job="staging"}', value: 1 }
           - { labels: '{alertname="SwellControllerLags", job="staging"}', value: 1 }
 
+  - name: failures alert unless the controller finds them usual
+    interval: 1m
+    input_series:
+      - { series: 'swell_controller_term{job="live"}', values: 1x30 }
+      - { series: 'swell_deployment_degraded{job="live", deployment="search"}', values: 0x30 }
+      - { series: 'swell_requests_total{job="live", deployment="search", outcome="handler_failed"}', values: 0+60x30 }
+      - { series: 'swell_deployment_degraded{job="live", deployment="shop"}', values: 1x30 }
+      - { series: 'swell_requests_total{job="live", deployment="shop", outcome="handler_failed"}', values: 0+60x30 }
+    promql_expr_test:
+      - expr: count without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="SwellDeploymentDegraded", job="live", deployment="shop"}', value: 1 }
+          - { labels: '{alertname="SwellRequestsFail", job="live", deployment="shop"}', value: 1 }
+
   - name: a suspect is named even if its node was replaced quickly
     interval: 1m
     input_series:

@@ -48,6 +48,14 @@ groups:
           summary: Replicas of {{ $labels.deployment }} cannot start or crash their nodes, or its policy cannot be used.
           description: Run "./swell status {{ $labels.deployment }}", which says why, and fix the handler or the configuration.
 
+      - alert: SwellDeploymentDegraded
+        expr: swell_deployment_degraded == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.deployment }} loses or delays too much of its work, or some of its replicas do not work.'
+          description: Run "./swell status {{ $labels.deployment }}", which names the trouble and what to do. If it is over, the log of the controller's node names it.
+
       - alert: SwellBadNeighbour
         expr: max_over_time(swell_deployment_suspected[10m]) == 1
         for: 2m
@@ -87,8 +95,9 @@ groups:
           summary: '{{ $value | humanizePercentage }} of the requests to {{ $labels.deployment }} wait longer than slo.wait, more than slo.violations allows.'
           description: Run "./swell explain {{ $labels.deployment }}". If it is at its maximum without a bottleneck, raise max-replicas; if it is slow to grow, try a shorter upscale-delay on the live page.
 
+      # The controller knows which errors are on purpose, and usual.
       - alert: SwellRequestsFail
-        expr: sum by (cluster, namespace, job, deployment) (rate(swell_requests_total{outcome!~"completed|cancelled", deployment!="(unknown)"}[5m]) or rate(swell_stream_failures_total[5m])) / sum by (cluster, namespace, job, deployment) (rate(swell_requests_total[5m])) > 0.05
+        expr: sum by (cluster, namespace, job, deployment) (rate(swell_requests_total{outcome!~"completed|cancelled", deployment!="(unknown)"}[5m]) unless on (cluster, namespace, job, deployment) swell_deployment_degraded == 0 or rate(swell_stream_failures_total[5m])) / sum by (cluster, namespace, job, deployment) (rate(swell_requests_total[5m])) > 0.05
         for: 5m
         labels: { severity: warning }
         annotations:

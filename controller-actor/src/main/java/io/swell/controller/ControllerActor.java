@@ -81,6 +81,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private final HistoryWriter history;
     private final SlotAdviceLog slotAdvice;
     private final ShortageLog shortages;
+    private final HealthLog health;
     private final Turns turns;
 
     /**
@@ -164,6 +165,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         this.history = new HistoryWriter(context.getSystem(), state, wallOffsetMicros, nowMicros);
         this.slotAdvice = new SlotAdviceLog(state, context.getLog());
         this.shortages = new ShortageLog(state.fleet(), context.getLog(), nowMicros);
+        this.health = new HealthLog(state.status()::degradation, context.getLog());
         this.turns = new Turns(
                 context.getSelf(),
                 timers,
@@ -289,6 +291,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         history.write(nowMicros);
         slotAdvice.write(nowMicros);
         shortages.write(nowMicros);
+        health.write(state.specs()::inOrder, nowMicros);
         arm(nowMicros);
     }
 

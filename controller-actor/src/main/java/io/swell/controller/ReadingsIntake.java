@@ -27,6 +27,7 @@ final class ReadingsIntake {
         backlogs.take(process, readings.offers(), nowMicros);
         readings.servers().forEach(use -> autoscaler.observeServer(use, nowMicros));
         readings.unexplained().forEach(found -> autoscaler.observeUnexplained(found, nowMicros));
+        readings.errors().forEach(counts -> autoscaler.observeErrors(counts, nowMicros));
         readings.pools().forEach(pools -> turn.cures().take(process, pools, nowMicros));
         readings.edges().forEach(edge -> autoscaler.chains().take(edge, nowMicros));
         readings.host().forEach(hosts::take);

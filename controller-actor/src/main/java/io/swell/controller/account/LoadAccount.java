@@ -46,6 +46,9 @@ public final class LoadAccount {
     private final ChainLoad chain = new ChainLoad();
     private final BottleneckWatch bottleneck = new BottleneckWatch();
     private final RecentMisses misses = new RecentMisses();
+    private final Outcomes outcomes = new Outcomes();
+    private final QueueAge queueAge = new QueueAge();
+    private final FirstWaits firstWaits = new FirstWaits();
     private final KeptTotals stepStart = new KeptTotals();
 
     private SlotConfig config;
@@ -377,6 +380,18 @@ public final class LoadAccount {
 
     public RecentMisses misses() {
         return misses;
+    }
+
+    public Outcomes outcomes() {
+        return outcomes;
+    }
+
+    public QueueAge queueAge() {
+        return queueAge;
+    }
+
+    public FirstWaits firstWaits() {
+        return firstWaits;
     }
 
     public ChainLoad chain() {

@@ -29,6 +29,19 @@ public final class RecentMisses {
             boolean isLasting,
             Optional<Unexplained> latest) {
 
+        public static final Counts NONE = new Counts(0, 0, 0, 0, false, false, Optional.empty());
+
+        public Counts plus(long moreRequests, long moreLate) {
+            return new Counts(
+                    requests + moreRequests,
+                    late + moreLate,
+                    unexplained,
+                    ofCallers,
+                    areSlowOnesInTheWay,
+                    isLasting,
+                    latest);
+        }
+
         public long missed() {
             return late + unexplained - ofCallers;
         }

@@ -48,6 +48,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     private long seenIntegral;
     private long seenArrivals;
     private long seenEnds;
+    private long seenAnswers;
     private long seenLate;
     private double seenHeld;
     private double seenQueued;
@@ -102,6 +103,11 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     @Override
     public int lastingReplicas() {
         return isBridging ? sized : Integer.MAX_VALUE;
+    }
+
+    @Override
+    public int beyondMaximum() {
+        return sizing != null && !isIdle && sizing.needed() > maxReplicas ? sizing.needed() : 0;
     }
 
     @Override
@@ -208,8 +214,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
                 seconds,
                 (double) (context.counts().arrivals() - seenArrivals)
                         + (chain.held().arrivals() - seenHeld),
-                (double) (context.counts().ends() - seenEnds),
-                (double) (context.counts().lateWaits() - seenLate),
+                ended(context),
+                (double) (judgedLate(context) - seenLate),
                 chain.isHeldUp() ? 0 : context.liveQueued() * full.curableShare(),
                 calls - account().capacity().use().waitingForCpu(),
                 full.busyReplicas(),
@@ -217,6 +223,20 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
                 context.running(),
                 context.target() > context.running(),
                 pace());
+    }
+
+    /** A router's messages time out before an actor has them. Counted as ended, they would make the others look cheap. */
+    private double ended(AutoscalingContext context) {
+        long ended = context.counts().ends() - seenEnds;
+        long failed = ended - (context.counts().answers() - seenAnswers);
+        return (double) ended
+                - (account().calls().haveWindows()
+                        ? (double) failed * account().outcomes().timeoutShare()
+                        : 0);
+    }
+
+    private long judgedLate(AutoscalingContext context) {
+        return context.counts().lateWaits() - account().firstWaits().late();
     }
 
     /** Without the corrections for a chain, which this policy makes to the rate and the queue instead. */
@@ -266,7 +286,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         seenHeld = account().chain().held().arrivals();
         seenArrivals = context.counts().arrivals();
         seenEnds = context.counts().ends();
-        seenLate = context.counts().lateWaits();
+        seenAnswers = context.counts().answers();
+        seenLate = judgedLate(context);
         seenQueued = context.liveQueued();
         seenOngoing = context.liveOngoing();
         isIdle = wanted <= Math.max(1, context.config().minReplicas())
@@ -327,19 +348,23 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
                 : sum() + "; " + its.startTime() + "; " + (countsLate ? its.lateShare() : "waits are not measured");
     }
 
-    /** How it arrives at its number; empty before the first one. */
+    /** Its number, and how it arrives at it; empty before the first one. */
     String sum() {
         AdaptiveSizing its = sizing;
         if (its == null) {
             return "";
         }
         int proven = account().capacity().proven();
-        return its.sum(account().config().kind() == SlotConfig.Kind.SERVER ? "node" : "replica")
+        boolean hasActors = account().calls().haveWindows();
+        String unit = hasActors ? "message" : account().hasBacklog() ? "job" : "request";
+        return its.result(
+                        account().config().kind() == SlotConfig.Kind.SERVER ? "node" : hasActors ? "actor" : "replica")
                 + (wanted > sized
                         ? ", and " + wanted + " until more than " + proven
                                 + (proven == 1 ? " slot has proved itself" : " slots have proved themselves")
                         : "")
-                + (wanted >= maxReplicas ? ", at max-replicas" : "")
-                + (isIdle && seenArrivals > 0 ? ", as of the last request" : "");
+                + SUM
+                + its.sum(unit)
+                + (isIdle && seenArrivals > 0 ? ", as of the last " + unit : "");
     }
 }

@@ -279,6 +279,11 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
     }
 
     @Override
+    public int beyondMaximum() {
+        return deadlines.allowStart() ? 0 : reserve.beyondMaximum();
+    }
+
+    @Override
     public double burstRate() {
         return deadlines.allowStart() ? 0 : reserve.burstRate();
     }

@@ -6,12 +6,20 @@ import io.swell.shared.annotation.InternalApi;
 @InternalApi
 public interface PolicyOutlook {
 
+    /** In a reason, it stands between the result and the figures behind it. Terminal and page begin a new line there. */
+    String SUM = "; sum: ";
+
     /** That of a policy that does not plan ahead. */
     PolicyOutlook NONE = new PolicyOutlook() {};
 
     /** The most replicas that it will want once measured slots have grown. */
     default int lastingReplicas() {
         return Integer.MAX_VALUE;
+    }
+
+    /** The replicas that it would want if it did not keep to {@code max-replicas}; 0 unless they are more. */
+    default int beyondMaximum() {
+        return 0;
     }
 
     /** Requests per second of the bursts for which it keeps replicas; 0 for none. */

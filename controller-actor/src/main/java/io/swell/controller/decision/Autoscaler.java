@@ -19,6 +19,7 @@ import io.swell.shared.config.BudgetConfig;
 import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.ErrorCounts;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import java.time.Duration;
@@ -278,6 +279,14 @@ public final class Autoscaler {
         Scaled scaled = deployments.find(found.deployment());
         if (scaled != null) {
             scaled.state.account().misses().take(found, nowMicros);
+        }
+    }
+
+    /** These cause no decision either. */
+    public void observeErrors(ErrorCounts counts, long nowMicros) {
+        Scaled scaled = deployments.find(counts.deployment());
+        if (scaled != null) {
+            scaled.state.account().outcomes().take(counts, nowMicros);
         }
     }
 

@@ -92,7 +92,7 @@ public final class DeploymentScaler {
                 load.queued(),
                 load.ongoing() - load.queued(),
                 running);
-        account.misses().watch(load.ends(), load.lateWaits(), load.workedMicros(), nowMicros);
+        watchOutcomes(load, totals);
         boolean countedActorTime = account.countsActorTime();
         account.setRequestsOfReplica(
                 account.calls().haveWindows() && ReplicaNeed.isProportional(config())
@@ -110,6 +110,24 @@ public final class DeploymentScaler {
         if (slots() instanceof ServerNodes nodes) {
             nodes.countLate(load.lateWaits());
         }
+    }
+
+    private void watchOutcomes(DeploymentLoad load, Totals totals) {
+        long nowMicros = totals.atMicros();
+        boolean isReady = totals.replicas() > 0 || config().minReplicas() == 0 || account.hasBacklog();
+        account.firstWaits().watch(totals, load.rejections(), load.lateWaits(), isReady);
+        long late = load.lateWaits() - account.firstWaits().late();
+        account.misses().watch(load.ends(), late, load.workedMicros(), nowMicros);
+        account.outcomes().watch(totals, load.rejections(), late);
+        // The fleet judges a start, and a worker its backlog. The queue of a silent process may be long gone.
+        boolean isJudged =
+                (totals.replicas() > 0 || target == 0) && !account.hasBacklog() && load.missingOngoing() == 0;
+        account.queueAge().watch(isJudged ? load.queued() : 0, load.arrivals() - load.rejections(), nowMicros);
+    }
+
+    /** What its load consists of: {@code job}, {@code message} or {@code request}. */
+    public String unit() {
+        return queue.worker().jobOr(account.calls().haveWindows() ? "message" : "request");
     }
 
     /** What fills its replicas, and why its calls are slow. */
@@ -529,6 +547,8 @@ public final class DeploymentScaler {
 
     /** Replicas that its policy wanted last, before delays, bounds and budgets. */
     public int wanted() {
-        return latest == null ? target : latest.basis().wanted().replicas();
+        return latest == null
+                ? target
+                : Math.max(latest.basis().wanted().replicas(), policy.outlook().beyondMaximum());
     }
 }

@@ -13,12 +13,13 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * Why one deployment is slow, and what helps. Status, metrics, verdict and node planner all read this, so they cannot disagree.
+ * Whether one deployment is healthy, why it is slow, and what helps. Status, metrics, log, verdict and node planner all read this, so they cannot disagree.
  *
+ * @param troubles empty while it is healthy
  * @param byNodes whether more nodes would shorten the present waits
  * @param advice first for the present cause, if that needs any; then what the last day's peaks have shown
  */
-public record Diagnosis(Cause cause, Relief byNodes, Symptoms evidence, List<Advice> advice) {
+public record Diagnosis(List<Alarm> troubles, Cause cause, Relief byNodes, Symptoms evidence, List<Advice> advice) {
 
     /**
      * One thing to do.
@@ -29,7 +30,8 @@ public record Diagnosis(Cause cause, Relief byNodes, Symptoms evidence, List<Adv
 
     public static Diagnosis of(Symptoms seen) {
         Cause cause = Cause.of(seen);
-        Optional<Advice> present = presentAdvice(cause, seen);
+        List<Alarm> troubles = Alarm.of(seen);
+        Optional<Advice> present = presentAdvice(cause, seen, isDelayed(troubles) || seen.losesByWaiting());
         Relief byNodes = present.map(advice -> advice.remedy().byNodes()).orElse(Relief.LIKELY);
         Stream<Advice> past = seen.findings().ofLastDay().stream()
                 .filter(peak ->
@@ -38,16 +40,17 @@ public record Diagnosis(Cause cause, Relief byNodes, Symptoms evidence, List<Adv
                 .filter(peak -> present.isEmpty() || peak.remedy().byNodes().mayHelp() == byNodes.mayHelp())
                 .map(peak -> new Advice(peak.remedy(), false, Optional.of(peak)));
         return new Diagnosis(
+                troubles,
                 cause,
                 seen.slowdown() == Slowdown.STALLED && byNodes.mayHelp() ? Relief.UNPROVEN : byNodes,
                 seen,
                 Stream.concat(present.stream(), past).toList());
     }
 
-    private static Optional<Advice> presentAdvice(Cause cause, Symptoms seen) {
+    private static Optional<Advice> presentAdvice(Cause cause, Symptoms seen, boolean doWaitsHarm) {
         Part part = cause.part(seen);
         boolean needsAdvice = cause.speaksForItself()
-                || isDelayed(seen)
+                || doWaitsHarm
                 || bottleneck(cause, seen).isPresent();
         return seen.findings()
                 .present()
@@ -74,11 +77,20 @@ public record Diagnosis(Cause cause, Relief byNodes, Symptoms evidence, List<Adv
 
     /** Whether its requests are so slow that the deployment is degraded. */
     public boolean isDelayed() {
-        return isDelayed(evidence);
+        return isDelayed(troubles);
     }
 
-    private static boolean isDelayed(Symptoms seen) {
-        return seen.isHalted() || seen.pilesUp() || seen.longWaitSeconds().isPresent() || seen.missesGoal();
+    private static boolean isDelayed(List<Alarm> troubles) {
+        return troubles.contains(Alarm.STALL) || troubles.contains(Alarm.LATE);
+    }
+
+    public boolean isUnhealthy() {
+        return troubles.contains(Alarm.CANNOT_RUN);
+    }
+
+    /** Whether it runs, but is in trouble. */
+    public boolean isDegraded() {
+        return !troubles.isEmpty() && !isUnhealthy();
     }
 
     /** Empty unless something keeps more replicas on its nodes from helping. A full heap only looks like a bottleneck. */

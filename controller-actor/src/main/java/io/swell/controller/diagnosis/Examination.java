@@ -3,6 +3,8 @@ package io.swell.controller.diagnosis;
 import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.account.LoadAccount;
+import io.swell.controller.account.Outcomes;
+import io.swell.controller.account.QueueAge;
 import io.swell.controller.account.RecentMisses.Counts;
 import io.swell.controller.chain.Link;
 import io.swell.controller.cure.CureFinder;
@@ -10,12 +12,14 @@ import io.swell.controller.cure.Findings;
 import io.swell.controller.cure.RequestCounters;
 import io.swell.controller.cure.Situation;
 import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.slots.Capacity;
 import io.swell.controller.slots.ServerNodes;
 import io.swell.controller.slots.Slowdown;
+import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -91,7 +95,32 @@ public final class Examination implements Diagnoses.Source {
                 fleet.processors(config.id()),
                 capacity instanceof ServerNodes nodes ? Optional.of(server(config, nodes)) : Optional.empty(),
                 findings,
-                fleet.sick(config.id(), turnMicros));
+                fleet.sick(config.id(), turnMicros),
+                vitals(config));
+    }
+
+    private Vitals vitals(DeploymentConfig config) {
+        DeploymentScaler scaler = autoscaler.of(config.id());
+        Outcomes outcomes = scaler.account().outcomes();
+        QueueAge queue = scaler.account().queueAge();
+        AutoscalingConfig scaling = config.autoscaling();
+        long reportedMicros = queue.isEmpty() ? turnMicros : autoscaler.load().oldestReportMicros(turnMicros);
+        return new Vitals(
+                fleet.health(config.id()),
+                !scaler.policyTrouble().isEmpty(),
+                !scaler.queue().trouble().isEmpty(),
+                outcomes.recent(turnMicros),
+                new Vitals.Errors(
+                        outcomes.usualErrors().share(), outcomes.usualErrors().alarmingShare()),
+                new Vitals.Waiting(
+                        queue.oldestSeconds(reportedMicros),
+                        scaling.sloWait()
+                                .map(goal -> queue.olderThan(goal.toMillis() / 1e3, reportedMicros))
+                                .orElse(0L),
+                        !queue.isEmpty()
+                                && scaler.target() >= scaling.maxReplicas()
+                                && scaling.minReplicas() < scaling.maxReplicas()),
+                scaler.wanted());
     }
 
     private Symptoms.Server server(DeploymentConfig config, ServerNodes nodes) {

@@ -1,5 +1,6 @@
 package io.swell.controller.diagnosis;
 
+import io.swell.controller.account.OutcomeStep;
 import io.swell.controller.account.RecentMisses.Counts;
 import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.chain.Link;
@@ -17,7 +18,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 
 /**
- * What the detectors have found for one deployment. Only {@link Cause} weighs them against each other.
+ * What the detectors have found for one deployment. Only {@link Cause} and {@link Alarm} weigh them.
  *
  * @param misses empty where no wait is measured: without a goal or requests, and for a scale target
  * @param recent the last 20 s or more; empty without requests
@@ -37,12 +38,25 @@ public record Symptoms(
         ProcessorUse hosts,
         Optional<Server> server,
         Findings findings,
-        List<SickReplica> sick) {
+        List<SickReplica> sick,
+        Vitals vitals) {
 
     /** Within 20 s, a smaller share or number may be chance, even if the goal allows fewer. */
     private static final double NOTABLE_SHARE = 0.05;
 
-    private static final int NOTABLE_REQUESTS = 5;
+    static final int NOTABLE_REQUESTS = 5;
+
+    /** Beyond the goal. New replicas have taken the queue of a burst by then. */
+    private static final double OLD_SECONDS = 10;
+
+    /** Fewer may just wait behind a long request. */
+    private static final int OLD_REQUESTS = 3;
+
+    /** The same for a single request, or without a goal: as long as a call waits by default. */
+    private static final double VERY_OLD_SECONDS = 60;
+
+    /** Without a goal, a shorter mean wait troubles nobody. */
+    private static final double NOTABLE_WAIT_SECONDS = 0.1;
 
     /**
      * Where requests wait now.
@@ -87,6 +101,67 @@ public record Symptoms(
 
     /** Whether so many requests are late or unexplained, and for so long, that someone must act. */
     public boolean missesGoal() {
+        return missesGoalNow()
+                || lateInMinute().isPresent()
+                || (hasOldQueue() && vitals.waiting().overdue() > 0);
+    }
+
+    /** Empty unless too many were late, and the last 20 s do not show it. */
+    public Optional<Excess> lateInMinute() {
+        return config.autoscaling().sloWait().isEmpty() || !config.hosted() || missesGoalNow()
+                ? Optional.empty()
+                : Excess.ofMinute(
+                        vitals.outcomes(),
+                        OutcomeStep::late,
+                        config.autoscaling().slo().violations());
+    }
+
+    /** Empty unless too many requests fail, time out or are refused. */
+    public Optional<Excess> losses() {
+        return Excess.of(vitals.outcomes(), step -> step.lost().all(), NOTABLE_SHARE);
+    }
+
+    /** Whether most losses are timeouts and refusals, which have the same causes as waits. */
+    public boolean losesByWaiting() {
+        return losses().map(Excess::lost)
+                .filter(lost -> lost.faults() < lost.all() / 2)
+                .isPresent();
+    }
+
+    /** Empty unless errors on purpose are far above their usual share, and by over three standard deviations. */
+    public Optional<Excess> unusualErrors() {
+        double usual = vitals.errors().usual();
+        return Excess.of(
+                        vitals.outcomes(),
+                        OutcomeStep::onPurpose,
+                        vitals.errors().alarming())
+                .filter(found ->
+                        found.share() > usual + 3 * Math.sqrt(usual * (1 - usual) / (double) found.requests()));
+    }
+
+    /** Whether requests that still wait have done so for far too long. */
+    public boolean hasOldQueue() {
+        Vitals.Waiting waiting = vitals.waiting();
+        double goal = config.autoscaling()
+                .sloWait()
+                .map(wait -> wait.toMillis() / 1e3)
+                .orElse(0.0);
+        return waiting.oldestSeconds() > goal + (waiting.overdue() >= OLD_REQUESTS ? OLD_SECONDS : VERY_OLD_SECONDS);
+    }
+
+    /** Without a goal: whether requests wait longer than they run, for replicas that {@code max-replicas} denies them. */
+    public boolean isHeldBack() {
+        return config.autoscaling().sloWait().isEmpty()
+                && vitals.waiting().isAtMaximum()
+                && vitals.wanted() > config.autoscaling().maxReplicas()
+                && recent.filter(last -> last.seconds() >= OLD_SECONDS
+                                && last.answers() >= NOTABLE_REQUESTS
+                                && last.waitedSeconds() > last.workedSeconds()
+                                && last.perRequest(last.waitedSeconds()) > NOTABLE_WAIT_SECONDS)
+                        .isPresent();
+    }
+
+    private boolean missesGoalNow() {
         double allowed = Math.max(NOTABLE_SHARE, config.autoscaling().slo().violations());
         return misses.filter(counts ->
                         counts.isLasting() && counts.missed() >= NOTABLE_REQUESTS && counts.missedShare() > allowed)

@@ -51,9 +51,7 @@ public record FleetView(
     }
 
     static FleetView of(DeploymentState deployment, Hosts hosts, Permit permit, boolean isAdvised, long now) {
-        OptionalLong arrival = RollingUpdate.awaitsNode(deployment, hosts)
-                ? hosts.supply().arrivalMicros(deployment.template().resources())
-                : OptionalLong.empty();
+        OptionalLong arrival = arrival(deployment, hosts);
         List<ProcessId> serving = deployment.isServer() ? serving(deployment, hosts) : List.of();
         int starting = deployment.count(Replica::isStarting);
         int running = deployment.count(Replica::isRunning);
@@ -68,6 +66,13 @@ public record FleetView(
                 joined(detail(deployment, permit, now), isAdvised ? "" : missing(deployment, arrival)),
                 limit(deployment),
                 deployment.isServer() ? unreachable(deployment, hosts) : 0);
+    }
+
+    /** The time until the node that it waits for is there; empty if none is on its way. */
+    static OptionalLong arrival(DeploymentState deployment, Hosts hosts) {
+        return RollingUpdate.awaitsNode(deployment, hosts)
+                ? hosts.supply().arrivalMicros(deployment.template().resources())
+                : OptionalLong.empty();
     }
 
     static DeploymentHealth health(DeploymentState deployment, boolean mayLackNodes, long now) {
@@ -212,7 +217,7 @@ public record FleetView(
     }
 
     private static List<Replica> flawed(DeploymentState deployment) {
-        return deployment.replicas(replica -> !replica.flaw().isEmpty());
+        return deployment.replicas(replica -> !replica.flaw().isEmpty() && !replica.drainsStuck());
     }
 
     private static String starting(DeploymentState deployment, long now) {

@@ -584,6 +584,18 @@ public final class ReplicaFleet {
         return state == null || FleetView.health(state, false, latestMicros) != DeploymentHealth.UNHEALTHY;
     }
 
+    /** As in {@link #of}, but without the cost of its words. */
+    public DeploymentHealth health(DeploymentId deployment) {
+        DeploymentState state = deployments.get(deployment);
+        return state == null
+                ? DeploymentHealth.HEALTHY
+                : FleetView.health(
+                        state,
+                        advised.contains(deployment)
+                                || FleetView.arrival(state, hosts).isPresent(),
+                        latestMicros);
+    }
+
     /** Whether the deployment may be what crashes nodes, or what leaks on one. */
     public boolean isSuspected(DeploymentId deployment) {
         DeploymentState state = deployments.get(deployment);

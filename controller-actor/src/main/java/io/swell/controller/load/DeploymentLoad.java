@@ -83,9 +83,8 @@ public final class DeploymentLoad implements RequestCounts {
         return loads.counted(ordinal, RUNNING_MICROS);
     }
 
-    /** Requests that have failed since the last one that succeeded. */
-    public long failuresInARow() {
-        return loads.failuresInARow(ordinal);
+    public long rejections() {
+        return loads.counted(ordinal, REJECTIONS);
     }
 
     /** For a name without a deployment: whether it has handles, and requests have failed since it was removed, if it ever existed. */

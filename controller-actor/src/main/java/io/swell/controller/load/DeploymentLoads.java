@@ -1,7 +1,5 @@
 package io.swell.controller.load;
 
-import static io.swell.shared.load.LoadCounters.COMPLETIONS;
-import static io.swell.shared.load.LoadCounters.FAILURES;
 import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
 import static java.util.Objects.requireNonNull;
 
@@ -49,8 +47,6 @@ final class DeploymentLoads {
     private int[] unreachableOngoing = {};
     private long[] settledMicros = {};
     private long[] countTimesArrival = {};
-    private long[] completionsAtFailure = {};
-    private long[] failuresInARow = {};
 
     /** A column for each of the {@link LoadCounters}; those of present values stay empty. */
     private final long[][] counters = new long[LoadCounters.REPORTED][0];
@@ -126,8 +122,7 @@ final class DeploymentLoads {
         vacant.set(ordinal);
         settledMicros[ordinal] = 0;
         countTimesArrival[ordinal] = 0;
-        completionsAtFailure[ordinal] = 0;
-        failuresInARow[ordinal] = 0;
+
         for (int counter = QUEUED_MICROS; counter < counters.length; counter++) {
             counters[counter][ordinal] = 0;
         }
@@ -169,11 +164,6 @@ final class DeploymentLoads {
         return counters[counter][ordinal];
     }
 
-    /** Requests that have failed since the last one that succeeded. */
-    long failuresInARow(int ordinal) {
-        return completionsAtFailure[ordinal] == counted(ordinal, COMPLETIONS) ? failuresInARow[ordinal] : 0;
-    }
-
     /** Removes the load that a process had since {@code arrivedMicros}. */
     void release(int ordinal, int queuedCount, int ongoingCount, long arrivedMicros) {
         move(ordinal, -queuedCount, -ongoingCount, -ongoingCount * arrivedMicros);
@@ -210,16 +200,11 @@ final class DeploymentLoads {
         settledMicros[ordinal] += micros;
     }
 
-    /** Adds to a counter. The completions of an entry must be added before its failures. */
     void count(int ordinal, int counter, long growth) {
         if (growth == 0) {
             return;
         }
         counters[counter][ordinal] += growth;
-        if (counter == FAILURES) {
-            failuresInARow[ordinal] = failuresInARow(ordinal) + growth;
-            completionsAtFailure[ordinal] = counted(ordinal, COMPLETIONS);
-        }
     }
 
     void handlesChanged(int ordinal, int before, int after) {
@@ -247,8 +232,7 @@ final class DeploymentLoads {
         unreachableOngoing = Arrays.copyOf(unreachableOngoing, capacity);
         settledMicros = Arrays.copyOf(settledMicros, capacity);
         countTimesArrival = Arrays.copyOf(countTimesArrival, capacity);
-        completionsAtFailure = Arrays.copyOf(completionsAtFailure, capacity);
-        failuresInARow = Arrays.copyOf(failuresInARow, capacity);
+
         for (int counter = QUEUED_MICROS; counter < counters.length; counter++) {
             counters[counter] = Arrays.copyOf(counters[counter], capacity);
         }

@@ -27,7 +27,7 @@ final class BottleneckText {
     /**
      * Empty without a bottleneck.
      *
-     * @param unit {@code request} or {@code job}
+     * @param unit {@code request}, {@code message} or {@code job}
      */
     static String of(Diagnosis diagnosis, String unit) {
         String numbers = diagnosis

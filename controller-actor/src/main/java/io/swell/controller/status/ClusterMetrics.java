@@ -52,6 +52,7 @@ public record ClusterMetrics(
      * @param target replicas that the controller starts or drains towards
      * @param pending replicas that fit on no host
      * @param isHealthy false if its replicas cannot start, or its policy cannot be used
+     * @param isDegraded whether it runs, but is in trouble
      * @param isSuspected whether it may be what crashes nodes, or what leaks on one
      * @param promised share of its requests that may be late; empty without a promise
      * @param queue of a worker or scale target
@@ -68,6 +69,7 @@ public record ClusterMetrics(
             int target,
             int pending,
             boolean isHealthy,
+            boolean isDegraded,
             boolean isSuspected,
             OptionalDouble promised,
             QueueLimits queue,

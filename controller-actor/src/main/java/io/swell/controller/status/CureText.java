@@ -8,10 +8,12 @@ import static io.swell.controller.throughput.MeasuredText.time;
 import io.swell.controller.cure.ConnectionBudget;
 import io.swell.controller.cure.Peak;
 import io.swell.controller.cure.Remedy;
+import io.swell.controller.diagnosis.Alarm;
 import io.swell.controller.diagnosis.Cause;
 import io.swell.controller.diagnosis.Diagnosis;
 import io.swell.controller.diagnosis.Diagnosis.Advice;
 import io.swell.controller.diagnosis.Symptoms;
+import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ClusterStatus.Cure;
 import io.swell.shared.protocol.ClusterStatus.Remedies;
@@ -19,13 +21,15 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Puts the advice of a diagnosis into words.
  *
- * @param unit {@code request} or {@code job}
+ * @param unit {@code request}, {@code message} or {@code job}
  * @param target the deployment's replicas
  */
 record CureText(Diagnosis diagnosis, String unit, int target) {
@@ -35,9 +39,27 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
 
     /** Empty if there is nothing to say. */
     Optional<Remedies> status() {
-        return Optional.of(
-                        new Remedies(diagnosis.advice().stream().map(this::cure).toList(), connections()))
+        return Optional.of(new Remedies(
+                        Stream.concat(
+                                        ofFailures().stream(),
+                                        diagnosis.advice().stream().map(this::cure))
+                                .toList(),
+                        connections()))
                 .filter(all -> !all.cures().isEmpty() || !all.connections().isEmpty());
+    }
+
+    /** Failures beside waits often have the same cause, whose advice says more. */
+    private Optional<Cure> ofFailures() {
+        boolean loses = diagnosis.troubles().contains(Alarm.LOSSES);
+        if (!diagnosis.isDegraded()
+                || !(loses || diagnosis.troubles().contains(Alarm.ERRORS))
+                || diagnosis.advice().stream().anyMatch(Advice::isCurrent)) {
+            return Optional.empty();
+        }
+        String sentence = loses
+                ? "look for the exception in the log of its nodes"
+                : "check what its callers send, and the data that they ask for";
+        return Optional.of(new Cure(Part.UNKNOWN.code(), true, false, Map.of(), 0, sentence));
     }
 
     private Cure cure(Advice advice) {
@@ -186,7 +208,7 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
             case NO_CONNECTIONS ->
                 "requests wait because a connection pool cannot open connections, so more nodes do not help: check the database and its limit of connections";
             case STUCK ->
-                "an actor is stuck: a thread dump of its node shows where it blocks, and the log why it restarts";
+                "take a thread dump of the node to see where the actor is stuck; if it restarts, the log says why";
             case SUSPECT ->
                 "an actor is suspect: look for its failures in the log of its node, and check what it calls";
             case BEHIND_HANDLER ->
@@ -212,8 +234,8 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
             case LIMIT -> "if it lasts, raise max-ongoing-requests or a listener's concurrency, or " + addNodes();
             case ACTOR ->
                 target >= diagnosis.evidence().config().autoscaling().maxReplicas()
-                        ? "if it lasts, raise max-replicas"
-                        : "further replicas take them; if it comes back, raise min-replicas";
+                        ? raiseMaximum()
+                        : "further actors take them; if it comes back, raise min-replicas";
             case QUEUE ->
                 "look for code that blocks an event loop and for other processes on the machine, or " + addNodes();
             case THREADS, EXECUTOR, CONNECTIONS ->
@@ -231,6 +253,14 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
             return "raise max-connections to allow more nodes";
         }
         return target >= seen.config().autoscaling().maxReplicas() ? "raise max-replicas and add nodes" : "add nodes";
+    }
+
+    private String raiseMaximum() {
+        int most = diagnosis.evidence().config().autoscaling().maxReplicas();
+        int wanted = diagnosis.evidence().vitals().wanted();
+        // Other policies count the queue, which grows without bound.
+        boolean isNeed = diagnosis.evidence().config().autoscaling().policy().equals(AutoscalingConfig.ADAPTIVE);
+        return "raise max-replicas from " + most + (isNeed && wanted > most ? " to " + wanted : "");
     }
 
     private int presentNodes() {

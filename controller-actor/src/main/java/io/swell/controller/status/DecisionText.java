@@ -2,6 +2,7 @@ package io.swell.controller.status;
 
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.OngoingRequestsPolicy;
+import io.swell.controller.autoscaling.PolicyOutlook;
 import io.swell.controller.autoscaling.WholeReplicas;
 import io.swell.controller.decision.Decision;
 import io.swell.controller.decision.Decision.Basis;
@@ -23,6 +24,8 @@ public final class DecisionText {
     /** What a target stands for. */
     enum Subject {
         REPLICAS,
+        /** Replicas behind a router. */
+        ACTORS,
         /** Of a server. */
         NODES,
         /** Of a server that something else sizes. */
@@ -51,13 +54,11 @@ public final class DecisionText {
 
     static String of(Decision decision, Subject subject) {
         DecisionText text = new DecisionText(decision, decision.basis(), subject, false);
-        return text.headline() + ": " + text.cause();
+        return text.headline() + ": " + text.withSum(text.cause());
     }
 
     static Explanation past(Decision decision, Subject subject) {
-        DecisionText text = new DecisionText(decision, decision.basis(), subject, false);
-        String summary = new DecisionText(decision, decision.basis(), subject, true).cause();
-        return new Explanation(decision.reason().code(), text.headline(), text.cause(), summary);
+        return present(decision, subject, "");
     }
 
     /**
@@ -70,15 +71,30 @@ public final class DecisionText {
     }
 
     static Explanation present(Decision decision, Subject subject, String limit) {
-        Explanation parts = past(decision, subject);
+        DecisionText text = new DecisionText(decision, decision.basis(), subject, false);
+        String summary = new DecisionText(decision, decision.basis(), subject, true).cause();
         String more = limit.isEmpty() ? "" : "; " + limit;
-        return new Explanation(parts.code(), parts.headline(), parts.cause() + more, parts.summary() + more);
+        return new Explanation(
+                decision.reason().code(), text.headline(), text.withSum(text.cause() + more), summary + more);
+    }
+
+    /** The policy's figures come last, and only if its result is part of the cause. */
+    private String withSum(String cause) {
+        return result().filter(cause::contains)
+                .map(result -> cause + basis.followed().substring(result.length()))
+                .orElse(cause);
+    }
+
+    /** Empty unless the policy gives a result and a sum. */
+    private Optional<String> result() {
+        int end = basis.followed().indexOf(PolicyOutlook.SUM);
+        return end < 0 ? Optional.empty() : Optional.of(basis.followed().substring(0, end));
     }
 
     /** The decision that a server with {@code recommend-only} would follow. */
     private Optional<DecisionText> advice() {
         return Optional.ofNullable(decision.overridden())
-                .filter(any -> subject != Subject.REPLICAS && decision.reason() == DecisionReason.RECOMMENDS_ONLY)
+                .filter(any -> isServer() && decision.reason() == DecisionReason.RECOMMENDS_ONLY)
                 .map(by -> new DecisionText(by.decision(), basis, Subject.ADVISED_NODES, isShort));
     }
 
@@ -194,11 +210,11 @@ public final class DecisionText {
             case FALLBACK ->
                 "too few load reports for " + time(basis.delay().lastedMicros()) + ", so at least " + decision.target()
                         + " (fallback)";
-            case STALLED -> "requests piled up while none succeeded, and do not count as load";
+            case STALLED -> unit() + "s piled up while none succeeded, and do not count as load";
             case WAITS_FOR_CALLEE ->
                 "its jobs mostly wait for a deployment that they call, so further replicas would only wait too";
             case SUBSTITUTES -> "it has substitutes for actors that were stuck or suspect in the last 3 min";
-            case TRIES_ONE_MORE -> "requests got stuck or piled up, so a further " + noun() + " is tried";
+            case TRIES_ONE_MORE -> unit() + "s got stuck or piled up, so a further " + noun() + " is tried";
             case SIZE_UNKNOWN ->
                 "the size of the nodes is unknown, and fewer would each need more CPU than one has used so far";
             case TRIES_FEWER ->
@@ -263,7 +279,9 @@ public final class DecisionText {
         }
         int whole = WholeReplicas.up(wanted.desired());
         boolean isOne = number(basis.load().assumed()).equals("1");
-        String needed = load() + (isOne ? " needs " : " need ") + replicas(whole) + how();
+        String needed = whole == 0 && basis.load().assumed() == 0
+                ? idle()
+                : load() + (isOne ? " needs " : " need ") + replicas(whole) + how();
         if (wanted.replicas() == whole) {
             return needed;
         }
@@ -273,6 +291,9 @@ public final class DecisionText {
 
     /** The reason of a policy that gives its own. Of {@code adaptive}'s clauses, only the first accounts for the number. */
     private String followed(int wanted) {
+        if (result().isPresent()) {
+            return wanted == 0 ? "it is idle" : result().get();
+        }
         String policy = basis.config().policy();
         String words = isShort && policy.equals(AutoscalingConfig.ADAPTIVE)
                 ? basis.followed().split("; ", 2)[0]
@@ -280,6 +301,11 @@ public final class DecisionText {
         return isShort && wanted == decision.target()
                 ? words
                 : "policy " + policy + " wants " + replicas(wanted) + " (" + words + ")";
+    }
+
+    private String idle() {
+        long micros = basis.load().windowMicros();
+        return micros == 0 ? "it is idle" : "idle for " + time(micros);
     }
 
     private String how() {
@@ -375,7 +401,7 @@ public final class DecisionText {
     }
 
     private String unit() {
-        return basis.queue().worker().jobOr("request");
+        return basis.queue().worker().jobOr(subject == Subject.ACTORS ? "message" : "request");
     }
 
     private static String processes(int count) {
@@ -387,7 +413,11 @@ public final class DecisionText {
     }
 
     private String noun() {
-        return subject == Subject.REPLICAS ? "replica" : "node";
+        return isServer() ? "node" : subject == Subject.ACTORS ? "actor" : "replica";
+    }
+
+    private boolean isServer() {
+        return subject == Subject.NODES || subject == Subject.ADVISED_NODES;
     }
 
     private String replicas(double count) {

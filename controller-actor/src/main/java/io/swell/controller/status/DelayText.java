@@ -1,6 +1,7 @@
 package io.swell.controller.status;
 
 import static io.swell.controller.throughput.MeasuredText.number;
+import static io.swell.controller.throughput.MeasuredText.time;
 
 import io.swell.controller.diagnosis.Cause;
 import io.swell.controller.diagnosis.Diagnosis;
@@ -20,7 +21,7 @@ public final class DelayText {
     /**
      * Empty unless they do.
      *
-     * @param unit {@code request} or {@code job}
+     * @param unit {@code request}, {@code message} or {@code job}
      */
     public static String of(Diagnosis diagnosis, String unit) {
         Symptoms seen = diagnosis.evidence();
@@ -28,8 +29,8 @@ public final class DelayText {
         if (!diagnosis.isDelayed()) {
             return "";
         } else if (seen.waits().silentSeconds() > 0) {
-            return "no request has succeeded for " + Math.round(seen.waits().silentSeconds()) + " s"
-                    + awaited(diagnosis);
+            return "no " + unit + " has succeeded for "
+                    + Math.round(seen.waits().silentSeconds()) + " s" + awaited(diagnosis);
         } else if (stalledNode.isPresent()) {
             return "no request succeeds at " + stalledNode.get() + awaited(diagnosis);
         } else if (seen.pilesUp()) {
@@ -40,7 +41,12 @@ public final class DelayText {
                     + ChainText.awaited(diagnosis, diagnosis.awaited()) + ", and slo.wait is "
                     + DurationText.of(seen.config().autoscaling().sloWait().orElseThrow());
         }
-        return LatenessText.of(diagnosis, unit).map(Lateness::sentence).orElseThrow();
+        return LatenessText.of(diagnosis, unit)
+                .map(Lateness::sentence)
+                .orElseGet(() -> seen.hasOldQueue()
+                        ? unit + "s are queued, the oldest for "
+                                + time(seen.vitals().waiting().oldestSeconds())
+                        : unit + "s wait longer than they run, at max-replicas");
     }
 
     private static String awaited(Diagnosis diagnosis) {

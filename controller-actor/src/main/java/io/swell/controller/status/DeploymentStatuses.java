@@ -5,6 +5,7 @@ import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.decision.ScalingOrder;
+import io.swell.controller.diagnosis.Alarm;
 import io.swell.controller.diagnosis.Cause;
 import io.swell.controller.diagnosis.Diagnoses;
 import io.swell.controller.diagnosis.Diagnosis;
@@ -40,9 +41,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the status of one deployment: its load, its target, its replicas, and the reason of the latest decision. */
 final class DeploymentStatuses {
-
-    /** Fewer failures in a row may be chance. */
-    private static final int FAILURES_OF_NOTE = 20;
 
     private static final String TAKING_OVER =
             "a new controller has taken over, and does not know yet which replicas run";
@@ -83,11 +81,7 @@ final class DeploymentStatuses {
         FleetView view = fleet.of(config.id());
         DeploymentScaler scaler = autoscaler.of(config.id());
         Optional<ServerStatus> server = verdicts.status(config, decisions > 0);
-        String trouble = scaler.policyTrouble();
-        String unit = scaler.queue().worker().jobOr("request");
-        String nothingWorks = load.failuresInARow() < FAILURES_OF_NOTE
-                ? ""
-                : "none of the last " + load.failuresInARow() + " " + unit + "s succeeded";
+        String unit = scaler.unit();
         Diagnosis diagnosis = diagnoses.of(config.id());
         Decision latest = autoscaler.explain(config.id(), nowMicros);
         String doubt = diagnosis.cause() == Cause.DATABASE
@@ -96,16 +90,14 @@ final class DeploymentStatuses {
                 : "";
         String overload =
                 scaler.slots() instanceof ActorWindows windows && windows.hasLastingOverload() ? OVERLOAD : "";
-        String sick = SicknessText.of(diagnosis.evidence().sick());
+        String draining = SicknessText.ofDraining(diagnosis.evidence().sick());
         Explanation why = withAdvisedNumber(
-                DecisionText.present(latest, subject(config), FleetView.joined(doubt, overload, view.limit())),
+                DecisionText.present(
+                        latest, subject(config), FleetView.joined(doubt, overload, draining, view.limit())),
                 config,
                 server);
         Optional<String> unmeasured = config.autoscaling().sloWait().flatMap(goal -> scaler.unmeasured());
-        String delay = unmeasured.isPresent() && diagnosis.evidence().missesGoal()
-                ? "jobs are late"
-                : DelayText.of(diagnosis, unit);
-        Availability health = trouble.isEmpty() ? availability(view) : Availability.UNHEALTHY;
+        Availability health = diagnosis.isUnhealthy() ? Availability.UNHEALTHY : Availability.DEPLOYED;
         return new DeploymentStatus(
                 config.id(),
                 load.queued(),
@@ -118,25 +110,12 @@ final class DeploymentStatuses {
                 view.pending(),
                 view.hosts().stream().map(ProcessId::address).toList(),
                 isTakingOver() ? Availability.UNKNOWN : health,
-                isTakingOver()
-                        ? TAKING_OVER
-                        : FleetView.joined(
-                                trouble,
-                                scaler.queue().trouble(),
-                                nothingWorks,
-                                sick,
-                                delay,
-                                view.detail(),
-                                scaler.breach()),
+                isTakingOver() ? TAKING_OVER : detail(diagnosis, view),
                 config.autoscaling().policy(),
                 order(scaler.order(nowMicros)),
                 why.sentence(),
                 newest(decisions, scaler.history(), subject(config)),
-                view.health() == DeploymentHealth.DEGRADED
-                        || !nothingWorks.isEmpty()
-                        || !sick.isEmpty()
-                        || diagnosis.isDelayed()
-                        || !scaler.queue().trouble().isEmpty(),
+                diagnosis.isDegraded(),
                 specs.applied(config.id()),
                 Optional.of(why),
                 scaler.queue().deadJobs().orElse(0),
@@ -144,6 +123,9 @@ final class DeploymentStatuses {
                 config.autoscaling().minReplicas() == config.autoscaling().maxReplicas(),
                 fleet.warming(config.id()),
                 ClusterStatus.MoreStatus.NONE
+                        .withTroubles(
+                                diagnosis.troubles().stream().map(Alarm::code).toList())
+                        .withUnit(unit)
                         .withServer(server)
                         .withChain(chain(diagnosis, nowMicros))
                         .withFailed(load.counters().failures() + load.counters().rejections())
@@ -151,6 +133,22 @@ final class DeploymentStatuses {
                         .withLateness(LatenessText.of(diagnosis, unit).filter(any -> unmeasured.isEmpty()))
                         .withRemedies(cures(diagnosis).status())
                         .withOldestJobSeconds(scaler.queue().oldestJobSeconds()));
+    }
+
+    /** The troubles, the gravest first, and then what else goes on. */
+    String detail(Diagnosis diagnosis, FleetView view) {
+        Symptoms seen = diagnosis.evidence();
+        DeploymentScaler scaler = autoscaler.of(seen.config().id());
+        return FleetView.joined(
+                scaler.policyTrouble(),
+                scaler.queue().trouble(),
+                diagnosis.isUnhealthy() ? "" : LossText.of(seen, scaler.unit()),
+                SicknessText.ofRunning(seen.sick()),
+                scaler.unmeasured().isPresent() && seen.missesGoal()
+                        ? "jobs are late"
+                        : DelayText.of(diagnosis, scaler.unit()),
+                view.detail(),
+                scaler.breach());
     }
 
     private Optional<ChainStatus> chain(Diagnosis diagnosis, long nowMicros) {
@@ -164,7 +162,7 @@ final class DeploymentStatuses {
 
     private CureText cures(Diagnosis diagnosis) {
         DeploymentScaler scaler = autoscaler.of(diagnosis.evidence().config().id());
-        return new CureText(diagnosis, scaler.queue().worker().jobOr("request"), scaler.target());
+        return new CureText(diagnosis, scaler.unit(), scaler.target());
     }
 
     /** A reason names the number that an HPA gets. */
@@ -187,7 +185,7 @@ final class DeploymentStatuses {
 
     Subject subject(DeploymentConfig config) {
         if (!config.isServer()) {
-            return Subject.REPLICAS;
+            return autoscaler.of(config.id()).account().calls().haveWindows() ? Subject.ACTORS : Subject.REPLICAS;
         }
         return advice.advises(config) ? Subject.ADVISED_NODES : Subject.NODES;
     }
@@ -205,9 +203,7 @@ final class DeploymentStatuses {
                         recent.perRequest(recent.waitedSeconds()),
                         recent.perRequest(recent.workedSeconds()),
                         diagnosis.bottleneck().map(Bottleneck::code).orElse(""),
-                        BottleneckText.of(
-                                diagnosis,
-                                autoscaler.of(config.id()).queue().worker().jobOr("request")),
+                        BottleneckText.of(diagnosis, autoscaler.of(config.id()).unit()),
                         config.isServer()
                                 ? ""
                                 : BottleneckText.cpuAdvice(

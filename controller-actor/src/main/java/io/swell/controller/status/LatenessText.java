@@ -5,6 +5,8 @@ import static io.swell.controller.throughput.MeasuredText.time;
 
 import io.swell.controller.account.RecentMisses.Counts;
 import io.swell.controller.diagnosis.Diagnosis;
+import io.swell.controller.diagnosis.Symptoms;
+import io.swell.controller.diagnosis.Vitals;
 import io.swell.shared.input.DurationText;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ClusterStatus.Lateness;
@@ -19,10 +21,20 @@ final class LatenessText {
     /**
      * Empty where no wait is measured.
      *
-     * @param unit {@code request} or {@code job}
+     * @param unit {@code request}, {@code message} or {@code job}
      */
     static Optional<Lateness> of(Diagnosis diagnosis, String unit) {
-        return diagnosis.evidence().misses().map(counts -> of(counts, diagnosis, unit));
+        return counts(diagnosis.evidence()).map(counts -> of(counts, diagnosis, unit));
+    }
+
+    /** A request that has waited too long is late before it begins. */
+    private static Optional<Counts> counts(Symptoms seen) {
+        long overdue = seen.vitals().waiting().overdue();
+        Counts begun = seen.lateInMinute()
+                .map(found -> Counts.NONE.plus(found.requests(), Math.round(found.share() * (double) found.requests())))
+                .or(seen::misses)
+                .orElse(Counts.NONE);
+        return Optional.of(begun.plus(overdue, overdue)).filter(all -> all.requests() > 0);
     }
 
     private static Lateness of(Counts counts, Diagnosis diagnosis, String unit) {
@@ -32,7 +44,7 @@ final class LatenessText {
         String ofLate = late == 0
                 ? "no " + unit + " is late"
                 : percent(late) + " of the " + unit + "s are late: they wait over " + DurationText.of(goal) + " for "
-                        + ChainText.awaited(diagnosis, diagnosis.awaited());
+                        + ChainText.awaited(diagnosis, diagnosis.awaited()) + oldest(diagnosis.evidence());
         return new Lateness(
                 counts.requests(),
                 late,
@@ -42,12 +54,19 @@ final class LatenessText {
                         : diagnosis.part().code(),
                 diagnosis.evidence().missesGoal(),
                 counts.latest()
-                        .map(found -> (late == 0 ? "" : ofLate + "; ") + unexplained(unexplained, found))
+                        .map(found -> (late == 0 ? "" : ofLate + "; ") + unexplained(unexplained, found, unit))
                         .orElse(ofLate));
     }
 
-    private static String unexplained(double share, Unexplained found) {
-        return percent(share) + " of the requests are slow, and no known wait explains it: " + found.route() + " takes "
-                + time(found.seconds()) + " instead of " + time(found.usualSeconds());
+    private static String oldest(Symptoms seen) {
+        Vitals.Waiting waiting = seen.vitals().waiting();
+        return seen.hasOldQueue()
+                ? "; " + waiting.overdue() + " still queued, the oldest for " + time(waiting.oldestSeconds())
+                : "";
+    }
+
+    private static String unexplained(double share, Unexplained found, String unit) {
+        return percent(share) + " of the " + unit + "s are slow, and no known wait explains it: " + found.route()
+                + " takes " + time(found.seconds()) + " instead of " + time(found.usualSeconds());
     }
 }

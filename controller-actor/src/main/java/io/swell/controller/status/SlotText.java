@@ -68,7 +68,10 @@ final class SlotText {
                         "more " + unit + "s only wait for each other, as for a lock or a connection, so " + takes;
                     case FAILURES -> unit + "s failed or stalled at a higher concurrency, so " + takes;
                     case HEAP -> "more " + unit + "s would fill the heap, so " + takes;
-                    case ACTOR -> times() + ", and more calls would only wait in its actor, so " + takes;
+                    case ACTOR ->
+                        "its actor takes " + (limit == 1 ? "one call" : limit + " calls") + " at a time: "
+                                + duration(calls.cpuSeconds() + calls.waitSeconds()) + " each, "
+                                + duration(calls.cpuSeconds()) + " of it CPU";
                 };
         return slots.present() == limit
                 ? most
@@ -81,8 +84,12 @@ final class SlotText {
                     + " open messages (max-auto-requests)";
         }
         String time = actor.seconds() < 1e-5 ? "under 0.01 ms" : duration(actor.seconds());
-        return (actor.isKnown() ? "a message keeps its actor busy for " + time + "; " : "")
-                + "a replica needs no slots, since routers send at its actor's pace";
+        if (!actor.isKnown()) {
+            return "";
+        }
+        return slots.reach() == 1
+                ? "one message at a time: " + time + " each"
+                : "a message keeps its actor busy for " + time;
     }
 
     /**

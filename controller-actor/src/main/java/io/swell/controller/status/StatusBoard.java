@@ -3,6 +3,7 @@ package io.swell.controller.status;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
 import io.swell.controller.deploy.applied.AppliedPools;
+import io.swell.controller.diagnosis.Diagnosis;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.FleetView;
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
@@ -190,6 +191,7 @@ public final class StatusBoard {
     private OfDeployment metrics(DeploymentConfig config) {
         DeploymentId id = config.id();
         DeploymentLoad load = autoscaler.load().load(id);
+        Diagnosis diagnosis = turn.diagnoses().of(id);
         return new OfDeployment(
                 id,
                 load.queued(),
@@ -197,19 +199,27 @@ public final class StatusBoard {
                 autoscaler.of(id).wanted(),
                 autoscaler.target(id),
                 config.isServer() ? fleet.of(id).pending() : fleet.pending(id),
-                fleet.canStart(id) && autoscaler.of(id).policyTrouble().isEmpty(),
+                !diagnosis.isUnhealthy(),
+                diagnosis.isDegraded(),
                 fleet.isSuspected(id),
                 config.autoscaling().sloWait().isEmpty()
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(config.autoscaling().slo().violations()),
                 autoscaler.of(id).queue(),
-                turn.diagnoses().of(id).bottleneck(),
+                diagnosis.bottleneck(),
                 autoscaler.of(id).slots().present(),
                 autoscaler.of(id).slots().use().cpu(),
                 turn.verdicts()
                         .status(config, false)
                         .flatMap(ServerStatus::verdict)
                         .map(ServerStatus.Verdict::totals));
+    }
+
+    /** Why a deployment is degraded; empty if it is not, or if that is not known yet. */
+    public Optional<String> degradation(DeploymentId deployment) {
+        return Optional.of(turn.diagnoses().of(deployment))
+                .filter(diagnosis -> diagnosis.isDegraded() && fleet.isComplete())
+                .map(diagnosis -> statuses.detail(diagnosis, fleet.of(deployment)));
     }
 
     /** What a deployment's fixed {@code max-ongoing-requests} costs; empty if that fits. */

@@ -18,7 +18,7 @@ final class StatusPager {
     /** Far below a frame, since the size of an entry is estimated. */
     static final int MOST_BYTES = 128 * 1_024;
 
-    private static final int BYTES_PER_DEPLOYMENT = 370;
+    private static final int BYTES_PER_DEPLOYMENT = 450;
     private static final int BYTES_PER_DECISION = 70;
     private static final int BYTES_PER_EXPLANATION = 100;
     private static final int BYTES_PER_PERFORMANCE = 220;

@@ -79,6 +79,7 @@ public final class Turn {
         }
         fleet.plan(nowMicros).forEach(out::replica);
         fleet.takeQuestions().forEach(out::ask);
+        diagnoses.renew(); // the plans may have changed the health
         return observe(out) || (fleet.isComplete() && !hasTargets);
     }
 

@@ -158,7 +158,7 @@ class AdaptiveMemoryTest {
     }
 
     private static String background(Observer observer) {
-        return observer.followed().split("; ", 2)[1];
+        return observer.followed().split("; ", 3)[2];
     }
 
     @Test
@@ -185,7 +185,7 @@ class AdaptiveMemoryTest {
         SimulatedLoad simulated = new SimulatedLoad(2);
         Observer observer = observer(simulated, 0);
         learn(simulated, observer);
-        String late = background(observer).replaceAll(".*; |,.*", "");
+        String late = background(observer).replaceAll(".*; | \\(goal.*", "");
 
         observer.state.reconfigure(
                 declared().bounds(2, 90).slo(0.4, 0.02).policy("adaptive").config(),
@@ -194,7 +194,7 @@ class AdaptiveMemoryTest {
         simulated.advanceWithoutLoad();
 
         assertThat(late).doesNotStartWith("0.00");
-        assertThat(observer.observe().followed()).endsWith(late + ", and 2.00 % are allowed");
+        assertThat(observer.observe().followed()).endsWith(late + " (goal 2 %)");
     }
 
     @Test

@@ -40,8 +40,8 @@ class AdaptivePolicyTest {
         }
         assertThat(timeline.state().target()).isBetween(8, 13);
         assertThat(DecisionText.of(timeline.state().explain()))
-                .contains("policy adaptive wants ")
-                .contains("the load fills 8.0 replicas, plus a reserve of ");
+                .contains("the load needs ")
+                .contains("; sum: 8.0 busy + ");
     }
 
     @Test
@@ -118,7 +118,7 @@ class AdaptivePolicyTest {
                     new Counts(loaded, loaded, 0)));
             if (second == 59) {
                 assertThat(DecisionText.of(state.explain()))
-                        .contains("requests a second")
+                        .contains("requests/s")
                         .doesNotContain("as of the last request");
             }
         }

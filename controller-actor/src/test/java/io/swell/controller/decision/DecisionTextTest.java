@@ -196,9 +196,9 @@ class DecisionTextTest {
         Explanation why = DecisionText.present(timeline.state().explain(), "");
 
         assertThat(why.cause())
-                .startsWith("policy adaptive wants 3 replicas (the load fills ")
+                .startsWith(why.summary() + "; sum: ")
                 .contains("; a replica ", "; no arrival was counted yet");
-        assertThat(why.summary()).matches("the load fills [^;()]*: \\d+ replicas, at max-replicas");
+        assertThat(why.summary()).matches("the load needs \\d+ replicas, but max-replicas allows 3");
     }
 
     @Test

@@ -140,8 +140,7 @@ class DecisionTimelineTest {
                 .at(10)
                 .demand(0)
                 .scalesTo(1)
-                .says("scaled 5 → 1: no requests over 30 s need 0 replicas at 2 each"
-                        + " (target-ongoing-requests); removed after 10 s (downscale-delay); the last replica"
+                .says("scaled 5 → 1: idle for 30 s; removed after 10 s (downscale-delay); the last replica"
                         + " waits for downscale-to-zero-delay")
                 .at(10.5)
                 .demand(0)

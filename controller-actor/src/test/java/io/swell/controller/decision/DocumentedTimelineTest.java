@@ -81,6 +81,9 @@ class DocumentedTimelineTest {
 
     /** The policy's own part of the reason, after a space; empty if there is none. */
     private static String followed(String reason) {
+        if (reason.contains("; sum: ")) {
+            return reason.substring(reason.indexOf(':') + 1);
+        }
         int begin = reason.indexOf(" (");
         return begin < 0 ? "" : " " + reason.substring(begin + 2, reason.length() - 1);
     }

@@ -73,7 +73,8 @@ public final class Seen {
                 hosts,
                 Optional.of(server).filter(any -> config.isServer()),
                 new Findings(present, ofLastDay, Findings.NONE.connections(), callsOfNode),
-                List.of());
+                List.of(),
+                Vitals.SOUND);
     }
 
     public Diagnosis diagnosis() {

@@ -375,26 +375,6 @@ class ClusterLoadTest {
                         announced.add(deployment.id() + " had " + deployment.ongoing() + " before " + nowMicros));
     }
 
-    @Test
-    void failuresInARowEndWithASuccess() {
-        load.admit(A, true, true);
-        load.record(Reported.first(A, 0, 0), 0);
-
-        ended(2, 3, 4);
-        assertThat(load.load(ECHO).failuresInARow()).isEqualTo(4);
-        ended(3, 3, 9);
-        assertThat(load.load(ECHO).failuresInARow()).isEqualTo(9);
-        ended(4, 4, 9);
-        assertThat(load.load(ECHO).failuresInARow()).isZero();
-        ended(5, 4, 10);
-        assertThat(load.load(ECHO).failuresInARow()).isEqualTo(1);
-    }
-
-    private void ended(long sequence, long completed, long failed) {
-        LoadSnapshot counted = new LoadSnapshot(0, 0, 0, 0, completed + failed, completed, failed, 0, 0);
-        load.record(Reported.by(A, sequence).on(sequence - 1).row(0, 1, counted).build(), sequence);
-    }
-
     private List<Integer> takeChanged() {
         List<Integer> changed = new ArrayList<>();
         load.takeChanged(changed::add);

@@ -231,8 +231,7 @@ class DrawnOperationsTest {
         double cost() {
             double least = Double.POSITIVE_INFINITY;
             for (int second = 0; second < 10; second++) {
-                least = Math.min(
-                        least, play(1).number("fill ([\\d.]+) replicas") / number("([\\d.]+) requests a second"));
+                least = Math.min(least, play(1).number("([\\d.]+) busy") / number("([\\d.]+) requests/s"));
             }
             return least;
         }

@@ -47,7 +47,7 @@ class LearnedMemoryTest {
         cluster.introduced(first);
         HostedReplica replica = cluster.hosted(cluster.expectStart(), ReplicaPhase.RUNNING);
         cluster.report(first, List.of(replica));
-        assertThat(reasonAfter(first, 30)).contains("policy adaptive wants", NONE_LATE);
+        assertThat(reasonAfter(first, 30)).contains("the load needs", NONE_LATE);
         assertThat(reasonAfter(first, 900)).contains("waited longer").doesNotContain(NONE_LATE);
         cluster.kit.stop(first);
 

@@ -73,7 +73,7 @@ class SlotTextTest {
         actor = new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 0.2);
 
         assertThat(text("max-ongoing-requests = auto", 1, 0, 200, 0).reason())
-                .endsWith("and more calls would only wait in its actor, so a replica takes 1");
+                .matches("its actor takes one call at a time: .* each, .* of it CPU");
         assertThat(text("max-ongoing-requests = 1, autoscaling.slo.wait = 1s", 1, 0, 200, 50)
                         .advice(recent, 20, 20, 4, 20))
                 .isEmpty();

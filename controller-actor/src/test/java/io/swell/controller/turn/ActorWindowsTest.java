@@ -37,7 +37,7 @@ final class ActorWindowsTest {
                         .sizing()
                         .orElseThrow()
                         .reason())
-                .contains("under 0.01 ms", "needs no slots");
+                .contains("under 0.01 ms");
     }
 
     @ParameterizedTest

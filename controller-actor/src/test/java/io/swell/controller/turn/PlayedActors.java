@@ -12,12 +12,15 @@ import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.hosts.HostChanges;
 import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
 import io.swell.controller.nodes.machines.NodeCommand;
+import io.swell.controller.pace.ReportPace;
+import io.swell.controller.status.ClusterMetrics;
 import io.swell.controller.status.StatusBoard;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.ErrorCounts;
 import io.swell.shared.load.LoadCounters;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
@@ -94,7 +97,10 @@ final class PlayedActors implements Effects {
 
     double cpu;
     double offeredCpu = 100;
-    boolean allFail;
+    /** The share of the messages that fail. */
+    double failing;
+
+    boolean failsOnPurpose;
     int starts;
     int resizes;
 
@@ -173,7 +179,13 @@ final class PlayedActors implements Effects {
         counters[LoadCounters.QUEUED_MICROS] += 1e6 * (queued - unfinished);
         counters[LoadCounters.RUNNING_MICROS] += 1e6 * open;
         counters[LoadCounters.ARRIVALS] += rate;
-        counters[allFail ? LoadCounters.FAILURES : LoadCounters.COMPLETIONS] += ended;
+        long failedBefore = Math.round(counters[LoadCounters.FAILURES]);
+        counters[LoadCounters.FAILURES] += failing * ended;
+        counters[LoadCounters.COMPLETIONS] += (1 - failing) * ended;
+        long failed = Math.round(counters[LoadCounters.FAILURES]) - failedBefore;
+        autoscaler.observeErrors(
+                new ErrorCounts(ID, failsOnPurpose ? 0 : failed, Math.round(timedOut), failsOnPurpose ? failed : 0, 0),
+                micros());
         counters[LoadCounters.FAILURES] += timedOut;
         counters[LoadCounters.LATE_WAITS] += queued > rate / 2 ? ended : 0;
         LoadColumns load = LoadColumns.ofSize(1);
@@ -214,6 +226,16 @@ final class PlayedActors implements Effects {
 
     DeploymentStatus status() {
         return board.deployment(ID, micros()).status().orElseThrow();
+    }
+
+    ClusterMetrics.OfDeployment metrics() {
+        return board.metrics(micros(), new ReportPace(Duration.ofSeconds(1), 0))
+                .deployments()
+                .get(0);
+    }
+
+    Optional<String> logged() {
+        return board.degradation(ID);
     }
 
     Cause cause() {

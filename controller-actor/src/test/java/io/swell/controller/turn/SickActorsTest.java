@@ -36,8 +36,10 @@ final class SickActorsTest {
         assertThat(tax.starts).isEqualTo(3);
         assertThat(tax.running()).hasSize(1).doesNotContain(hung);
         assertThat(tax.actors).contains(hung);
+        assertThat(tax.status().degraded()).isFalse();
+        assertThat(tax.status().reason()).contains("draining replica " + hung.order.replica());
         hung.state = SERVING;
-        assertThat(tax.play(5).status().degraded()).isFalse();
+        assertThat(tax.play(5).status().reason()).doesNotContain("draining");
     }
 
     @Test
@@ -99,7 +101,7 @@ final class SickActorsTest {
     @CsvSource({"false, 7", "true, 5"})
     void suspectsGetASubstituteEachOnlyWhileOthersSucceed(boolean isOutage, int replicas) {
         PlayedActors tax = quiet(README + ", autoscaling.min-replicas = 4");
-        tax.allFail = isOutage;
+        tax.failing = isOutage ? 1 : 0;
         for (int i = 0; i < 3; i++) {
             tax.play(2).oneBecomes(SUSPECT);
         }

@@ -5,6 +5,7 @@ import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.ActorContext;
 import io.swell.handle.directory.CanaryWatched;
 import io.swell.shared.load.EdgeMeter;
+import io.swell.shared.load.ErrorCounts;
 import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.BacklogChanges;
@@ -43,6 +44,8 @@ public final class ReadingsRelay {
 
     private record UnexplainedRead(Unexplained found) implements Reading {}
 
+    private record ErrorsRead(ErrorCounts counts) implements Reading {}
+
     private record PoolsRead(PoolReading reading) implements Reading {}
 
     private record HostRead(HostMetrics part) implements Reading {}
@@ -75,6 +78,8 @@ public final class ReadingsRelay {
                 Unexplained.class, context.messageAdapter(Unexplained.class, UnexplainedRead::new)));
         events.tell(new EventStream.Subscribe<>(
                 PoolReading.class, context.messageAdapter(PoolReading.class, PoolsRead::new)));
+        events.tell(new EventStream.Subscribe<>(
+                ErrorCounts.class, context.messageAdapter(ErrorCounts.class, ErrorsRead::new)));
     }
 
     boolean note(Reading reading, long nowNanos) {
@@ -87,6 +92,9 @@ public final class ReadingsRelay {
             return pending.note(host.part());
         } else if (reading instanceof PoolsRead pools) {
             pending.note(pools.reading(), nowNanos);
+            return false;
+        } else if (reading instanceof ErrorsRead errors) {
+            pending.note(errors.counts());
             return false;
         } else if (reading instanceof UnexplainedRead slow) {
             pending.note(slow.found(), nowNanos);

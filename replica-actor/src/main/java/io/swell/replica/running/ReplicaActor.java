@@ -309,7 +309,7 @@ public final class ReplicaActor {
     }
 
     private static String describe(ActorRef<Void> ended, @Nullable Throwable cause) {
-        String name = "the handler's actor " + ended.path().name();
-        return cause == null ? name + " ended" : name + " failed: " + Failures.rootCause(cause);
+        String name = "the actor " + ended.path().name();
+        return cause == null ? name + " stopped itself" : name + " failed: " + Failures.rootCause(cause);
     }
 }

@@ -267,7 +267,7 @@ final class ReplicaHostOrdersTest {
         fixture.awaitPhases(Map.of(A, RUNNING, B, CRASHED));
         assertThat(fixture.shown.get(B))
                 .extracting(HostedReplica::detail)
-                .isEqualTo("the handler's actor handler ended");
+                .isEqualTo("the actor handler stopped itself");
         fixture.stop(B);
         fixture.awaitPhases(Map.of(A, RUNNING));
     }

@@ -274,7 +274,7 @@ final class ReplicaLifeTest {
         replica.tell(fixture.request(2, "die"));
 
         fixture.host.expectMessage(
-                new ReplicaNews.Failed(REPLICA, "the handler's actor child failed: IllegalStateException: died"));
+                new ReplicaNews.Failed(REPLICA, "the actor child failed: IllegalStateException: died"));
         fixture.handle.receiveSeveralMessages(2).forEach(answer -> assertThat(answer)
                 .asString()
                 .contains("ReplicaStopped")

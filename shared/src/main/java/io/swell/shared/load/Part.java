@@ -44,7 +44,7 @@ public enum Part {
             case CPU -> "a CPU";
             case HEAP -> "the garbage collector to free the heap";
             case LIMIT -> "a free slot (max-ongoing-requests)";
-            case ACTOR -> "their turn at an actor that is busy with earlier ones";
+            case ACTOR -> "their turn at an actor";
             case THREADS -> "a thread of the server";
             case CONNECTIONS -> "a database connection or another pool";
             case DATABASE -> "a connection, probably since the database is full";

@@ -70,7 +70,7 @@ public record ClusterStatus(
      * @param order manual order that holds
      * @param reason the latest decision in a sentence
      * @param decisions latest decisions that changed the target or the reason, newest last; as many as requested
-     * @param degraded whether some replicas do not work, or requests miss their goal, although the deployment is healthy
+     * @param degraded whether it runs, but has {@linkplain MoreStatus#troubles troubles}
      * @param applied status of an applied configuration; empty if the configuration comes from the file of the controller's node
      * @param explanation the parts of {@code reason}
      * @param performance empty without requests in the last minute
@@ -383,7 +383,9 @@ public record ClusterStatus(
                 Optional<Remedies> remedies,
                 long failed,
                 Optional<String> unmeasured,
-                Optional<ChainStatus> chain) {}
+                Optional<ChainStatus> chain,
+                Optional<List<String>> troubles,
+                Optional<String> unit) {}
 
         @JsonValue
         private final Fields fields;
@@ -396,6 +398,8 @@ public record ClusterStatus(
                     Optional.empty(),
                     Optional.empty(),
                     0,
+                    Optional.empty(),
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty()));
         }
@@ -412,8 +416,16 @@ public record ClusterStatus(
 
         /** The same with the nodes of a server. */
         public MoreStatus withServer(Optional<ServerStatus> server) {
-            return new MoreStatus(
-                    new Fields(server, oldestJobSeconds(), lateness(), remedies(), failed(), unmeasured(), chain()));
+            return new MoreStatus(new Fields(
+                    server,
+                    oldestJobSeconds(),
+                    lateness(),
+                    remedies(),
+                    failed(),
+                    unmeasured(),
+                    chain(),
+                    fields.troubles(),
+                    fields.unit()));
         }
 
         /** For how long a worker's oldest waiting job has been due; 0 if none waits, and empty if that is not measured. */
@@ -423,8 +435,16 @@ public record ClusterStatus(
 
         /** The same with the age of the oldest job. */
         public MoreStatus withOldestJobSeconds(OptionalLong seconds) {
-            return new MoreStatus(
-                    new Fields(server(), seconds, lateness(), remedies(), failed(), unmeasured(), chain()));
+            return new MoreStatus(new Fields(
+                    server(),
+                    seconds,
+                    lateness(),
+                    remedies(),
+                    failed(),
+                    unmeasured(),
+                    chain(),
+                    fields.troubles(),
+                    fields.unit()));
         }
 
         /** Empty without {@code slo.wait}, and without recent requests. */
@@ -434,8 +454,16 @@ public record ClusterStatus(
 
         /** The same with the requests that miss the goal. */
         public MoreStatus withLateness(Optional<Lateness> lateness) {
-            return new MoreStatus(
-                    new Fields(server(), oldestJobSeconds(), lateness, remedies(), failed(), unmeasured(), chain()));
+            return new MoreStatus(new Fields(
+                    server(),
+                    oldestJobSeconds(),
+                    lateness,
+                    remedies(),
+                    failed(),
+                    unmeasured(),
+                    chain(),
+                    fields.troubles(),
+                    fields.unit()));
         }
 
         /** Empty if there is nothing to say. */
@@ -445,8 +473,16 @@ public record ClusterStatus(
 
         /** The same with advice. */
         public MoreStatus withRemedies(Optional<Remedies> remedies) {
-            return new MoreStatus(
-                    new Fields(server(), oldestJobSeconds(), lateness(), remedies, failed(), unmeasured(), chain()));
+            return new MoreStatus(new Fields(
+                    server(),
+                    oldestJobSeconds(),
+                    lateness(),
+                    remedies,
+                    failed(),
+                    unmeasured(),
+                    chain(),
+                    fields.troubles(),
+                    fields.unit()));
         }
 
         /** Empty unless it calls other deployments, or they call it. */
@@ -456,8 +492,16 @@ public record ClusterStatus(
 
         /** The same with its callers and callees. */
         public MoreStatus withChain(Optional<ChainStatus> chain) {
-            return new MoreStatus(
-                    new Fields(server(), oldestJobSeconds(), lateness(), remedies(), failed(), unmeasured(), chain));
+            return new MoreStatus(new Fields(
+                    server(),
+                    oldestJobSeconds(),
+                    lateness(),
+                    remedies(),
+                    failed(),
+                    unmeasured(),
+                    chain,
+                    fields.troubles(),
+                    fields.unit()));
         }
 
         /** The requests that have failed or were refused, as far as this controller has heard. A router's dead letters are among them. */
@@ -467,8 +511,16 @@ public record ClusterStatus(
 
         /** The same with the count of failed requests. */
         public MoreStatus withFailed(long requests) {
-            return new MoreStatus(
-                    new Fields(server(), oldestJobSeconds(), lateness(), remedies(), requests, unmeasured(), chain()));
+            return new MoreStatus(new Fields(
+                    server(),
+                    oldestJobSeconds(),
+                    lateness(),
+                    remedies(),
+                    requests,
+                    unmeasured(),
+                    chain(),
+                    fields.troubles(),
+                    fields.unit()));
         }
 
         /** Why Swell cannot tell how many jobs miss {@code slo.wait}; empty if it can. There is no {@link #lateness} then. */
@@ -478,8 +530,57 @@ public record ClusterStatus(
 
         /** The same with the reason why waits are not measured. */
         public MoreStatus withUnmeasured(Optional<String> why) {
-            return new MoreStatus(
-                    new Fields(server(), oldestJobSeconds(), lateness(), remedies(), failed(), why, chain()));
+            return new MoreStatus(new Fields(
+                    server(),
+                    oldestJobSeconds(),
+                    lateness(),
+                    remedies(),
+                    failed(),
+                    why,
+                    chain(),
+                    fields.troubles(),
+                    fields.unit()));
+        }
+
+        /**
+         * Why it is not healthy, the gravest first: {@code cannot_run}, {@code stalled_jobs}, {@code losses}, {@code errors}, {@code sick_actors},
+         * {@code stall}, {@code late} or {@code replicas}. Later versions may have more, and a controller of version 0.9 names none.
+         */
+        public List<String> troubles() {
+            return fields.troubles().orElse(List.of());
+        }
+
+        /** The same with its troubles. */
+        public MoreStatus withTroubles(List<String> codes) {
+            return new MoreStatus(new Fields(
+                    server(),
+                    oldestJobSeconds(),
+                    lateness(),
+                    remedies(),
+                    failed(),
+                    unmeasured(),
+                    chain(),
+                    Optional.of(List.copyOf(codes)),
+                    fields.unit()));
+        }
+
+        /** What its load consists of: {@code request}, {@code job}, or {@code message} behind a router. */
+        public String unit() {
+            return fields.unit().orElse("request");
+        }
+
+        /** The same with the word for its load. */
+        public MoreStatus withUnit(String word) {
+            return new MoreStatus(new Fields(
+                    server(),
+                    oldestJobSeconds(),
+                    lateness(),
+                    remedies(),
+                    failed(),
+                    unmeasured(),
+                    chain(),
+                    fields.troubles(),
+                    Optional.of(word)));
         }
 
         @Override
@@ -499,7 +600,8 @@ public record ClusterStatus(
     }
 
     /**
-     * The requests or jobs of the last 20 s that have missed {@code slo.wait}.
+     * The requests or jobs of the last 20 s that have missed {@code slo.wait}, with those that still wait. The time is longer if only that shows
+     * that the goal is missed.
      *
      * @param requests all of that time
      * @param late the share whose known waits were longer

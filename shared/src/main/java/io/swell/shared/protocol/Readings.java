@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.load.EdgeUse;
+import io.swell.shared.load.ErrorCounts;
 import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
@@ -22,6 +23,7 @@ import java.util.List;
  * @param unexplained requests since the last report
  * @param pools the latest reading of each deployment, if it is new
  * @param edges those that have had calls since the last report
+ * @param errors since the last report
  */
 @InternalApi
 public record Readings(
@@ -31,7 +33,8 @@ public record Readings(
         List<CanaryReading> canaries,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Unexplained> unexplained,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<PoolReading> pools,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EdgeUse> edges)
+        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EdgeUse> edges,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ErrorCounts> errors)
         implements WireMessage {
 
     public static final Readings NONE = new Readings(List.of(), List.of(), List.of(), List.of());
@@ -39,9 +42,9 @@ public record Readings(
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public Readings {}
 
-    /** Without unexplained requests, pools and edges. */
+    /** Without unexplained requests, pools, edges and errors. */
     public Readings(
             List<BacklogOffer> offers, List<ServerUse> servers, List<HostMetrics> host, List<CanaryReading> canaries) {
-        this(offers, servers, host, canaries, List.of(), List.of(), List.of());
+        this(offers, servers, host, canaries, List.of(), List.of(), List.of(), List.of());
     }
 }

@@ -3,6 +3,7 @@ package io.swell.shared.report;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.EdgeMeter;
 import io.swell.shared.load.EdgeUse;
+import io.swell.shared.load.ErrorCounts;
 import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.BacklogOffer;
@@ -28,10 +29,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /**
  * Keeps the {@link Readings} of a process for its next report. Offers, canaries and the host's metrics are repeated until they are
- * acknowledged. Readings of servers and pools, unexplained requests and edges describe a moment, and are sent once.
+ * acknowledged. Readings of servers and pools, unexplained requests, errors and edges describe a moment, and are sent once.
  *
  * <p>A report has readings only if the one before it was acknowledged. Otherwise the controller may be gone or new, and the servers'
  * readings would be lost. Methods that return a {@code boolean} say whether the next report is urgent.
@@ -76,6 +78,7 @@ public final class PendingReadings {
     private final Map<DeploymentId, Noted<Unexplained>> unexplained = new LinkedHashMap<>();
     private final Map<DeploymentId, Noted<PoolReading>> pools = new LinkedHashMap<>();
     private final Map<EdgeMeter.Edge, EdgeUse> edges = new LinkedHashMap<>();
+    private final Map<DeploymentId, ErrorCounts> errors = new LinkedHashMap<>();
     private final List<HostMetrics> host = new ArrayList<>();
     private final PendingCanaries canaries = new PendingCanaries();
 
@@ -124,6 +127,10 @@ public final class PendingReadings {
         pools.put(reading.deployment(), new Noted<>(reading, nowNanos));
     }
 
+    public void note(ErrorCounts counts) {
+        errors.merge(counts.deployment(), counts, ErrorCounts::plus);
+    }
+
     public void note(EdgeUse use) {
         edges.merge(new EdgeMeter.Edge(use.caller(), use.callee()), use, EdgeUse::plus);
     }
@@ -166,8 +173,10 @@ public final class PendingReadings {
         room -= slow.stream().mapToInt(PendingReadings::textBytes).sum();
         List<PoolReading> used = takePools(room / 2, nowNanos);
         room -= used.stream().mapToInt(PendingReadings::bytes).sum();
-        List<EdgeUse> called = takeEdges(room / 2);
+        List<EdgeUse> called = take(edges.values(), PendingReadings::bytes, room / 2);
         room -= called.stream().mapToInt(PendingReadings::bytes).sum();
+        List<ErrorCounts> failed = take(errors.values(), PendingReadings::textBytes, room / 2);
+        room -= failed.stream().mapToInt(PendingReadings::textBytes).sum();
         List<BacklogOffer> fitting = new ArrayList<>();
         for (DeploymentId deployment : changed) {
             BacklogOffer offer = offerOf(deployment);
@@ -182,7 +191,7 @@ public final class PendingReadings {
             host.forEach(tooLarge);
             host.clear();
         }
-        inFlight = new Readings(fitting, takeServers(), List.copyOf(host), counted, slow, used, called);
+        inFlight = new Readings(fitting, takeServers(), List.copyOf(host), counted, slow, used, called, failed);
         inFlightSequence = part.sequence();
         return inFlight;
     }
@@ -201,6 +210,7 @@ public final class PendingReadings {
         if (!ack.term().equals(term)) {
             term = ack.term();
             edges.clear(); // a new controller has not counted the requests that made these calls
+            errors.clear();
             changed.addAll(offers.keySet());
             return !changed.isEmpty() || !servers.isEmpty() || canaries.areAny();
         }
@@ -254,13 +264,13 @@ public final class PendingReadings {
         return taken;
     }
 
-    /** The same for edges. */
-    private List<EdgeUse> takeEdges(int room) {
-        List<EdgeUse> taken = new ArrayList<>();
+    /** The same for entries that do not expire. */
+    private static <T> List<T> take(Iterable<T> entries, ToIntFunction<T> bytes, int room) {
+        List<T> taken = new ArrayList<>();
         int left = room;
-        for (Iterator<EdgeUse> waiting = edges.values().iterator(); waiting.hasNext(); ) {
-            EdgeUse next = waiting.next();
-            left -= bytes(next);
+        for (Iterator<T> waiting = entries.iterator(); waiting.hasNext(); ) {
+            T next = waiting.next();
+            left -= bytes.applyAsInt(next);
             if (left < 0) {
                 break;
             }

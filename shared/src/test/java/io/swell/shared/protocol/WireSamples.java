@@ -9,6 +9,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.EarlyRequests;
 import io.swell.shared.load.EdgeUse;
+import io.swell.shared.load.ErrorCounts;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.RouteUse;
@@ -172,7 +173,8 @@ final class WireSamples {
                                                 List.of(new PoolReading.Holds("GET /books", 18, 9)),
                                                 Optional.of(new PoolReading.Maximum("most", 16)))),
                                         List.of(new RouteUse("GET /books", 36, 0.4, 0.5, 0.7)))),
-                                List.of(new EdgeUse(ECHO, new DeploymentId("stock"), 9, 8, 70_000, 6_000)))),
+                                List.of(new EdgeUse(ECHO, new DeploymentId("stock"), 9, 8, 70_000, 6_000)),
+                                List.of(new ErrorCounts(ECHO, 4, 3, 2, 1)))),
                 new ControllerCommand.SayGoodbye(PROCESS, Long.MAX_VALUE),
                 new ControllerCommand.TermRefused(new Term(3, -17)),
                 new ControllerCommand.HostReport(

@@ -15,6 +15,7 @@ import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.deploy.applied.AppliedPools;
 import io.swell.controller.diagnosis.Cause;
 import io.swell.controller.diagnosis.Symptoms;
+import io.swell.controller.diagnosis.Vitals;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.SickReplica;
@@ -251,12 +252,12 @@ class OneDiagnosisTest {
     /** The page of one deployment prints its cures as they are, while the list and the doctor choose among the sentences. */
     private static void pageAndDoctorAgree(DeploymentView shop, Row expected) {
         String cure = shop.cures().get(0).sentence();
-        RowView row = RowView.of(shop, 77, 0.2, 0.01);
+        RowView row = RowView.of(shop, 77, 0.2);
         List<String> findings =
                 RunningCluster.findings(new DeploymentsView(List.of(shop), List.of(), null, List.of()), List.of());
 
         assertThat(row.needsAttention()).isTrue();
-        assertThat(row.why()).isIn(cure, shop.detail());
+        assertThat(row.why()).startsWith(shop.detail());
         // Behind an unknown cause, the late requests may still wait for a thread.
         Stream.of(Part.values())
                 .filter(part -> part != Part.UNKNOWN && part.code().equals(expected.code()))
@@ -331,7 +332,8 @@ class OneDiagnosisTest {
                     hosts,
                     Optional.of(new Symptoms.Server(3, 1, 2, overloaded, Optional.empty(), lacksConnections, size)),
                     new Findings(present, List.of(), Findings.NONE.connections(), Double.POSITIVE_INFINITY),
-                    sick);
+                    sick,
+                    Vitals.SOUND);
         }
     }
 

@@ -221,25 +221,38 @@ public final class AdaptiveSizing {
         return lateByNeed.replicasFor(allowance.allowedRequests(allowedShare) / 2);
     }
 
-    /** For example "42 requests a second fill 1.6 nodes, plus a reserve of 0.4: 2 nodes", and why the target differs from that. */
+    /** The replicas that the load needs, whatever {@code max-replicas} allows. */
+    public int needed() {
+        return need.replicas();
+    }
+
+    /** For example "42 requests/s need 1.6 busy + 0.4 reserve". */
     public String sum(String unit) {
-        String sum = need.words(unit);
+        return need.words(unit);
+    }
+
+    /** For example "the load needs 2 nodes", and why the target differs from that. */
+    public String result(String noun) {
+        String needs = "the load needs " + needed() + " " + noun + (needed() == 1 ? "" : "s");
         int kept = target();
-        if (kept <= need.replicas()) {
-            return kept < Math.min(maxReplicas, need.replicas()) ? sum + ", but the code may still be cold" : sum;
+        if (kept == needed()) {
+            return needs;
+        }
+        if (kept < needed()) {
+            return needs
+                    + (kept < maxReplicas ? ", but the code may still be cold" : ", but max-replicas allows " + kept);
         }
         if (kept <= worthKeeping) {
-            return sum + ", but " + kept + " stay, since the load is too close to needing them again";
+            return needs + ", but " + kept + " stay, since it is close to needing them again";
         }
         Waves.Wave wave = waves.expected(now);
         boolean isForWaves = wave.replicas() >= kept;
         long left = (long) Math.ceil((isForWaves ? wave.until() : held.until()) - now);
-        String forHold =
-                held.until() == adoptedUntil ? "measuring has only begun" : "the load was higher in the last 3 min";
-        return sum + ", but " + kept + " stay for another "
-                + (left < 120 ? left + " s" : Math.round(left / 60.0) + " min") + ", since "
+        String forHold = held.until() == adoptedUntil ? "since measuring has only begun" : "after a peak";
+        return needs + ", but " + kept + " stay for another "
+                + (left < 120 ? left + " s" : Math.round(left / 60.0) + " min") + ", "
                 + (isForWaves
-                        ? String.format(Locale.ROOT, "bursts that fill %.1f have come back", wave.repeated())
+                        ? String.format(Locale.ROOT, "since bursts that fill %.1f have come back", wave.repeated())
                         : forHold);
     }
 

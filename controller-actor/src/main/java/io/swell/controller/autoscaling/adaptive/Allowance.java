@@ -1,5 +1,6 @@
 package io.swell.controller.autoscaling.adaptive;
 
+import io.swell.controller.throughput.MeasuredText;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 
@@ -64,13 +65,13 @@ final class Allowance {
         }
         return String.format(
                 Locale.ROOT,
-                "%.2f %% waited longer than slo.wait %s, and %.2f %% are allowed",
+                "%.2f %% waited longer than slo.wait %s (goal %s)",
                 100
                         * late
                         / Math.max(
                                 1, Math.max(late, arrivals)), // late requests may have arrived before the count began
                 ageSeconds < DAY_SECONDS ? "since the start" : "in about the last day",
-                100 * allowed);
+                MeasuredText.percent(allowed));
     }
 
     void save(ByteBuffer out) {

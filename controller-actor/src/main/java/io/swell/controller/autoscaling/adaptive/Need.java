@@ -27,13 +27,12 @@ record Need(double rate, double load, double rise, double catchUp, double reserv
         long withQueue = Math.round(10 * (load + rise + catchUp));
         long all = Math.max(Math.round(10 * sum()), replicas() > 1 ? 10L * replicas() - 9 : 0);
         return (rate < 0.05
-                        ? "the load fills "
-                        : String.format(Locale.ROOT, rate < 10 ? "%.1f" : "%,.0f", rate) + " requests a second fill ")
-                + (ofLoad == 0 ? "under 0.1" : tenths(ofLoad)) + " " + unit + "s"
-                + (withRise > ofLoad ? ", plus " + tenths(withRise - ofLoad) + " for the trend" : "")
-                + (withQueue > withRise ? ", plus " + tenths(withQueue - withRise) + " for the queue" : "")
-                + (all > withQueue ? ", plus a reserve of " + tenths(all - withQueue) : "")
-                + ": " + replicas() + " " + unit + (replicas() == 1 ? "" : "s");
+                        ? ""
+                        : String.format(Locale.ROOT, rate < 10 ? "%.1f" : "%,.0f", rate) + " " + unit + "s/s need ")
+                + (ofLoad == 0 ? "under 0.1" : tenths(ofLoad)) + " busy"
+                + (withRise > ofLoad ? " + " + tenths(withRise - ofLoad) + " trend" : "")
+                + (withQueue > withRise ? " + " + tenths(withQueue - withRise) + " queue" : "")
+                + (all > withQueue ? " + " + tenths(all - withQueue) + " reserve" : "");
     }
 
     private static String tenths(long tenths) {

@@ -47,7 +47,8 @@ class RuleTest {
     void aDecisionIsASum() {
         load(600, 1.6);
 
-        assertThat(sizing.sum("node")).isEqualTo("80 requests a second fill 1.6 nodes, plus a reserve of 0.5: 3 nodes");
+        assertThat(sizing.result("node")).isEqualTo("the load needs 3 nodes");
+        assertThat(sizing.sum("request")).isEqualTo("80 requests/s need 1.6 busy + 0.5 reserve");
     }
 
     @Test
@@ -56,8 +57,7 @@ class RuleTest {
         load(300, 3);
 
         load(100, 0.3);
-        assertThat(sizing.sum("node"))
-                .matches(".*: 1 node, but 4 stay for another \\d+ s, since the load was higher in the last 3 min");
+        assertThat(sizing.result("node")).matches("the load needs 1 node, but 4 stay for another \\d+ s, after a peak");
 
         load(100, 0.3);
         assertThat(load(3_600, 0.3)).isOne();
@@ -75,7 +75,7 @@ class RuleTest {
         sizing.restore(saved);
 
         load(900, 0.3);
-        assertThat(sizing.sum("node"))
+        assertThat(sizing.result("node"))
                 .matches(".*, but 4 stay for another \\d+ min, since bursts that fill .* have come back");
         assertThat(sizing.burstRate()).isBetween(135.0, 150.0);
 
@@ -124,8 +124,8 @@ class RuleTest {
 
         load(600, 5.2);
         load(600, 4.7);
-        assertThat(sizing.sum("node"))
-                .endsWith(": 5 nodes, but 6 stay, since the load is too close to needing them again");
+        assertThat(sizing.result("node"))
+                .endsWith("needs 5 nodes, but 6 stay, since it is close to needing them again");
 
         load(600, 4.4);
         assertThat(target).isEqualTo(5);
@@ -213,7 +213,7 @@ class RuleTest {
 
         see(20, 80, 80, 4, 0);
 
-        assertThat(sizing.sum("node")).startsWith("80 requests a second fill 1.6 nodes");
+        assertThat(sizing.sum("request")).startsWith("80 requests/s need 1.6 busy");
     }
 
     @Test

@@ -90,6 +90,10 @@ final class ClusterMeters {
                     "1, or 0 if replicas cannot start or the policy cannot be used.",
                     deployment -> deployment.isHealthy() ? 1 : 0),
             new DeploymentFigure(
+                    "swell.deployment.degraded",
+                    "1 while its status is degraded, or 0.",
+                    deployment -> deployment.isDegraded() ? 1 : 0),
+            new DeploymentFigure(
                     "swell.deployment.suspected",
                     "1 while it may be what crashes nodes or leaks on one, or 0.",
                     deployment -> deployment.isSuspected() ? 1 : 0),

@@ -3,6 +3,7 @@ package io.swell.node.requests;
 import io.swell.handle.AnsweredRequest;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.load.ErrorCounts;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.measure.RouteTimes;
 import io.swell.shared.protocol.NotableRequests;
@@ -10,6 +11,7 @@ import io.swell.shared.protocol.RequestOutcome;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +44,7 @@ public final class RequestBook {
     /** Those with a request in this second. Thousands of others may be idle. */
     private final Set<DeploymentId> judged = ConcurrentHashMap.newKeySet();
 
+    private final ErrorTally errors = new ErrorTally();
     private final AtomicInteger seconds = new AtomicInteger();
 
     public RequestBook(InstantSource clock) {
@@ -60,6 +63,7 @@ public final class RequestBook {
         if (request.tookNanos() > 0) { // as in swell_request_wait_seconds, without those that were refused at once
             requests.waited(request.waitedNanos(), request.count());
         }
+        errors.count(request.deployment(), request.outcome(), request.count());
         if (request.outcome() instanceof RequestOutcome.Failure failure) {
             requests.failed(request, failure, clock.millis());
         } else if (requests.isSlow(request.tookNanos())) {
@@ -89,6 +93,10 @@ public final class RequestBook {
                 its.routes.everySecond(deployment).ifPresent(found);
             }
         }
+    }
+
+    List<ErrorCounts> takeErrors() {
+        return errors.take();
     }
 
     /** Counts a retry, a hedge or the like. */

@@ -53,6 +53,7 @@ public final class RequestBookActor {
                 } else if (command == Due.SECOND) {
                     PauseWatch.keepWatching();
                     book.everySecond(system.classicSystem().eventStream()::publish); // for the pusher
+                    book.takeErrors().forEach(system.classicSystem().eventStream()::publish);
                 } else if (command == Due.STEP) {
                     timers.startSingleTimer(Due.STEP, book.turnStep());
                 } else {

@@ -157,7 +157,9 @@ class ManagementEndpointTest {
                         "remedies",
                         "failed",
                         "unmeasured",
-                        "chain");
+                        "chain",
+                        "troubles",
+                        "unit");
         JsonNode why = echo.path("explanation");
         assertThat(why.fieldNames()).toIterable().containsExactly("code", "headline", "cause", "summary");
         assertThat(why.path("headline").asText() + ": " + why.path("cause").asText())

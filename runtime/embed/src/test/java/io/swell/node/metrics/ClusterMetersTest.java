@@ -159,6 +159,7 @@ class ClusterMetersTest {
                                 0,
                                 true,
                                 false,
+                                false,
                                 OptionalDouble.empty(),
                                 QueueLimits.NONE,
                                 Optional.empty(),

@@ -21,10 +21,8 @@ public final class RunningCluster {
     /** The controller reports a handler that blocks only in the reason of its decision. */
     private static final Pattern BLOCKING = Pattern.compile("blocks its replica for \\d+ ms per request");
 
-    /** The same; it ends the reason. */
-    private static final Pattern ONLY_LOCAL = Pattern.compile("a call works only within one process: .*");
-
-    private static final Pattern AT_MAXIMUM = Pattern.compile("(at|by) max-replicas");
+    /** The same; only the sum follows it. */
+    private static final Pattern ONLY_LOCAL = Pattern.compile("a call works only within one process: .*?(?=; sum: |$)");
 
     private RunningCluster() {}
 
@@ -37,12 +35,7 @@ public final class RunningCluster {
                     .filter(advice -> needsAction(deployment, advice))
                     .forEach(advice -> findings.add(deployment.name() + ": " + advice));
             findings.addAll(troubles);
-            if (queuesAtItsMaximum(deployment)) {
-                findings.add(
-                        "the calls of " + deployment.name() + " wait longer than they run, and it is at max-replicas:"
-                                + " raise that, or widen what the line "
-                                + (deployment.server() == null ? "slots" : "nodes") + " of swell status names");
-            }
+
             Matcher onlyLocal = ONLY_LOCAL.matcher(deployment.reason());
             if (onlyLocal.find()) {
                 findings.add("in " + deployment.name() + ", " + onlyLocal.group());
@@ -105,7 +98,7 @@ public final class RunningCluster {
                 .map(Performance::cpuAdvice)
                 .filter(advice -> !advice.isEmpty())
                 .map(advice -> deployment.name() + ": " + advice);
-        return Stream.of(health(deployment), bottleneck(deployment).filter(any -> !meetsGoal(deployment)), cpu)
+        return Stream.of(health(deployment), bottleneck(deployment).filter(any -> deployment.needsAttention()), cpu)
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -137,18 +130,6 @@ public final class RunningCluster {
     /** The controller's cure for the present waits. One of version 0.7 names none. */
     private static Optional<Cure> currentCure(DeploymentView deployment) {
         return deployment.cures().stream().filter(Cure::current).findFirst();
-    }
-
-    /** A worker's jobs are meant to wait, and a bottleneck or a cure has a finding of its own. */
-    private static boolean queuesAtItsMaximum(DeploymentView deployment) {
-        Performance recent = deployment.performance();
-        return recent != null
-                && recent.bottleneck().isEmpty()
-                && currentCure(deployment).isEmpty()
-                && recent.waitSeconds() > recent.workSeconds()
-                && deployment.queued() > 0
-                && !"backlog".equals(deployment.policy())
-                && AT_MAXIMUM.matcher(deployment.reason()).find();
     }
 
     private static Optional<String> bottleneck(DeploymentView deployment) {

@@ -42,7 +42,7 @@ final class ApplyText {
     static boolean isReady(DeploymentView deployment) {
         Observed observed = deployment.observed();
         return !isTried(deployment)
-                && (deployment.onlyMissesGoal()
+                && ((deployment.onlyRequestsSuffer() && !deployment.detail().contains("updating to version"))
                         || (deployment.health().equals(DeploymentView.HEALTHY)
                                 && deployment.detail().isEmpty()))
                 && observed.pending() + observed.starting() == 0

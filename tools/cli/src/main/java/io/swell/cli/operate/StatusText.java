@@ -58,7 +58,7 @@ final class StatusText {
                     duration(recent.waitSeconds() + recent.workSeconds()),
                     duration(recent.waitSeconds()),
                     duration(recent.workSeconds()),
-                    deployment.server() == null ? "at a replica" : "working",
+                    deployment.server() != null ? "working" : hasActors(deployment) ? "at an actor" : "at a replica",
                     recent.answersPerSecond(),
                     recent.atOnce()));
         }
@@ -67,7 +67,8 @@ final class StatusText {
             lines.add("last 20 s: " + deployment.lateness().sentence());
         }
         if (deployment.failed() != null && deployment.failed() > 0) {
-            lines.add("failed or given up: " + deployment.failed() + " under this controller");
+            lines.add((hasActors(deployment) ? "failed or dead letters: " : "failed or refused: ") + deployment.failed()
+                    + " since the controller started");
         }
         if (!deployment.slotReason().isEmpty()
                 && (deployment.server() != null || deployment.slotAdvice().isEmpty())) {
@@ -77,7 +78,7 @@ final class StatusText {
             edges("called by: ", deployment.chain().callers()).ifPresent(lines::add);
             edges("calls: ", deployment.chain().callees()).ifPresent(lines::add);
         }
-        lines.add("why: " + deployment.reason());
+        lines.addAll(reason("why: ", deployment.reason(), "sum: "));
         if (!deployment.hosts().isEmpty()) {
             lines.add("on:  " + String.join(" ", deployment.hosts()));
         }
@@ -106,27 +107,44 @@ final class StatusText {
         return lines;
     }
 
-    /** A deployment's decisions, oldest first and each with what is new in its reason; then the present reason and the status. */
+    /** A deployment's trouble; its decisions, oldest first and each with what is new in its reason; then the present reason and the status. */
     static List<String> explained(DeploymentView deployment, ZoneId zone) {
-        List<String> lines = new ArrayList<>();
+        List<String> first = deployment.needsAttention() ? troubles(deployment) : List.of();
+        List<String> lines = new ArrayList<>(first);
+        if (!first.isEmpty()) {
+            lines.add("");
+        }
         String previous = "";
         for (DeploymentView.Decision each : deployment.decisions()) {
             if (each.before() != each.after() || !ChangedReason.repeats(previous, each.sentence())) {
-                lines.add(time(each.at(), zone) + "  " + ChangedReason.of(previous, each.sentence()));
+                lines.addAll(reason(
+                        time(each.at(), zone) + "  ", ChangedReason.of(previous, each.sentence()), " ".repeat(23)));
             }
             previous = each.sentence();
         }
-        lines.add("now                  " + deployment.reason());
+        lines.addAll(reason("now                  ", deployment.reason(), "sum                  "));
         if (!deployment.slotReason().isEmpty()) {
             lines.add(sizing(deployment) + "                " + deployment.slotReason());
         }
         lines.add("");
-        lines.addAll(ofAll(List.of(deployment), zone));
+        ofAll(List.of(deployment), zone).stream()
+                .filter(line -> !first.contains(line))
+                .forEach(lines::add);
         return lines;
     }
 
     private static String sizing(DeploymentView deployment) {
-        return deployment.server() == null ? "slots" : "nodes";
+        return deployment.server() != null ? "nodes" : hasActors(deployment) ? "actor" : "slots";
+    }
+
+    private static boolean hasActors(DeploymentView deployment) {
+        return deployment.unit().equals("message");
+    }
+
+    /** The result, and on a second line the sum behind it, if there is one. */
+    private static List<String> reason(String label, String reason, String sumLabel) {
+        String[] parts = reason.split("; sum: ", 2);
+        return parts.length == 1 ? List.of(label + reason) : List.of(label + parts[0], sumLabel + parts[1]);
     }
 
     private static List<String> table(List<DeploymentView> deployments, ZoneId zone) {
@@ -152,8 +170,7 @@ final class StatusText {
             boolean isKnown = !each.health().equals(DeploymentView.UNKNOWN);
             table.row(
                     each.name(),
-                    each.health().equals(DeploymentView.HEALTHY)
-                                    && !each.diagnosis().isEmpty()
+                    each.health().equals(DeploymentView.HEALTHY) && each.needsAttention()
                             ? "bottleneck"
                             : each.health(),
                     isKnown ? each.ongoing() : "?",
@@ -187,7 +204,6 @@ final class StatusText {
         if (!deployment.advice().isEmpty()) {
             lines.add(deployment.name() + ": " + deployment.advice() + ", but only advises");
         }
-        deployment.allAdvice().forEach(advice -> lines.add(deployment.name() + ": " + advice));
 
         if (!deployment.health().equals(DeploymentView.HEALTHY)) {
             lines.add(deployment.name() + " is " + deployment.health() + ": " + deployment.detail());
@@ -198,6 +214,7 @@ final class StatusText {
         if (!deployment.diagnosis().isEmpty()) {
             lines.add(deployment.name() + " has a bottleneck: " + deployment.diagnosis());
         }
+        deployment.allAdvice().forEach(advice -> lines.add(deployment.name() + ": " + advice));
         if (deployment.performance() != null
                 && !deployment.performance().cpuAdvice().isEmpty()) {
             lines.add(deployment.name() + ": " + deployment.performance().cpuAdvice());

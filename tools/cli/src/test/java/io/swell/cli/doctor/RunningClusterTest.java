@@ -42,7 +42,7 @@ class RunningClusterTest {
         String status =
                 """
                 {"deployments": [
-                  {"name": "orders", "health": "healthy", "queued": 20, "reason": "holds 2: sized for 6.3 busy replicas, at max-replicas",
+                  {"name": "orders", "health": "degraded", "detail": "requests wait longer than they run, at max-replicas", "queued": 20, "reason": "holds 2: sized for 6.3 busy replicas, at max-replicas",
                    "performance": {"waitSeconds": 1.0, "workSeconds": 0.5, "bottleneck": "", "diagnosis": "", "cpuAdvice": ""}},
                   {"name": "cart", "health": "healthy", "queued": 1, "reason": "holds 2: sized for 2.1 busy replicas, at max-replicas",
                    "performance": {"waitSeconds": 0.01, "workSeconds": 0.5, "bottleneck": "", "diagnosis": "", "cpuAdvice": ""}},

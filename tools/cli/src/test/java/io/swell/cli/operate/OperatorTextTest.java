@@ -107,6 +107,32 @@ class OperatorTextTest {
     }
 
     @Test
+    void theTroubleComesFirstThenTheAdviceThenTheSum() throws IOException {
+        DeploymentView tax = new JsonMapper()
+                .findAndRegisterModules()
+                .readValue(
+                        """
+                {"name": "tax", "policy": "adaptive", "health": "degraded", "detail": "dead letters", "troubles": ["losses"], "hosts": [],
+                 "observed": {"running": 2}, "decisions": [], "reason": "holds 2: the load needs 5 actors; sum: 4.5 busy",
+                 "performance": {"answersPerSecond": 9, "diagnosis": "", "cpuAdvice": ""},
+                 "remedies": {"cures": [{"current": true, "sentence": "raise max-replicas"}]}}
+                """,
+                        DeploymentView.class);
+
+        assertThat(StatusText.ofOne(tax, BERLIN))
+                .containsSubsequence(
+                        "tax is degraded: dead letters",
+                        "tax: raise max-replicas",
+                        "why: holds 2: the load needs 5 actors",
+                        "sum: 4.5 busy");
+        assertThat(StatusText.explained(tax, BERLIN))
+                .startsWith("tax is degraded: dead letters", "tax: raise max-replicas");
+        assertThat(ApplyText.isReady(tax))
+                .as("apply does not wait for an overload to end")
+                .isTrue();
+    }
+
+    @Test
     void aFixedNumberOfReplicasHasNoPolicy() {
         DeploymentView fixed = RecordBuilder.of(DeploymentView.class)
                 .with("name", "orders")
@@ -287,7 +313,7 @@ class OperatorTextTest {
     }
 
     @Test
-    void statusAndDoctorNameACostlyNumberOfSlotsBeforeTheShortageThatItCauses() {
+    void statusAndDoctorNameACostlyNumberOfSlotsWithTheShortageThatItCauses() {
         DeploymentView orders = RecordBuilder.of(DeploymentView.class)
                 .with("name", "orders")
                 .with("health", "degraded")
@@ -306,7 +332,8 @@ class OperatorTextTest {
                                 Optional.of(new ClusterStatus.ReplicaSizing(5, 0.1, "it waits", "set auto"))))
                 .build();
 
-        assertThat(StatusText.ofOne(orders, BERLIN).get(2)).isEqualTo("orders: set auto");
+        assertThat(StatusText.ofOne(orders, BERLIN))
+                .containsSequence("orders is degraded: 8 replicas fit on no node", "orders: set auto");
         assertThat(RunningCluster.findings(new DeploymentsView(List.of(orders), List.of(), null, List.of()), List.of()))
                 .hasSize(2)
                 .startsWith("orders: set auto");

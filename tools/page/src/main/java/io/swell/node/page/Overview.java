@@ -98,23 +98,13 @@ record Overview(HeaderView header, List<RowView> rows) {
         // Without a goal no request counts as late, however long it waits.
         boolean isJudged = config == null
                 || (config.hosted() && config.autoscaling().sloWait().isPresent());
-        return RowView.of(
-                DeploymentView.of(deployment),
-                rate,
-                isJudged || (late != null && late > 0) ? late : null,
-                promised(config));
+        return RowView.of(DeploymentView.of(deployment), rate, isJudged || (late != null && late > 0) ? late : null);
     }
 
     private static Map<DeploymentId, DeploymentHistory> byDeployment(HistoryAnswer answer) {
         Map<DeploymentId, DeploymentHistory> found = new HashMap<>();
         answer.found().forEach(history -> found.put(history.deployment(), history));
         return found;
-    }
-
-    private static double promised(@Nullable DeploymentConfig config) {
-        return config == null || config.autoscaling().sloWait().isEmpty()
-                ? 0
-                : config.autoscaling().slo().violations();
     }
 
     private static double rate(@Nullable DeploymentHistory history) {

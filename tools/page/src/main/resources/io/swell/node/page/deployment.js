@@ -42,6 +42,10 @@ export function deployment(name) {
   });
   const outcome = h("strong");
   const reason = h("span");
+  const terms = h("span");
+  const alarm = h("strong");
+  const evidence = h("span");
+  const lead = h("p", { class: "alarm", hidden: true }, alarm, evidence);
   const change = h("p", { class: "change" });
   const stack = new ChartStack("load");
   const comparison = verdict();
@@ -128,15 +132,16 @@ export function deployment(name) {
       health,
       actions.element,
     ),
-    h("p", { class: "verdict" }, outcome, reason),
+    lead,
+    bottleneck,
+    cures,
+    h("p", { class: "verdict" }, outcome, reason, terms),
     missed,
     sized,
     change,
     misfit,
     trouble,
     dead,
-    bottleneck,
-    cures,
     declare,
     comparison.element,
     columns,
@@ -147,7 +152,7 @@ export function deployment(name) {
       return;
     }
     const { settings, status } = latest;
-    charts ??= addCharts(stack, Boolean(status.server));
+    charts ??= addCharts(stack, Boolean(status.server), status.unit === "message");
     const { load, response, waiting, replicas, slotsEach, processors, rates } = charts;
     const since = latest.history.at[Math.max(0, latest.history.running.findIndex((value) => value !== null))];
     const length = Math.min(span, latest.history.until - since);
@@ -287,7 +292,8 @@ export function deployment(name) {
       return; // keeps the shown data; the head of the page shows that it is old
     }
     latest = detail;
-    trouble.hidden = status !== null && status.detail === "";
+    lead.hidden = !status?.detail || status.health === "healthy";
+    trouble.hidden = !lead.hidden || status?.detail === "";
     dead.hidden = !status?.deadJobs;
     bottleneck.hidden = !status?.performance?.diagnosis;
     declare.hidden = !status?.performance?.cpuAdvice;
@@ -303,6 +309,9 @@ export function deployment(name) {
       say(trouble, `No deployment is named ${name}.`);
       return;
     }
+    const [gravest, ...further] = status.detail.split("; ");
+    say(alarm, sentence(unbroken(gravest)));
+    say(evidence, further.length === 0 ? "" : sentence(unbroken(further.join("; "))));
     say(trouble, status.detail);
     say(dead, `${plural(status.deadJobs, "dead job")}. The queue keeps each with its error until you run it again or delete it.`);
     fill(bottleneck, h("strong", {}, "Bottleneck. "), sentence(status.performance?.diagnosis ?? ""));
@@ -312,11 +321,13 @@ export function deployment(name) {
     say(sized, sentence(sizing?.reason ?? ""));
     state.dataset.state = detail.state ?? "idle";
     const warming = status.observed.warming > 0 ? `, ${count(status.observed.warming)} warming up` : "";
-    const running = status.server ? plural(status.observed.running, "node") : `${count(status.observed.running)} of ${plural(status.target, "replica")}`;
+    const running = status.server ? plural(status.observed.running, "node") : `${count(status.observed.running)} of ${plural(status.target, noun(status))}`;
     const oldest = status.oldestJobSeconds ? ` · oldest job ${duration(status.oldestJobSeconds)}` : "";
     say(health, `${running}${warming}${oldest} · ${status.fixed ? "a fixed number" : "policy " + status.policy}${status.server?.advises ? " · Swell only advises" : ""}`);
     say(outcome, size(status));
-    say(reason, sentence(unbroken(status.explanation.cause)));
+    const [result, sum] = status.explanation.cause.split("; sum: ");
+    say(reason, sentence(unbroken(result)));
+    say(terms, sum ? sentence(unbroken(sum)) : "");
     change.hidden = !status.applied;
     say(change, status.applied ? applied(status.applied) : "");
     document.title = name + " · Swell";
@@ -344,13 +355,14 @@ export function deployment(name) {
 /**
  * @param {ChartStack} stack
  * @param {boolean} isServer
+ * @param {boolean} hasActors
  */
-function addCharts(stack, isServer) {
+function addCharts(stack, isServer, hasActors) {
   const load = stack.add(
-    "Ongoing requests",
+    hasActors ? "Ongoing messages" : "Ongoing requests",
     190,
     {
-      capacity: { label: isServer ? "nodes can take" : "replicas can take", color: "--capacity", fill: "--capacity", path: "none" },
+      capacity: { label: isServer ? "nodes can take" : hasActors ? "actors can take" : "replicas can take", color: "--capacity", fill: "--capacity", path: "none" },
       waiting: { label: "waiting", color: "--queue", path: "line", fill: "--queue", downTo: "running" },
       running: { label: "running", color: "--load", path: "line", fill: "--load-fill" },
     },
@@ -361,12 +373,12 @@ function addCharts(stack, isServer) {
     90,
     {
       waiting: { label: "waiting", color: "--queue", path: "line", fill: "--queue", downTo: "working" },
-      working: { label: isServer ? "working" : "at a replica", color: "--load", path: "line", fill: "--load-fill" },
+      working: { label: isServer ? "working" : hasActors ? "at an actor" : "at a replica", color: "--load", path: "line", fill: "--load-fill" },
     },
     { format: duration, steps: TIME_STEPS, keys: ["working", "waiting"] },
   );
   const waiting = stack.add(
-    isServer ? "Wait for a thread, connection or CPU" : "Wait for a replica, connection or CPU",
+    isServer ? "Wait for a thread, connection or CPU" : hasActors ? "Wait for an actor" : "Wait for a replica, connection or CPU",
     90,
     {
       p99: { label: "99 % within", color: "--queue", fill: "--bad-fill", downTo: "promised" },
@@ -380,7 +392,7 @@ function addCharts(stack, isServer) {
     },
   );
   const replicas = stack.add(
-    isServer ? "Nodes" : "Replicas",
+    isServer ? "Nodes" : hasActors ? "Actors" : "Replicas",
     130,
     {
       draining: { label: "draining", color: "--ghost", fill: "--ghost-fill", downTo: "starting" },
@@ -394,7 +406,7 @@ function addCharts(stack, isServer) {
       keys: ["running", "target", "starting", "draining", "whatIf"],
     },
   );
-  const slotsEach = stack.add(isServer ? "Running requests of a node" : "Slots of a replica", 70, {
+  const slotsEach = stack.add(isServer ? "Running requests of a node" : hasActors ? "Messages at an actor" : "Slots of a replica", 70, {
     slots: { label: isServer ? "full at" : "slots", color: "--text", dash: [5, 4] },
     busy: { label: isServer ? "running" : "busy", color: "--load", path: "line", fill: "--load-fill" },
   });
@@ -402,7 +414,7 @@ function addCharts(stack, isServer) {
     declared: { label: "declared", color: "--text", dash: [5, 4], rare: true },
     used: { label: "used", color: "--load", path: "line", fill: "--load-fill" },
   });
-  const rates = stack.add("Requests per second", 90, {
+  const rates = stack.add(hasActors ? "Messages per second" : "Requests per second", 90, {
     all: { label: "all", color: "--load", path: "line" },
     late: { label: "late", color: "--queue", path: "line" },
     failed: { label: "failed", color: "--bad", path: "line" },
@@ -412,11 +424,17 @@ function addCharts(stack, isServer) {
 }
 
 /** @param {import("./types.js").Status} status */
-function size({ server, observed, target }) {
+function noun({ server, unit }) {
+  return server ? "node" : unit === "message" ? "actor" : "replica";
+}
+
+/** @param {import("./types.js").Status} status */
+function size(status) {
+  const { server, observed, target } = status;
   if (server?.advises) {
     return `${plural(server.nodes, "node runs", "nodes run")}; Swell would run ${count(server.wanted)}. `;
   }
-  const wanted = plural(target, server ? "node" : "replica");
+  const wanted = plural(target, noun(status));
   const differs = server ? observed.running !== target : observed.running < target;
   return differs ? `Should have ${wanted}, has ${count(observed.running)}. ` : `Holds ${wanted}. `;
 }

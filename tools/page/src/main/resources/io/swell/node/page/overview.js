@@ -9,8 +9,8 @@ import { draw, sparkline } from "./sparkline.js";
 /** @typedef {import("./types.js").Header} Header */
 
 const STATES = {
-  trouble: "Requests are stuck, or replicas do not work or fit on no node",
-  late: "Requests are late, fail, meet a bottleneck, or wait for more replicas than the target",
+  trouble: "Requests fail or are stuck, or replicas do not work or fit on no node",
+  late: "Requests are late, or meet a bottleneck",
   held: "Scaled or paused manually",
   scaling: "Scaling",
   steady: "Steady",
@@ -404,7 +404,7 @@ function cells(name) {
     const slow = `+${percent(row.unexplained)} slow`.replace(/ /g, "\u00a0");
     say(late, row.unmeasured ? "not measured" : percent(row.late) + (row.unexplained ? ` ${slow}` : ""));
     late.title = row.unexplained ? `${percent(row.unexplained)} are slow, and no known wait explains it` : (row.unmeasured ?? "");
-    late.classList.toggle("bad", row.state === "late" && (row.late ?? 0) + (row.unexplained ?? 0) > 0.01);
+    late.classList.toggle("bad", (row.state === "late" || row.state === "trouble") && (row.late ?? 0) + (row.unexplained ?? 0) > 0.01);
     say(replicas, row.server ? plural(row.replicas.running, "node") : `${count(row.replicas.running)} / ${count(row.target)}`);
     say(why, unbroken(row.summary));
     why.title = row.why;

@@ -138,6 +138,7 @@
  * @property {string} policy
  * @property {boolean} fixed
  * @property {string} health
+ * @property {string} unit
  * @property {string} detail
  * @property {number} deadJobs
  * @property {number | null} oldestJobSeconds

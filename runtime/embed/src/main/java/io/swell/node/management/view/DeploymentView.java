@@ -44,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * @param failed requests that have failed or were refused under this controller, with routers' dead letters; null in answers of versions before 0.9
  * @param unmeasured why Swell cannot tell how many jobs miss {@code slo.wait}; null if it can
  * @param chain its callers and callees; null without any
+ * @param troubles codes for why it is not healthy, the gravest first; empty in answers of versions before 0.10
+ * @param unit {@code request}, {@code job}, or {@code message} behind a router
  */
 public record DeploymentView(
         String name,
@@ -70,12 +72,31 @@ public record DeploymentView(
         @Nullable Remedies remedies,
         @Nullable Long failed,
         @Nullable String unmeasured,
-        @Nullable ChainStatus chain) {
+        @Nullable ChainStatus chain,
+        List<String> troubles,
+        String unit) {
 
     public DeploymentView {
         Objects.requireNonNull(name); // absent if other software answers at that port
         // absent in answers of version 0.1
         explanation = Objects.requireNonNullElse(explanation, Explanation.unknown(reason));
+        // absent before version 0.10
+        troubles = Objects.requireNonNullElse(troubles, List.of());
+        unit = Objects.requireNonNullElse(unit, "request");
+    }
+
+    /** Whether status, doctor and page mark it. A bottleneck is harmless only while a goal is met. */
+    public boolean needsAttention() {
+        return !health.equals(HEALTHY) || (!diagnosis().isEmpty() && lateness == null);
+    }
+
+    /** Whether its replicas answer, and it is degraded only since some requests are late or fail. */
+    public boolean onlyRequestsSuffer() {
+        return onlyMissesGoal()
+                || (!troubles.isEmpty()
+                        && List.of("late", "losses", "errors").containsAll(troubles)
+                        && performance != null
+                        && performance.answersPerSecond() > 0);
     }
 
     /** Whether it is degraded for no other reason than that requests miss their goal. */
@@ -234,7 +255,9 @@ public record DeploymentView(
                 status.more().remedies().orElse(null),
                 status.more().failed(),
                 status.more().unmeasured().orElse(null),
-                status.more().chain().orElse(null));
+                status.more().chain().orElse(null),
+                status.more().troubles(),
+                status.more().unit());
     }
 
     private static String health(DeploymentStatus status) {

@@ -4,6 +4,8 @@ import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentView.Observed;
 import io.swell.node.management.view.DeploymentView.Order;
 import io.swell.shared.protocol.ClusterStatus.Cure;
+import io.swell.shared.protocol.ClusterStatus.Lateness;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +40,9 @@ public record RowView(
 
     /** The state of a deployment, most urgent first. */
     public enum State {
-        /** Cannot run, or lacks replicas that fit on no host. */
+        /** Is not healthy, for more than its waits. */
         TROUBLE,
-        /**
-         * Misses its SLO, has a bottleneck, more than 1 % of its requests are late or fail, or more requests wait than run while it has
-         * fewer replicas than its policy wants.
-         */
+        /** Its requests wait too long, or meet a bottleneck. */
         LATE,
         /** Starts or drains replicas. */
         SCALING,
@@ -54,8 +53,6 @@ public record RowView(
         IDLE
     }
 
-    private static final double TOO_MANY = 0.01;
-
     /** Whether an operator should look at it. */
     public boolean needsAttention() {
         return state.equals(word(State.TROUBLE)) || state.equals(word(State.LATE));
@@ -65,20 +62,10 @@ public record RowView(
         return state.name().toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * Creates a row and derives its state.
-     *
-     * @param promised share of requests that the SLO allows to be late
-     */
-    public static RowView of(DeploymentView deployment, double rate, @Nullable Double late, double promised) {
-        State state = state(deployment, late, promised);
-        String trouble =
-                state == State.TROUBLE || deployment.onlyMissesGoal() ? deployment.detail() : deployment.diagnosis();
-        String problem = deployment.cures().stream()
-                .filter(cure -> !cure.settings().isEmpty() && (cure.current() || trouble.isEmpty()))
-                .map(Cure::sentence)
-                .findFirst()
-                .orElse(deployment.slotAdvice().isEmpty() ? trouble : deployment.slotAdvice());
+    /** Creates a row and derives its state. */
+    public static RowView of(DeploymentView deployment, double rate, @Nullable Double late) {
+        State state = state(deployment);
+        String problem = problem(deployment);
         return new RowView(
                 deployment.name(),
                 word(state),
@@ -87,7 +74,7 @@ public record RowView(
                 deployment.queued(),
                 deployment.target(),
                 deployment.observed(),
-                deployment.unmeasured() == null ? late : null,
+                deployment.unmeasured() == null ? withWaiting(late, deployment.lateness()) : null,
                 deployment.order(),
                 problem.isEmpty() ? deployment.reason() : problem,
                 problem.isEmpty()
@@ -99,6 +86,26 @@ public record RowView(
                 deployment.server() != null,
                 unexplained(deployment),
                 deployment.unmeasured());
+    }
+
+    /** The trouble, and then a setting that helps; empty without either. */
+    private static String problem(DeploymentView deployment) {
+        String trouble =
+                deployment.health().equals(DeploymentView.HEALTHY) ? deployment.diagnosis() : deployment.detail();
+        String setting = deployment.cures().stream()
+                .filter(cure -> !cure.settings().isEmpty() && (cure.current() || trouble.isEmpty()))
+                .map(Cure::sentence)
+                .findFirst()
+                .orElse(deployment.slotAdvice());
+        return trouble.isEmpty() || setting.isEmpty() ? trouble + setting : trouble + " · " + setting;
+    }
+
+    /** The history lacks the requests that still wait. */
+    private static @Nullable Double withWaiting(@Nullable Double late, @Nullable Lateness present) {
+        if (present == null || !present.missesGoal()) {
+            return late;
+        }
+        return Math.max(late == null ? 0 : late, Math.round(100 * present.late()) / 100.0);
     }
 
     /** In whole percent, so that the row is seldom sent again. */
@@ -121,14 +128,14 @@ public record RowView(
         return jobs == 0 ? "" : String.format(Locale.ROOT, "%,d dead %s · ", jobs, jobs == 1 ? "job" : "jobs");
     }
 
-    private static State state(DeploymentView deployment, @Nullable Double late, double promised) {
+    private static State state(DeploymentView deployment) {
         Observed replicas = deployment.observed();
         if (!deployment.health().equals(DeploymentView.HEALTHY)) {
-            return deployment.onlyMissesGoal() ? State.LATE : State.TROUBLE;
+            return deployment.onlyMissesGoal() || deployment.troubles().equals(List.of("late"))
+                    ? State.LATE
+                    : State.TROUBLE;
         }
-        if ((late != null && late > Math.max(promised, TOO_MANY))
-                || isHeldBack(deployment)
-                || !deployment.diagnosis().isEmpty()) {
+        if (deployment.needsAttention()) {
             return State.LATE;
         }
         if (deployment.order() != null) {
@@ -142,12 +149,5 @@ public record RowView(
             return State.SCALING;
         }
         return deployment.target() == 0 && deployment.ongoing() == 0 ? State.IDLE : State.STEADY;
-    }
-
-    /** Without an SLO no request is late, however long it waits for more replicas than the bounds allow. */
-    private static boolean isHeldBack(DeploymentView deployment) {
-        @Nullable Double desired = deployment.desired();
-        int running = deployment.ongoing() - deployment.queued();
-        return desired != null && desired > deployment.target() && deployment.queued() > running;
     }
 }
