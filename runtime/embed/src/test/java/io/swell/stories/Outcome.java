@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.search.Search;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.stories.Story.Caller;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** How a story went on both sides, and where Swell did worse than it may. A point is a hundredth of the messages. */
@@ -18,10 +19,16 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
         OVERTAKEN,
         /** Swell's counts of completed and failed messages disagree with the sender. */
         MISCOUNTED_LOST,
-        MISCOUNTED_LATE
+        MISCOUNTED_LATE,
+        /** Healthy, although over a tenth have long been late or lost. */
+        NO_ALARM,
+        /** Degraded after its start, in a story without trouble. */
+        FALSE_ALARM,
+        /** The metric or the sentence of the status contradicts its health. */
+        DISAGREED
     }
 
-    record Seen(double at, DeploymentStatus status) {}
+    record Seen(double at, DeploymentStatus status, boolean isDegradedByMetric) {}
 
     /** Swell's metrics on the sender's node. */
     record Counts(int completed, int failed, int late, int unexplained) {
@@ -47,6 +54,15 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
 
     /** Swell may scale for this long after the start or the trouble, before waits are judged. */
     private static final double SETTLING_SECONDS = 20;
+
+    /** Trouble must show after four such spans, since a story is shorter than a minute. */
+    private static final double SPAN_SECONDS = 10;
+
+    /** Until a message has become late, and the controller has heard of it. */
+    private static final double REPORT_SECONDS = 3;
+
+    /** A program's registry is refreshed within this time. */
+    private static final double METRIC_SECONDS = 15;
 
     static boolean losesMore(Side swell, Side control) {
         return swell.ledger.lost() - control.ledger.lost()
@@ -76,7 +92,36 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
             case MISCOUNTED_LATE ->
                 Math.max(late() - counted.late() - counted.unexplained(), counted.late() - late() - lost)
                         > MORE_LATE * all;
+            case NO_ALARM ->
+                statuses.stream()
+                        .anyMatch(seen -> hasSuffered(seen.at() - REPORT_SECONDS)
+                                && seen.status().more().troubles().isEmpty());
+            // The status looks back for as long as Swell may scale.
+            case FALSE_ALARM ->
+                story().trouble() == Story.Trouble.NONE
+                        && statuses.stream()
+                                .anyMatch(seen -> seen.at() > 2 * SETTLING_SECONDS
+                                        && seen.status().degraded());
+            case DISAGREED -> statuses.stream().anyMatch(this::disagrees);
         };
+    }
+
+    /** Whether over a tenth were late or lost in each of the spans before that time. */
+    boolean hasSuffered(double at) {
+        return at >= 4 * SPAN_SECONDS
+                && at <= story().load().seconds()
+                && IntStream.range(0, 4).allMatch(span -> {
+                    int from = swell.firstFrom(at - (span + 1) * SPAN_SECONDS);
+                    int to = swell.firstFrom(at - span * SPAN_SECONDS);
+                    return 10 * swell.ledger.lateOrLost(from, to) > to - from;
+                });
+    }
+
+    private boolean disagrees(Seen now) {
+        return (now.status().degraded() && now.status().detail().isEmpty())
+                || statuses.stream()
+                        .filter(near -> Math.abs(near.at() - now.at()) <= METRIC_SECONDS)
+                        .noneMatch(near -> near.status().degraded() == now.isDegradedByMetric());
     }
 
     private int late() {

@@ -190,8 +190,11 @@ final class Play {
         senders.forEach(sender -> sender.accept(number));
     }
 
-    void note(List<DeploymentStatus> all) {
-        own(all).forEach(status -> statuses.add(new Outcome.Seen(swell.ledger.now(), status)));
+    void note(List<DeploymentStatus> all, MeterRegistry meters) {
+        boolean isDegraded =
+                meters.find("swell.deployment.degraded").tag("deployment", story.deployment()).gauges().stream()
+                        .anyMatch(gauge -> gauge.value() == 1);
+        own(all).forEach(status -> statuses.add(new Outcome.Seen(swell.ledger.now(), status, isDegraded)));
     }
 
     /** What is not done within {@code grace} of the time when all could have been is lost. */

@@ -137,7 +137,7 @@ final class Stage implements AutoCloseable {
                 .until(() -> {
                     List<DeploymentStatus> all = statuses();
                     timeATrip(home.system());
-                    plays.forEach(play -> play.note(all));
+                    plays.forEach(play -> play.note(all, meters));
                     return plays.stream().allMatch(play -> play.isOver(grace));
                 });
         var trips = tripMillis.stream().mapToLong(it -> it).summaryStatistics();
