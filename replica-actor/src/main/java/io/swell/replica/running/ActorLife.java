@@ -16,6 +16,7 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.internal.BehaviorImpl;
 import akka.actor.typed.internal.InterceptorImpl;
+import akka.actor.typed.internal.Supervisor;
 import akka.actor.typed.internal.UnstashException;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import scala.reflect.ClassTag;
 
 /**
  * Starts, restarts and stops the user's actor. It surrounds that actor's behavior, including its own supervisors, and runs that behavior
@@ -99,10 +101,12 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
     CompletionStage<Void> start(ReplicaContext context, ActorInbox requests) {
         inbox = requests;
         log = new ReplicaLog(context.replica().toString());
+        // The public onFailure(Class, …) has one return type in Pekko 1.0, and another from 1.1.
         ActorRef<Object> spawned = context.spawn(
-                Behaviors.supervise(Behaviors.intercept(
-                                () -> this, routee.behavior().<Object>unsafeCast()))
-                        .onFailure(Restart.class, SupervisorStrategy.restart().withLoggingEnabled(false)),
+                Supervisor.<Object, Restart>apply(
+                        Behaviors.intercept(() -> this, routee.behavior().<Object>unsafeCast()),
+                        SupervisorStrategy.restart().withLoggingEnabled(false),
+                        ClassTag.apply(Restart.class)),
                 "handler");
         actor = spawned;
         var unused = setUp.thenRun(() -> routee.readyKey()

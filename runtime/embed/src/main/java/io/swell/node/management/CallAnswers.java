@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** The JSON with which the operators' endpoint answers a call: one line, or one for each element of a stream. */
 final class CallAnswers {
 
+    /** Older versions of the library have another name for it. */
+    private static final StatusCode UNPROCESSABLE_CONTENT = StatusCodes.get(422);
+
     /** @param stream null unless the lines follow */
     record CallAnswer(StatusCode status, String json, @Nullable JsonStream stream) {
 
@@ -67,7 +70,7 @@ final class CallAnswers {
         } else if (reply instanceof JsonStream stream) {
             return new CallAnswer(StatusCodes.OK, "", stream);
         } else if (reply instanceof OutsideReply.ExpectedException thrown) {
-            return new CallAnswer(StatusCodes.UNPROCESSABLE_CONTENT, threw(thrown));
+            return new CallAnswer(UNPROCESSABLE_CONTENT, threw(thrown));
         }
         String why = reply instanceof OutsideReply.WrongInput wrong
                 ? wrong.why()

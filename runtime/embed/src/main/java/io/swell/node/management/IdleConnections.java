@@ -3,7 +3,6 @@ package io.swell.node.management;
 import akka.NotUsed;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
-import akka.stream.InitialTimeoutException;
 import akka.stream.KillSwitches;
 import akka.stream.SharedKillSwitch;
 import akka.stream.javadsl.Flow;
@@ -13,6 +12,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /** Limits the number of idle connections: a further one closes the connection that has been idle longest. */
@@ -43,7 +43,7 @@ final class IdleConnections {
         return Flow.of(HttpRequest.class)
                 .via(connection.end.flow())
                 .initialTimeout(firstRequestTimeout)
-                .recoverWithRetries(1, InitialTimeoutException.class, Source::empty) // closes, logs nothing
+                .recoverWithRetries(1, TimeoutException.class, Source::empty) // closes, logs nothing
                 .<HttpResponse>mapAsync(1, request -> {
                     becomesBusy(connection);
                     return answer.apply(request).whenComplete((response, failure) -> becomesIdle(connection));

@@ -2,6 +2,7 @@ package io.swell.node.management;
 
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.scaladsl.model.EntityStreamSizeException;
 import akka.util.ByteString;
@@ -21,6 +22,9 @@ import java.util.concurrent.TimeoutException;
 
 /** Reads the body of a request. One that is too large or too slow is refused. */
 public final class RequestBody {
+
+    /** Older versions of the library have another name for it. */
+    private static final StatusCode CONTENT_TOO_LARGE = StatusCodes.get(413);
 
     static final int MOST_BYTES = 16 * 1_024;
 
@@ -89,8 +93,7 @@ public final class RequestBody {
 
     private static Refusal tooLarge(int mostBytes) {
         return new Refusal(
-                StatusCodes.CONTENT_TOO_LARGE,
-                BadInput.describe("body", "must have at most " + mostBytes + " bytes", "more"));
+                CONTENT_TOO_LARGE, BadInput.describe("body", "must have at most " + mostBytes + " bytes", "more"));
     }
 
     private static Refusal inWords(Throwable failure, int mostBytes, Duration timeout) {
