@@ -444,12 +444,21 @@
       <!-- All parts of Pekko must have one version, so tests run with that of its test kit. -->
       <id>pekko-with-tests</id>
       <activation>
-        <property><name>skipTests</name><value>!true</value></property>
-        <!-- True in this build only, not for a project that depends on Swell. -->
+        <!-- True in this build only, not for a project that depends on Swell. Beside a second condition, sbt would ignore it. -->
         <file><exists>${basedir}/pom.xml</exists></file>
       </activation>
       <properties>
         <pekko.version>${pekko-bom.version}</pekko.version>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Undoes the profile above. -->
+      <id>pekko-without-tests</id>
+      <activation>
+        <property><name>skipTests</name><value>true</value></property>
+      </activation>
+      <properties>
+        <pekko.version>${pekko-newest.version}</pekko.version>
       </properties>
     </profile>
     <profile>
