@@ -14,6 +14,7 @@ import io.swell.node.LonePorts;
 import io.swell.node.NodeMain;
 import io.swell.node.Rejoining;
 import io.swell.node.WebStarter;
+import io.swell.node.checks.LibraryVersions;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.shutdown.SystemEnd;
@@ -102,6 +103,12 @@ public final class NodeBuilder {
         this.given = Optional.of(system);
         this.config = system.settings().config();
         this.programs = config;
+        try {
+            LibraryVersions.require(config);
+        } catch (IllegalStateException e) {
+            endProcess(system);
+            throw e;
+        }
     }
 
     NodeBuilder(Config programs) {
@@ -340,8 +347,8 @@ public final class NodeBuilder {
      * @throws InvalidConfiguration if what is under {@code swell} is wrong, a handler has no deployment there, or the seed nodes
      *     have the name of another actor system
      * @throws IllegalArgumentException if a service has types that cannot be sent; names all of them
-     * @throws IllegalStateException if Swell runs in this system already, the system is not a node of an Akka cluster, or Akka,
-     *     Jackson or Scala have a version that cannot work
+     * @throws IllegalStateException if Swell runs in this system already, the system is not a node of an Akka cluster, or its
+     *     libraries cannot write Swell's messages
      */
     public Swell start() {
         startCalled = true;
@@ -449,7 +456,7 @@ public final class NodeBuilder {
      */
     private void endProcess(ActorSystem<?> system) {
         if (config.getBoolean("akka.coordinated-shutdown.exit-jvm")) {
-            CoordinatedShutdown.get(system).runAll(new StartFailed());
+            CoordinatedShutdown.get(system).run(new StartFailed(), Optional.empty()); // Pekko 2 has no runAll
         }
     }
 

@@ -20,10 +20,12 @@ import io.swell.node.PodDefaults;
 import io.swell.node.ProcessParts;
 import io.swell.node.Rejoining;
 import io.swell.node.WebStarter;
+import io.swell.node.checks.LibraryVersions;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.ClusterFormation;
 import io.swell.node.providers.ProcessPools;
+import io.swell.node.remoting.IdleQuarantine;
 import io.swell.node.remoting.LateTermination;
 import io.swell.node.services.HttpEndpoint;
 import io.swell.node.shutdown.Leaving;
@@ -101,6 +103,7 @@ public final class Swell implements Extension, AutoCloseable {
     private volatile boolean ownsSystem;
 
     private Swell(ActorSystem<?> system) {
+        LibraryVersions.require(system.settings().config());
         this.settings = SwellSettings.fromConfig(system.settings().config());
         this.node = LastingNode.get(system);
         this.rejoining = Rejoining.get(system);
@@ -111,6 +114,7 @@ public final class Swell implements Extension, AutoCloseable {
         this.orders = new ScalingOrders(line);
         this.services = parts.services();
         node.ended().thenRun(line::systemEnded);
+        IdleQuarantine.warn(system.settings().config());
         LateTermination.warn(system.settings().config());
     }
 

@@ -8,6 +8,7 @@ import akka.serialization.Serializer;
 import akka.serialization.Serializers;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.swell.node.checks.LibraryVersions;
 import io.swell.node.checks.ScalaBuilds;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
@@ -44,6 +45,7 @@ public final class Libraries {
      */
     public static void requireWorking(ActorSystem<?> system) {
         ScalaBuilds.requireOne();
+        LibraryVersions.require(system.settings().config());
         require(system, () -> {
             roundTrip(system, NotableRequests.NONE);
             RoutesPiece piece = RoutesPiece.of(
@@ -67,8 +69,8 @@ public final class Libraries {
             throw new IllegalStateException(
                     "the class path has Akka " + system.settings().config().getString("akka.version") + ", Jackson "
                             + jackson() + " and Scala " + scala.util.Properties.versionNumberString()
-                            + ", with which Swell cannot write or read its messages; it needs Akka 2.8, Jackson 2.13.5 or newer"
-                            + " and Scala 2.13.10 or newer: import io.swell:swell-bom, which sets versions that fit",
+                            + ", with which Swell cannot write or read its messages; it needs Jackson 2.13 or newer, with all"
+                            + " modules in one version: import jackson-bom, or io.swell:swell-bom, which sets all versions",
                     e);
         }
     }

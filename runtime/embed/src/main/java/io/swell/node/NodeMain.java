@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
 import io.swell.controller.ControllerSingleton;
 import io.swell.controller.pools.NodeProviders;
+import io.swell.node.checks.LibraryVersions;
 import io.swell.node.checks.MergedJar;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.RemovalTimes;
@@ -60,6 +61,7 @@ public final class NodeMain {
         Config defaults = ConfigFactory.parseResources("swell-node.conf")
                 .withFallback(ConfigFactory.defaultReferenceUnresolved());
         Config resolved = configured.withFallback(defaults).resolve();
+        LibraryVersions.require(resolved);
         Config ofPod = PodDefaults.of(resolved, environment);
         if (!ofPod.isEmpty()) {
             defaults = ofPod.withFallback(defaults);

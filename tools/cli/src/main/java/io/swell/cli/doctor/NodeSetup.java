@@ -9,6 +9,7 @@ import io.swell.node.Joining;
 import io.swell.node.NodeMain;
 import io.swell.node.membership.SwellDowningProvider;
 import io.swell.node.remoting.ClusterPort;
+import io.swell.node.remoting.IdleQuarantine;
 import io.swell.node.remoting.LateTermination;
 import io.swell.node.shutdown.LeavingTime;
 import io.swell.shared.config.ClusterSettings;
@@ -92,6 +93,7 @@ public record NodeSetup(Config config, Optional<String> system) {
         }
         findings.addAll(poolFindings());
         httpFinding().ifPresent(findings::add);
+        IdleQuarantine.problem(artery).ifPresent(findings::add);
         LateTermination.problem(artery).ifPresent(findings::add);
         if (roles().contains("replica")) {
             LeavingTime.problem(config).ifPresent(findings::add);

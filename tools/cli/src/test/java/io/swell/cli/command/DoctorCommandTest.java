@@ -105,12 +105,14 @@ class DoctorCommandTest {
     @Test
     void aServiceWithAClusterOfItsOwnHasNoneOfTheDefaultsOfANode() throws IOException {
         Path service = file(
-                "akka { actor.provider = cluster, cluster.roles = [replica], remote.artery.canonical.hostname = \"127.0.0.1\" }");
+                "akka { actor.provider = cluster, cluster.roles = [replica], remote.artery.canonical.hostname = \"127.0.0.1\" }\n"
+                        + "akka.remote.artery.propagate-harmless-quarantine-events = on");
 
         assertThat(findings(service))
                 .satisfiesExactly(
                         line -> assertThat(line).contains("downing-provider-class"),
                         line -> assertThat(line).contains("delay other messages"),
+                        line -> assertThat(line).contains("propagate-harmless-quarantine-events = off"),
                         line -> assertThat(line).contains("have 4 s to finish but may need 80 s"));
     }
 

@@ -1,0 +1,82 @@
+package io.swell.node.checks;
+
+import com.fasterxml.jackson.databind.cfg.PackageVersion;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Refuses versions of libraries that cannot work, before Swell uses them: Akka ends the JVM at the first {@link LinkageError} in an
+ * actor. An empty version is unknown, and accepted; for HTTP it means that the library is missing.
+ */
+public record LibraryVersions(String toolkit, String toolkitVersion, String http, String jackson, String scala) {
+
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+
+    /**
+     * Checks the class path of this process.
+     *
+     * @param config with the defaults of all libraries
+     * @throws IllegalStateException with all that has to change
+     */
+    public static void require(Config config) {
+        Config ofScala = ConfigFactory.parseResources(LibraryVersions.class.getClassLoader(), "library.properties");
+        new LibraryVersions(
+                        Toolkit.OWN,
+                        text(config, "akka.version"),
+                        text(config, "akka.http.version"),
+                        PackageVersion.VERSION.toString(),
+                        text(ofScala, "maven.version.number"))
+                .problem()
+                .ifPresent(problem -> {
+                    throw new IllegalStateException(problem);
+                });
+    }
+
+    Optional<String> problem() {
+        List<String> needs = new ArrayList<>();
+        boolean isApache = toolkit.equals("Pekko");
+        if (isApache ? isFrom(toolkitVersion, 2) : isBefore(toolkitVersion, 2, 6, 21)) {
+            needs.add(toolkit + (isApache ? " 1.x" : " 2.6.21 or newer") + ", but has " + toolkitVersion
+                    + ": declare all of its modules in such a version");
+        }
+        if (http.isEmpty()) {
+            needs.add(toolkit + " HTTP: declare akka-http-core");
+        } else if (!isApache && (isBefore(http, 10, 2) || (isBefore(toolkitVersion, 2, 7) && isFrom(http, 10, 3)))) {
+            needs.add(
+                    toolkit + " HTTP 10.2" + (isBefore(toolkitVersion, 2, 7) ? " for 2.6" : " or newer") + ", but has "
+                            + http + ": declare akka-http-core, and any other of its modules, in version 10.2.10");
+        }
+        if (isBefore(jackson, 2, 13)) {
+            needs.add("Jackson 2.13 or newer, but has " + jackson
+                    + ": import jackson-bom, or declare all of its modules, in such a version");
+        }
+        if (isBefore(scala, 2, 13)) {
+            needs.add("Scala 2.13 or 3, but has " + scala + ": take the libraries whose names end in _2.13 or _3");
+        }
+        return needs.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Swell needs " + String.join(". It needs ", needs)
+                        + " (docs/start/project.md#supported-versions)");
+    }
+
+    private static boolean isBefore(String version, int... limit) {
+        return !version.isEmpty() && !isFrom(version, limit);
+    }
+
+    private static boolean isFrom(String version, int... limit) {
+        int[] numbers = NUMBER.matcher(version)
+                .results()
+                .mapToInt(it -> Integer.parseInt(it.group()))
+                .toArray();
+        return Arrays.compare(numbers, limit) >= 0;
+    }
+
+    private static String text(Config config, String key) {
+        return config.hasPath(key) ? config.getString(key) : "";
+    }
+}
