@@ -24,8 +24,9 @@ public final class RenamedCopy {
     /** Folders that are not copied, and not cleaned up in the copy. */
     private static final Set<String> LEFT_OUT = Set.of("target", "node_modules", ".git", "swell-state");
 
-    /** Licences, reasons and measurements, which would be untrue with other names. */
-    private static final Pattern AS_THEY_ARE = Pattern.compile("NOTICE|docs/.*/(adr/.*|performance\\.md)");
+    /** Licences, reasons, measurements and services on certain versions, which would be untrue with other names. */
+    private static final Pattern AS_THEY_ARE =
+            Pattern.compile("NOTICE|build-support/stacks/.*|docs/.*/(adr/.*|performance\\.md)");
 
     /** The section of the manual that compares the two libraries, up to the next one of its level. It stays too. */
     private static final Pattern COMPARISON = Pattern.compile("(?ms)^## Swell for Pekko$.*?(?=^## |\\z)");

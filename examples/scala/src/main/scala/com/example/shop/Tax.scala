@@ -4,7 +4,7 @@ import org.apache.pekko.actor.typed.scaladsl.Behaviors
 import org.apache.pekko.actor.typed.{ActorRef, Behavior}
 
 /** A typed actor that knows nothing of Swell. */
-object Tax:
+object Tax {
   sealed trait Command
   final case class Add(items: List[Item], replyTo: ActorRef[Long]) extends Command
   final case class Audit(note: String) extends Command
@@ -19,3 +19,4 @@ object Tax:
       println(s"audited: $note")
       Behaviors.same
   }
+}

@@ -31,7 +31,7 @@ class ManualExamplesTest {
     private static final Set<String> RUN_FROM_THE_PAGE = Set.of("../../README.md", "../../docs/start/tutorial.md");
 
     /** The languages whose blocks are quotations. Each is also the ending of the files that are quoted. */
-    private static final Set<String> QUOTED = Set.of("java", "kt", "xml", "yaml", "py", "js");
+    private static final Set<String> QUOTED = Set.of("java", "kt", "scala", "sbt", "xml", "yaml", "py", "js");
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(\\w*)\n(.*?)^ *```$");
     private static final Pattern INLINE = Pattern.compile("`((?:\\./)?swell [^`]+)`");
