@@ -42,6 +42,16 @@ public final class RecentMisses {
                     latest);
         }
 
+        /**
+         * For an actor. A message to which it never replies ends late, and looks like a slow one. So unexplained ones miss the goal only
+         * if they are the majority.
+         */
+        public Counts ofMessages() {
+            return 2 * unexplained > requests
+                    ? this
+                    : new Counts(requests, late, unexplained, unexplained, areSlowOnesInTheWay, isLasting, latest);
+        }
+
         public long missed() {
             return late + unexplained - ofCallers;
         }

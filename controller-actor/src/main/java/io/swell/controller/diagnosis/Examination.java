@@ -72,6 +72,9 @@ public final class Examination implements Diagnoses.Source {
         Capacity capacity = account.capacity();
         boolean measuresWaits = config.autoscaling().sloWait().isPresent() && config.hosted();
         Optional<Counts> misses = measuresWaits ? account.misses().counts(turnMicros) : Optional.empty();
+        if (account.calls().haveWindows()) {
+            misses = misses.map(Counts::ofMessages);
+        }
         // Some calls wait at any callee.
         boolean doWaitsMatter = account.chain().isHeldUp()
                 || misses.filter(counts -> counts.late() > 0).isPresent();
