@@ -88,7 +88,7 @@ record VerdictText(Tally total, VerdictContext context, boolean follows) {
                                 time(seconds),
                                 nodeTime(total.get(Count.RAN_NODE_SECONDS)),
                                 late(", and %s of the requests were late", Count.LATE)),
-                "An HPA that follows Swell would have run %s (%s)%s."
+                "An autoscaler that follows Swell would have run %s (%s)%s."
                         .formatted(nodeTime(hpa), compared(hpa), estimate(Count.HPA_LATE)),
                 "In control, Swell would have run %s, with its controller%s."
                         .formatted(nodeTime(swell), estimate(Count.SWELL_LATE)),
@@ -132,7 +132,7 @@ record VerdictText(Tally total, VerdictContext context, boolean follows) {
                         time(terms.startSeconds()),
                         time(terms.keepEmptySeconds() + Follower.SWELL.drainSeconds)));
         notes.add(
-                "The HPA needs no controller pod. It would add a node %s later than Swell, and keep it for %s after it is needed."
+                "That autoscaler needs no controller node. It would add a node %s later than Swell, and keep it for %s after it is needed."
                         .formatted(time(Follower.HPA.delaySeconds), time(Follower.HPA.keepSeconds(terms))));
         if (follows) {
             notes.add("While your nodes follow Swell's number, their late requests count on both sides.");

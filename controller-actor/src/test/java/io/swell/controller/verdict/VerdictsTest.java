@@ -91,7 +91,7 @@ class VerdictsTest {
         assertThat(verdict().sentence())
                 .isEqualTo(
                         "Let Swell lead your autoscaler: that would cost less. In 6 days you ran 720 node-hours, and 0 % of the requests were late."
-                                + " An HPA that follows Swell would have run 432 node-hours (40 % less), and an estimated 0 % would have been late."
+                                + " An autoscaler that follows Swell would have run 432 node-hours (40 % less), and an estimated 0 % would have been late."
                                 + " In control, Swell would have run 576 node-hours,"
                                 + " with its controller, and an estimated 0 % would have been late. Swell would cost 20 % less.");
     }
