@@ -94,8 +94,9 @@ final class BacklogTaker extends RoutedMessage.Source {
     private List<RoutedMessage> messagesOf(Execute piece) throws NotSerializableException {
         Routed routed = piece.routed().orElseThrow();
         if (routed.messages() == 1) {
-            RoutedMessage.Own own =
-                    piece.callId().isEmpty() ? null : new RoutedMessage.Own(piece.context(), outcome -> {});
+            RoutedMessage.Own own = piece.callId().isEmpty() && !routed.forced()
+                    ? null
+                    : new RoutedMessage.Own(piece.context(), outcome -> {}, routed.forced());
             return List.of(message(piece.request(), routed.sender().orElse(null), own));
         }
         PackedRun run = (PackedRun) piece.request().decode(SerializationExtension.get(system));

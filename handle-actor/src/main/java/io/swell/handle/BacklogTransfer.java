@@ -162,7 +162,8 @@ final class BacklogTransfer {
                 0,
                 context,
                 CallChain.NONE,
-                Optional.of(new OutgoingRun(messages.run().messages()).routed(0, false)));
+                Optional.of(new OutgoingRun(messages.run().messages())
+                        .routed(0, offered.get(0).isBroadcast())));
         Piece piece = new Piece(messages, request, bytes);
         open.add(piece);
         openBytes += bytes;

@@ -58,6 +58,8 @@ final class LateCalls implements Extension {
         } else if (letter.message() instanceof MessageBatch batch) {
             RequestOutcome why = new RequestOutcome.NotRunning(batch.deployment, "the handle has stopped");
             batch.take().forEach(message -> message.end(why));
+        } else if (letter.message() instanceof RouterHandle.Finish finish) {
+            finish.action().run();
         } else if (letter.message() instanceof HandleActor.StopAccepting stop) {
             stop.replyTo().tell(Done.getInstance());
         } else if (letter.message() instanceof HandleActor.HandOver order) {

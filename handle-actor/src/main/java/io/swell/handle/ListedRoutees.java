@@ -72,6 +72,10 @@ final class ListedRoutees implements OtherRoutees {
 
     @Override
     public void tell(RoutedMessage message) {
+        if (message.isBroadcast()) {
+            staying.forEach(routee -> routee.tell(message.content(), (akka.actor.ActorRef) message.sender()));
+            return;
+        }
         staying.get(Math.floorMod(next++, staying.size()))
                 .tell(message.content(), (akka.actor.ActorRef) message.sender());
     }

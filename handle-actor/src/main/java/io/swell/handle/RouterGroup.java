@@ -71,6 +71,18 @@ final class RouterGroup {
         handle.tell(open);
     }
 
+    /** Counts a failure that its finder reports itself. */
+    void countFailure(String errorType, String why) {
+        RoutedMessage.Source silent = new RoutedMessage.Source() {
+            @Override
+            public void failed(RoutedMessage message, RequestOutcome.Failure reported) {}
+        };
+        link.actor()
+                .tell(new RouterHandle.Undeliverable(
+                        new RoutedMessage(why, null, silent, null),
+                        new HandlerFailed(traits.deployment(), errorType, why)));
+    }
+
     /** Passes on messages that have waited so long on another node. */
     void adopt(List<RoutedMessage> messages, long waitedNanos) {
         ActorRef<HandleCommand> handle = link.actor();

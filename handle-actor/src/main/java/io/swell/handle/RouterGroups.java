@@ -7,6 +7,7 @@ import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.HandleCommand;
+import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.trace.NestedCalls;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -37,6 +38,14 @@ public final class RouterGroups {
         RouterGroup group = groups.computeIfAbsent(traits, first -> new RouterGroup(first, node, newHandle));
         group.routers.add(Adapter.toClassic(router));
         return group;
+    }
+
+    /** A reply of this deployment has arrived, and cannot be read. */
+    public synchronized void countUnreadableReply(DeploymentId deployment, String why) {
+        groups.values().stream()
+                .filter(group -> group.traits.deployment().equals(deployment))
+                .findFirst()
+                .ifPresent(group -> group.countFailure(HandlerFailed.RESPONSE_UNREADABLE, why));
     }
 
     synchronized void leave(ActorRef<?> router, RouterGroup group) {

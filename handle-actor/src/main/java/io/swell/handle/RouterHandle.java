@@ -10,6 +10,7 @@ import akka.pattern.Patterns;
 import io.swell.handle.routing.MessageRouting;
 import io.swell.handle.routing.OngoingRequests;
 import io.swell.handle.routing.RequestDispatcher;
+import io.swell.handle.routing.RoutedMessage;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.trace.CallContext;
@@ -28,6 +29,12 @@ final class RouterHandle {
 
     /** The first message of the handle. Routers join and leave the set later. */
     record Open(RouterGroup.Traits traits, Set<akka.actor.ActorRef> routers) implements HandleCommand.Local {}
+
+    /** Asks to run the action once the router's earlier messages have ended. */
+    record Finish(RoutedMessage.Source router, Runnable action) implements Command {}
+
+    /** A message that only has to be counted as failed. */
+    record Undeliverable(RoutedMessage message, RequestOutcome.Failure why) implements Command {}
 
     /** All that was told to the routers before this order has arrived. */
     private record CaughtUp(HandleActor.HandOver order) implements Command {}
@@ -81,6 +88,10 @@ final class RouterHandle {
     void onCommand(Command command, Optional<RequestOutcome.Failure> refusal, long now) {
         if (command instanceof MessageBatch batch) {
             onBatch(batch, refusal, now);
+        } else if (command instanceof Finish finish) {
+            finish.router().afterLastMessage(finish.action());
+        } else if (command instanceof Undeliverable it) {
+            routing.fail(it.message(), it.why(), now);
         } else if (command instanceof CaughtUp caughtUp) {
             onCaughtUp(caughtUp.order());
         } else if (transfer != null && command instanceof BacklogTransfer.Searched result) {

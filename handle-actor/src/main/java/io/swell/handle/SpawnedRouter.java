@@ -1,5 +1,10 @@
 package io.swell.handle;
 
+import akka.actor.DeadLetterSuppression;
+import akka.actor.Deploy;
+import akka.actor.Kill;
+import akka.actor.PoisonPill;
+import akka.actor.Props;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -8,6 +13,9 @@ import akka.actor.typed.PreRestart;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.routing.Broadcast;
+import akka.routing.RouterEnvelope;
+import akka.routing.RouterManagementMesssage;
 import io.swell.handle.routing.RoutedMessage;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
@@ -19,6 +27,7 @@ import io.swell.shared.trace.Interceptors;
 import io.swell.shared.trace.Tracing;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,14 +37,21 @@ import org.jspecify.annotations.Nullable;
 @InternalApi
 public final class SpawnedRouter extends RoutedMessage.Source {
 
+    private enum Finished implements DeadLetterSuppression {
+        INSTANCE
+    }
+
     private static final Tracing TRACING = Tracing.ofProcess();
 
     private final ActorSystem<?> system;
     private final ActorRef<?> self;
     private final RouterGroup group;
     private final List<CallInterceptor> interceptors;
+    private final Predicate<Object> isStopMessage;
+    private boolean isFinishing;
 
-    private SpawnedRouter(ActorContext<?> context, RouterGroup group) {
+    private SpawnedRouter(ActorContext<?> context, RouterGroup group, Predicate<Object> isStopMessage) {
+        this.isStopMessage = isStopMessage;
         this.system = context.getSystem();
         this.self = context.getSelf();
         this.group = group;
@@ -43,11 +59,16 @@ public final class SpawnedRouter extends RoutedMessage.Source {
     }
 
     /** It can be spawned any number of times. */
-    public static <M> Behavior<M> create(RouterGroups groups, DeploymentId deployment, RouterOptions options) {
+    public static <M> Behavior<M> create(
+            RouterGroups groups, DeploymentId deployment, RouterOptions options, Predicate<Object> isStopMessage) {
         return Behaviors.setup(context -> {
-            SpawnedRouter router = new SpawnedRouter(context, groups.join(context.getSelf(), deployment, options));
+            SpawnedRouter router =
+                    new SpawnedRouter(context, groups.join(context.getSelf(), deployment, options), isStopMessage);
             return Behaviors.receive(
                     (same, message) -> {
+                        if (message instanceof Finished) {
+                            return Behaviors.stopped();
+                        }
                         router.onMessage(message, Adapter.toClassic(context).sender());
                         return Behaviors.same();
                     },
@@ -60,23 +81,76 @@ public final class SpawnedRouter extends RoutedMessage.Source {
         });
     }
 
+    /** The same router for a classic parent. */
+    public static <M> Props props(Behavior<M> router) {
+        return Adapter.props(() -> router).withMailbox(RouterMailbox.ID).withDeploy(Deploy.local());
+    }
+
     private void onMessage(Object message, akka.actor.ActorRef from) {
         Object sender = from.equals(system.classicSystem().deadLetters()) ? null : from;
-        if (!interceptors.isEmpty()) {
-            intercept(message, sender);
-        } else if (TRACING.isOn()) {
-            var unused = send(message, sender, CallContext.random());
+        if (isForRouter(message)) {
+            onEnvelope(message, sender);
+        } else {
+            route(message, sender, false);
+        }
+    }
+
+    private static boolean isForRouter(Object message) {
+        return message instanceof RouterEnvelope || message instanceof RouterManagementMesssage;
+    }
+
+    private void onEnvelope(Object envelope, @Nullable Object sender) {
+        if (!(envelope instanceof Broadcast broadcast)) {
+            refuse(
+                    envelope,
+                    sender,
+                    envelope instanceof RouterEnvelope
+                            ? "any replica may get any message, so the only envelope that a router opens is Broadcast"
+                            : "Swell starts and stops the replicas, so a router takes no commands about routees; use swell status or swell scale");
+            return;
+        }
+        Object content = broadcast.message();
+        if (content == null || isForRouter(content)) {
+            refuse(envelope, sender, "a Broadcast must contain a message for the actors");
+        } else if (content instanceof Kill) {
+            refuse(envelope, sender, "the replicas also serve other routers, so a router does not kill them");
+        } else if (content instanceof PoisonPill || isStopMessage.test(content)) {
+            finish();
+        } else {
+            route(content, sender, true);
+        }
+    }
+
+    /** Ends this router after its messages, as a pool ends with its last routee. The replicas serve other routers too, and stay. */
+    private void finish() {
+        isFinishing = true;
+        group.link.actor().tell(new RouterHandle.Finish(this, () -> self.unsafeUpcast()
+                .tell(Finished.INSTANCE)));
+    }
+
+    private void refuse(Object message, @Nullable Object sender, String why) {
+        group.countFailure(RequestOutcome.HandlerFailed.REQUEST_UNSENDABLE, why);
+        group.giveUp(message, sender, self, system, why);
+    }
+
+    private void route(Object message, @Nullable Object sender, boolean isBroadcast) {
+        if (isFinishing) {
+            refuse(message, sender, "its router was told to stop before it");
+        } else if (!interceptors.isEmpty()) {
+            intercept(message, sender, isBroadcast);
+        } else if (isBroadcast || TRACING.isOn()) {
+            var unused = send(message, sender, isBroadcast, CallContext.random());
         } else {
             group.send(new RoutedMessage(message, sender, this, null));
         }
     }
 
-    private void intercept(Object message, @Nullable Object sender) {
+    private void intercept(Object message, @Nullable Object sender, boolean isBroadcast) {
         InterceptedCall call = InterceptedCall.run(interceptors, group.traits.deployment(), CallContext.random());
         call.refusal()
                 .ifPresent(refusal -> group.giveUp(
                         message, sender, self, system, "an interceptor has refused it: " + Failures.message(refusal)));
-        var unused = call.send(changed -> send(message, sender, changed)
+        var unused = call.send(changed -> send(message, sender, isBroadcast, changed)
                 .thenApplyAsync(
                         outcome -> {
                             if (outcome instanceof Failure failure) {
@@ -87,11 +161,13 @@ public final class SpawnedRouter extends RoutedMessage.Source {
                         HandleThreads.threadsOf(system)));
     }
 
-    private CompletableFuture<RequestOutcome> send(Object message, @Nullable Object sender, CallContext context) {
+    private CompletableFuture<RequestOutcome> send(
+            Object message, @Nullable Object sender, boolean isBroadcast, CallContext context) {
         Tracing.Step step = TRACING.call(group.traits.deployment(), context);
         CompletableFuture<RequestOutcome> ended = new CompletableFuture<>();
         step.endsWith(ended, outcome -> outcome instanceof Failure failure ? failure.message() : null);
-        group.send(new RoutedMessage(message, sender, this, new RoutedMessage.Own(step.context(), ended::complete)));
+        group.send(new RoutedMessage(
+                message, sender, this, new RoutedMessage.Own(step.context(), ended::complete, isBroadcast)));
         return ended;
     }
 

@@ -58,7 +58,7 @@ class BacklogTakerTest {
                     0,
                     new CallContext("m" + id, "", ""),
                     CallChain.NONE,
-                    Optional.of(new Routed(0, false, Optional.of(sender), 1))));
+                    Optional.of(new Routed(0, id == 2, Optional.of(sender), 1))));
         }
 
         assertThat(receipts.receiveSeveralMessages(5))
@@ -70,6 +70,7 @@ class BacklogTakerTest {
             MessageBatch batch = own.expectMessageClass(MessageBatch.class);
             RoutedMessage taken = batch.take().get(0);
             assertThat(batch.waitedNanos).isEqualTo(id * 1_000L);
+            assertThat(taken.isBroadcast()).isEqualTo(id == 2);
             assertThat(taken.content()).isSameAs(message);
             assertThat(taken.sender()).isEqualTo(Adapter.toClassic(sender));
             assertThat(taken.ownContext().requestId()).isEqualTo("m" + id);

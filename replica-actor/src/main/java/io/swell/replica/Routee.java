@@ -37,7 +37,11 @@ public final class Routee<M> {
     }
 
     /** What only the messages of a router need. */
-    private record Routing<M>(Kind kind, Function<M, Optional<ReplyTo<M>>> replyTos, Optional<ServiceKey<?>> key) {}
+    private record Routing<M>(
+            Kind kind,
+            Optional<Props> props,
+            Function<M, Optional<ReplyTo<M>>> replyTos,
+            Optional<ServiceKey<?>> key) {}
 
     private final Behavior<M> behavior;
     private final Optional<ServiceKey<?>> readyKey;
@@ -52,24 +56,28 @@ public final class Routee<M> {
         this.routing = routing;
     }
 
-    private Routee(Behavior<M> behavior, Kind kind) {
+    private Routee(Behavior<M> behavior, Optional<Props> props) {
         this(
                 behavior,
                 Optional.empty(),
                 Optional.empty(),
-                new Routing<>(kind, message -> Optional.empty(), Optional.empty()));
+                new Routing<>(
+                        props.isEmpty() ? Kind.TYPED : Kind.CLASSIC,
+                        props,
+                        message -> Optional.empty(),
+                        Optional.empty()));
     }
 
     /** An actor that is ready when its setup has returned, and that is stopped without a message. */
     public static <M> Routee<M> of(Behavior<M> behavior) {
         Objects.requireNonNull(behavior, "the behavior must not be null");
-        return new Routee<>(behavior, Kind.TYPED);
+        return new Routee<>(behavior, Optional.empty());
     }
 
     /** The same for a classic actor. If it throws, it is restarted, as under any classic parent. */
     public static Routee<Object> ofClassic(Props props) {
         Objects.requireNonNull(props, "the props must not be null");
-        return new Routee<>(ClassicActor.behavior(props), Kind.CLASSIC);
+        return new Routee<>(ClassicActor.behavior(props), Optional.of(props));
     }
 
     /**
@@ -110,7 +118,7 @@ public final class Routee<M> {
                         .map(ref -> new ReplyTo<M>(
                                 ref.unsafeUpcast(), other -> copy.apply(type.cast(message), other.narrow())))
                 : routing.replyTos.apply(message);
-        return with(new Routing<>(routing.kind, replyTos, routing.key));
+        return with(new Routing<>(routing.kind, routing.props, replyTos, routing.key));
     }
 
     /**
@@ -122,7 +130,7 @@ public final class Routee<M> {
         if (!isClassic()) {
             throw new IllegalStateException("only a classic actor has a sender; name the replyTo with withReplyTo");
         }
-        return with(new Routing<>(Kind.CLASSIC_REPLYING_LATER, routing.replyTos, routing.key));
+        return with(new Routing<>(Kind.CLASSIC_REPLYING_LATER, routing.props, routing.replyTos, routing.key));
     }
 
     /**
@@ -131,7 +139,7 @@ public final class Routee<M> {
      */
     public Routee<M> withServiceKey(ServiceKey<? extends M> key) {
         Objects.requireNonNull(key, "the key must not be null");
-        return with(new Routing<>(routing.kind, routing.replyTos, Optional.of(key)));
+        return with(new Routing<>(routing.kind, routing.props, routing.replyTos, Optional.of(key)));
     }
 
     private Routee<M> with(Routing<M> other) {
@@ -152,6 +160,11 @@ public final class Routee<M> {
 
     public Optional<ServiceKey<?>> serviceKey() {
         return routing.key;
+    }
+
+    /** Empty for a typed actor. */
+    public Optional<Props> props() {
+        return routing.props;
     }
 
     public boolean isClassic() {

@@ -17,19 +17,20 @@ import io.swell.node.WebStarter;
 import io.swell.node.checks.LibraryVersions;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.metrics.NodeMetrics;
+import io.swell.node.remoting.OwnMessages;
 import io.swell.node.shutdown.SystemEnd;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.RequestInterceptor;
 import io.swell.replica.Routee;
 import io.swell.replica.host.OwnWork;
-import io.swell.replica.running.RouteeHandler;
 import io.swell.service.ExceptionPolicy;
 import io.swell.service.ServiceDescription;
 import io.swell.service.ServiceFactory;
 import io.swell.service.running.ServiceFormat;
 import io.swell.service.running.ServiceHandlers;
 import io.swell.shared.config.ConfigProblem;
+import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
@@ -54,6 +55,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,6 +87,7 @@ public final class NodeBuilder {
     private final Config config;
     private final Map<DeploymentId, Function<ActorSystem<?>, RequestHandlerFactory>> workers = new LinkedHashMap<>();
     private final Map<DeploymentId, RequestHandlerFactory> handlers = new LinkedHashMap<>();
+    private final Map<DeploymentId, RegisteredActor<?>> actors = new LinkedHashMap<>();
     private final Set<DeploymentId> registered = new LinkedHashSet<>();
     private final List<MeterRegistry> registries = new ArrayList<>();
     private final List<CallInterceptor> callInterceptors = new ArrayList<>();
@@ -133,6 +136,9 @@ public final class NodeBuilder {
      * Registers an actor with its own protocol: each of the deployment's replicas in this process spawns one. {@link Swell#router} sends it
      * messages.
      *
+     * <p>A builder with only actors may also be started while Swell runs, so each owner can register its own. If an actor is registered again
+     * with other arguments, this node's replicas start anew with those before their next message.
+     *
      * @param deployment must be declared under {@code swell.deployments}
      * @param messageType of the messages that callers send
      * @param behavior called for each actor, as in {@code Tax::create}
@@ -140,24 +146,29 @@ public final class NodeBuilder {
      */
     public <M> NodeBuilder actor(String deployment, Class<? extends M> messageType, Supplier<Behavior<M>> behavior) {
         Objects.requireNonNull(behavior, "the behavior must not be null");
-        return actor(deployment, messageType, Behaviors.<M>setup(context -> behavior.get()));
+        return addActor(deployment, messageType, Routee.of(Behaviors.<M>setup(context -> behavior.get())), behavior);
     }
 
     /** The same with one behavior for all actors. It must create its mutable state in {@code Behaviors.setup}, or they would share it. */
     public <M> NodeBuilder actor(String deployment, Class<? extends M> messageType, Behavior<M> behavior) {
-        return actor(deployment, messageType, Routee.of(behavior));
+        return addActor(deployment, messageType, Routee.of(behavior), behavior);
     }
 
     /** The same for a classic actor, which sees the {@code sender()} of each message. */
     public NodeBuilder actor(String deployment, Class<?> messageType, akka.actor.Props props) {
-        return actor(deployment, messageType, Routee.ofClassic(props));
+        return addActor(deployment, messageType, Routee.ofClassic(props), props);
     }
 
     /** The same for an actor that replies later, has a stop message, or also serves group routers. */
     public <M> NodeBuilder actor(String deployment, Class<? extends M> messageType, Routee<M> routee) {
+        return addActor(deployment, messageType, routee, routee);
+    }
+
+    private <M> NodeBuilder addActor(
+            String deployment, Class<? extends M> messageType, Routee<M> routee, Object recipe) {
         Objects.requireNonNull(messageType, "the type of the messages must not be null");
         Objects.requireNonNull(routee, "the routee must not be null");
-        return handler(deployment, replica -> new RouteeHandler<>(messageType, routee, replica.system()));
+        return add(actors, deployment, new RegisteredActor<>(messageType, routee, recipe));
     }
 
     /**
@@ -205,13 +216,34 @@ public final class NodeBuilder {
 
     private NodeBuilder awaitingStart() {
         if (registered.size() + callInterceptors.size() + requestInterceptors.size() == 1) {
-            given.ifPresent(this::awaitStart);
+            given.ifPresent(this::warnLater);
+        }
+        if (!hasOnlyActors()) {
+            given.ifPresent(system -> Registrations.get(system).awaitStart(true));
         }
         return this;
     }
 
-    private void awaitStart(ActorSystem<?> system) {
-        Registrations.get(system).awaitStart(true);
+    /** All else must be known when Swell starts. */
+    private boolean hasOnlyActors() {
+        return !actors.isEmpty()
+                && actors.size() == registered.size()
+                && !endsGivenSystem
+                && Stream.of(
+                                registries,
+                                callInterceptors,
+                                requestInterceptors,
+                                modules,
+                                exceptionPolicies,
+                                checkedServices,
+                                readinessChecks,
+                                probeChecks,
+                                jsonCustomizers,
+                                ownWork)
+                        .allMatch(List::isEmpty);
+    }
+
+    private void warnLater(ActorSystem<?> system) {
         system.scheduler().scheduleOnce(START_WARNING_DELAY, this::warnIfNotStarted, system.executionContext());
     }
 
@@ -347,7 +379,7 @@ public final class NodeBuilder {
      * @throws InvalidConfiguration if what is under {@code swell} is wrong, a handler has no deployment there, or the seed nodes
      *     have the name of another actor system
      * @throws IllegalArgumentException if a service has types that cannot be sent; names all of them
-     * @throws IllegalStateException if Swell runs in this system already, the system is not a node of an Akka cluster, or its
+     * @throws IllegalStateException if Swell runs already and this builder has more than actors, the system is not a node of an Akka cluster, or its
      *     libraries cannot write Swell's messages
      */
     public Swell start() {
@@ -357,9 +389,21 @@ public final class NodeBuilder {
             return startInOwnSystem(createSystem(config));
         }
         ActorSystem<?> system = given.get();
-        Swell.requireNotStarted(system);
-        Registrations.get(system).awaitStart(false);
-        return endsGivenSystem ? startInOwnSystem(system) : startInProgramsSystem(system);
+        synchronized (Registrations.get(system).startLock) {
+            if (hasOnlyActors() && Swell.runsIn(system)) {
+                return addActorsTo(system);
+            }
+            Swell.requireNotStarted(system);
+            Registrations.get(system).awaitStart(false);
+            return endsGivenSystem ? startInOwnSystem(system) : startInProgramsSystem(system);
+        }
+    }
+
+    private Swell addActorsTo(ActorSystem<?> system) {
+        requireDeployments(Swell.get(system).configuredDeployments());
+        actors.values().forEach(actor -> actor.declareProtocol(PayloadFormat.get(system)));
+        actors.forEach(Registrations.get(system)::addActor);
+        return startSwell(system);
     }
 
     /**
@@ -409,6 +453,7 @@ public final class NodeBuilder {
     }
 
     private Swell startIn(ActorSystem<?> system) {
+        OwnMessages.exemptFromVerification(system);
         if (given.isPresent()) {
             Joining.requireSeedsNamed(system.name(), config);
             requireDeployments();
@@ -426,6 +471,7 @@ public final class NodeBuilder {
         // Before Swell starts, since replicas may be ordered as soon as it runs.
         Registrations registrations = Registrations.get(system);
         handlers.forEach(registrations.handlers()::register);
+        actors.forEach(registrations.handlers()::register);
         workers.forEach((deployment, factory) ->
                 registrations.inEachSystem(each -> registrations.handlers().register(deployment, factory.apply(each))));
         registerMetrics(system);
@@ -434,6 +480,7 @@ public final class NodeBuilder {
 
     private void prepareValues(ActorSystem<?> system) {
         modules.forEach(PayloadFormat.get(system)::register);
+        actors.values().forEach(actor -> actor.declareProtocol(PayloadFormat.get(system)));
         jsonCustomizers.forEach(JsonMappers.get(system)::customize);
         List<Class<?>> services = new ArrayList<>(checkedServices);
         for (RequestHandlerFactory factory : handlers.values()) {
@@ -469,9 +516,11 @@ public final class NodeBuilder {
     }
 
     private void requireDeployments() {
-        Set<String> declared = SwellSettings.fromConfig(config).deployments().stream()
-                .map(it -> it.id().name())
-                .collect(Collectors.toSet());
+        requireDeployments(SwellSettings.fromConfig(config).deployments());
+    }
+
+    private void requireDeployments(List<DeploymentConfig> configured) {
+        Set<String> declared = configured.stream().map(it -> it.id().name()).collect(Collectors.toSet());
         List<ConfigProblem> missing = registered.stream()
                 .filter(id -> !declared.contains(id.name()))
                 .map(id -> new ConfigProblem(

@@ -1,11 +1,13 @@
 package io.swell;
 
 import akka.Done;
+import akka.actor.Props;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
+import akka.actor.typed.javadsl.Adapter;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.handle.ActorHandle;
@@ -32,6 +34,7 @@ import io.swell.node.shutdown.Leaving;
 import io.swell.node.shutdown.SystemEnd;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
+import io.swell.replica.factory.ActorProtocol;
 import io.swell.replica.running.CurrentReplica;
 import io.swell.server.ServerLoad;
 import io.swell.service.ServiceDescription;
@@ -49,6 +52,7 @@ import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.removal.RemovedDeployments;
+import io.swell.shared.transport.ReplySerializer;
 import io.swell.worker.Backlog;
 import io.swell.worker.ScaleTarget;
 import java.net.URI;
@@ -110,6 +114,7 @@ public final class Swell implements Extension, AutoCloseable {
         Libraries.requireWorking(system);
         this.parts = startParts(system);
         this.routers = new RouterGroups(node, deployment -> parts.spawnHandle(deployment));
+        ReplySerializer.onUnreadable(node, routers::countUnreadableReply);
         this.line = new ControllerLine(node, this::controller);
         this.orders = new ScalingOrders(line);
         this.services = parts.services();
@@ -149,6 +154,11 @@ public final class Swell implements Extension, AutoCloseable {
         return new NodeBuilder(system);
     }
 
+    /** The same for a classic system. */
+    public static NodeBuilder node(akka.actor.ActorSystem system) {
+        return node(Adapter.toTyped(system));
+    }
+
     /**
      * Whether a node pool with the provider {@code processes} has started this JVM. It then shares its machine with the same
      * program, so it must open no fixed port.
@@ -157,11 +167,15 @@ public final class Swell implements Extension, AutoCloseable {
         return ProcessPools.isPoolProcess();
     }
 
+    static boolean runsIn(ActorSystem<?> system) {
+        return system.hasExtension(ID);
+    }
+
     /** @throws IllegalStateException if Swell runs in this system */
     static void requireNotStarted(ActorSystem<?> system) {
         if (system.hasExtension(ID)) {
             throw new IllegalStateException(
-                    "Swell runs in this system already: start it once, and before Swell.get is called");
+                    "Swell runs in this system already: start it once, and before Swell.get is called. Only actors can be registered later");
         }
     }
 
@@ -178,6 +192,11 @@ public final class Swell implements Extension, AutoCloseable {
                     "start() was not called: end Swell.node(system).handler(…) with .start() before Swell.get is called");
         }
         return system.registerExtension(ID);
+    }
+
+    /** The same for a classic system. */
+    public static Swell get(akka.actor.ActorSystem system) {
+        return get(Adapter.toTyped(system));
     }
 
     /**
@@ -292,9 +311,24 @@ public final class Swell implements Extension, AutoCloseable {
         DeploymentId checked = new DeploymentId(deployment);
         Objects.requireNonNull(options, "the options must not be null");
         WebStarter.refuse("a client of " + deployment);
-        PayloadFormat.get(node.system()).declare(messageType);
+        ActorProtocol.declare(messageType, PayloadFormat.get(node.system()));
         parts.handlers().noteHandle(checked, messageType, Object.class);
-        return SpawnedRouter.create(routers, checked, options);
+        Registrations registrations = Registrations.get(node.system());
+        return SpawnedRouter.create(
+                routers, checked, options, message -> registrations.isStopMessage(checked, message));
+    }
+
+    /**
+     * A {@linkplain #router router} for classic code, in place of a pool's props. A {@code Broadcast} reaches each running replica. A {@code
+     * PoisonPill}, alone or in a {@code Broadcast}, ends the router after its messages, and leaves the replicas running.
+     */
+    public Props routerProps(String deployment) {
+        return routerProps(deployment, RouterOptions.defaults());
+    }
+
+    /** The same with options. */
+    public Props routerProps(String deployment, RouterOptions options) {
+        return SpawnedRouter.props(router(deployment, Object.class, options));
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ final class Backlog {
     private final long timeoutNanos;
     private final Supplier<CallContext> contexts;
     private final Shedding shedding;
+    private final Consumer<RoutedMessage> onBroadcast;
 
     private Deque<RoutedMessage> behindHead = new ArrayDeque<>();
     private Way way = Way.TO_REPLICAS;
@@ -50,7 +52,13 @@ final class Backlog {
     private long lastNumber;
     private long lastArrivalNanos;
 
-    Backlog(RequestDispatcher dispatcher, MessageOrder order, long timeoutNanos, Supplier<CallContext> contexts) {
+    Backlog(
+            RequestDispatcher dispatcher,
+            MessageOrder order,
+            long timeoutNanos,
+            Supplier<CallContext> contexts,
+            Consumer<RoutedMessage> onBroadcast) {
+        this.onBroadcast = onBroadcast;
         this.dispatcher = dispatcher;
         this.ongoing = dispatcher.ongoing;
         this.order = order;
@@ -84,6 +92,7 @@ final class Backlog {
         lastArrivalNanos = lastNumber > 0 && arrivedNanos - lastArrivalNanos <= 0 ? lastArrivalNanos + 1 : arrivedNanos;
         message.arrivedNanos = lastArrivalNanos;
         message.number = ++lastNumber;
+        message.source.open++;
     }
 
     /** Applies the limits of queue and memory to those of the newest messages that could not be sent at once. */
@@ -179,6 +188,31 @@ final class Backlog {
         if (isHead || replica.isSuspect()) {
             running.history().suspects().given(replica, size, running.replicas());
         }
+        if (isHead && run.first().isBroadcast()) {
+            spread(attempt.call(), replica, now);
+        }
+    }
+
+    /** A broadcast has found its first replica. Each other one becomes the keeper of a copy, and so gets no later message before it. */
+    private void spread(Call broadcast, ReplicaLoad first, long now) {
+        broadcast.addressTo(first);
+        ongoing.replicas()
+                .withTried()
+                .filter(other -> !broadcast.mayGoTo(other) && !other.hasEnded())
+                .forEach(other -> queueFor(other, broadcast.run().first().copy(), now));
+        onBroadcast.accept(broadcast.run().first());
+    }
+
+    private void queueFor(ReplicaLoad replica, RoutedMessage copy, long now) {
+        if (copy.nesting != null) {
+            copy.nesting.call().began(now, 1);
+        }
+        ongoing.acceptMessages(1, now);
+        Call call = callOf(List.of(copy));
+        call.addressTo(replica);
+        Attempt waiting = ongoing.attempts.begin(call, now);
+        ongoing.attempts.queue().add(waiting);
+        order.keepAt(waiting, replica);
     }
 
     /** The message, and those at the front that may travel with it. They stay until they are taken. */

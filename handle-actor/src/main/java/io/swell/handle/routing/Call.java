@@ -59,6 +59,8 @@ public final class Call {
 
     private long number;
 
+    private @Nullable ReplicaLoad addressee;
+
     /** A call that arrives now. */
     public Call(
             Object content,
@@ -136,6 +138,20 @@ public final class Call {
     @Nullable
     MessageOrder order() {
         return order;
+    }
+
+    /** The only replica that may get this copy of a broadcast; null for all other calls. */
+    @Nullable
+    ReplicaLoad addressee() {
+        return addressee;
+    }
+
+    void addressTo(ReplicaLoad replica) {
+        addressee = replica;
+    }
+
+    boolean mayGoTo(ReplicaLoad replica) {
+        return addressee == null || addressee.replica().equals(replica.replica());
     }
 
     /** The place of its first message among those of its handle, from 1. */

@@ -116,6 +116,9 @@ final class MessageOrder {
 
     /** Whether the message would arrive in order if it were sent now. */
     boolean isNextAt(Call message, ReplicaLoad replica) {
+        if (!message.mayGoTo(replica)) {
+            return false;
+        }
         Track track = tracks.get(replica.replica());
         return track == null
                 || (!track.awaitsRefusals()
@@ -147,7 +150,7 @@ final class MessageOrder {
     /** Makes the replica the keeper of a waiting message, unless it has had a later one. Returns whether it did. */
     boolean keepAt(Attempt waiting, ReplicaLoad replica) {
         Track track = trackOf(replica);
-        if (track.hasHadLaterThan(waiting.call())) {
+        if (!waiting.call().mayGoTo(replica) || track.hasHadLaterThan(waiting.call())) {
             return false;
         }
         release(waiting);

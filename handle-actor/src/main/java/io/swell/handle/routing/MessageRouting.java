@@ -49,7 +49,7 @@ public final class MessageRouting {
         this.dispatcher = dispatcher;
         this.ongoing = dispatcher.ongoing;
         this.queue = ongoing.attempts.queue();
-        this.backlog = new Backlog(dispatcher, order, timeoutNanos, contexts);
+        this.backlog = new Backlog(dispatcher, order, timeoutNanos, contexts, this::broadcastToOthers);
         ongoing.routesMessages(backlog);
     }
 
@@ -90,6 +90,20 @@ public final class MessageRouting {
         return latest != null
                 && !latest.isSetAside()
                 && latest.replica().window().answersSoon(ongoing.attempts.atReplicas());
+    }
+
+    private void broadcastToOthers(RoutedMessage broadcast) {
+        if (others.share() > 0) {
+            latestAtOthers = broadcast.number;
+            others.tell(broadcast);
+        }
+    }
+
+    /** Counts and ends a new message that no actor may get. */
+    public void fail(RoutedMessage message, Failure why, long now) {
+        backlog.number(message, now);
+        ongoing.acceptMessages(1, now);
+        ongoing.failMessages(backlog.callOf(List.of(message)), why, false, now);
     }
 
     /** Gives new messages that Swell cannot take to other routees, or else refuses them. */
@@ -181,6 +195,9 @@ public final class MessageRouting {
             if (keeper.isReachable() && order.isNextAt(waiting.call(), keeper)) {
                 force(waiting, keeper, now);
             }
+        } else if (waiting.call().addressee() != null) {
+            String why = "replica " + keeper.replica() + " has ended before it got this broadcast";
+            ongoing.fail(waiting, new NotRunning(ongoing.deployment, why), now);
         } else if (others.share() > 0
                 ? !passOn(waiting, now)
                 : running.replicas().stream().anyMatch(ReplicaLoad::isUsable)) {
@@ -192,7 +209,9 @@ public final class MessageRouting {
 
     private boolean shareOut(Attempt waiting, long now) {
         double share = others.share();
-        if (share == 0 || (share < 1 && credit < 1) || !passOn(waiting, now)) {
+        if (share == 0
+                || (share < 1 && (credit < 1 || waiting.call().run().first().isBroadcast()))
+                || !passOn(waiting, now)) {
             return false;
         }
         credit = Math.max(0, credit - 1);
@@ -200,7 +219,7 @@ public final class MessageRouting {
     }
 
     private boolean passOn(Attempt waiting, long now) {
-        if (waiting.call().number() < latestAtOthers) {
+        if (waiting.call().number() < latestAtOthers || waiting.call().addressee() != null) {
             return false;
         }
         ongoing.withdraw(waiting, now);

@@ -76,7 +76,16 @@ final class ReplicaPicker {
 
     /** Never picks a replica that drains, has just refused a request, cannot be reached or has had an attempt of the call. */
     static Pick pick(RunningReplicas running, Call call, long nowNanos, RandomGenerator random) {
-        return new ReplicaPicker(running, call, nowNanos, random).pick();
+        ReplicaPicker picker = new ReplicaPicker(running, call, nowNanos, random);
+        ReplicaLoad addressee = call.addressee();
+        return addressee == null ? picker.pick() : picker.pickOnly(addressee);
+    }
+
+    private Pick pickOnly(ReplicaLoad addressee) {
+        if (addressee.isListed() && reserve(List.of(addressee), this::fits) != null) {
+            return new Slot(addressee);
+        }
+        return running.hasRoom(nowNanos) ? new WaitFor(List.of(addressee)) : WaitForAny.INSTANCE;
     }
 
     private Pick pick() {

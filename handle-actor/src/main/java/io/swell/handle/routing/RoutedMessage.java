@@ -19,6 +19,27 @@ public final class RoutedMessage {
         /** The number of its latest message that has gone to a replica. */
         long latestSent;
 
+        /** Its messages that have reached the handle and not ended. */
+        int open;
+
+        private @Nullable Runnable afterLast;
+
+        /** On the handle's thread: runs the action as soon as none of its messages is open. */
+        public final void afterLastMessage(Runnable action) {
+            if (open > 0) {
+                afterLast = action;
+            } else {
+                action.run();
+            }
+        }
+
+        private void ended() {
+            if (--open == 0 && afterLast != null) {
+                afterLast.run();
+                afterLast = null;
+            }
+        }
+
         /** Runs on the handle's thread. */
         public abstract void failed(RoutedMessage message, RequestOutcome.Failure why);
 
@@ -28,8 +49,12 @@ public final class RoutedMessage {
         }
     }
 
-    /** What a traced or intercepted message has for itself, so that it travels alone. */
-    public record Own(CallContext context, Consumer<RequestOutcome> ending) {}
+    /** What a broadcast, or a traced or intercepted message, has for itself, so that it travels alone. */
+    public record Own(CallContext context, Consumer<RequestOutcome> ending, boolean isBroadcast) {
+        public Own(CallContext context, Consumer<RequestOutcome> ending) {
+            this(context, ending, false);
+        }
+    }
 
     /** The replica that sends it, and the place of the message in a chain of calls. */
     record Nesting(NestedCall call, CallChain chain) {}
@@ -72,6 +97,20 @@ public final class RoutedMessage {
         return own == null ? CallContext.NONE : own.context();
     }
 
+    public boolean isBroadcast() {
+        return own != null && own.isBroadcast();
+    }
+
+    /** A broadcast for a further replica, with the same place in the order. It must end too. */
+    RoutedMessage copy() {
+        RoutedMessage copy = new RoutedMessage(content, sender, source, new Own(ownContext(), outcome -> {}, true));
+        copy.nesting = nesting;
+        copy.number = number;
+        copy.arrivedNanos = arrivedNanos;
+        source.open++;
+        return copy;
+    }
+
     CallChain chain() {
         return nesting == null ? CallChain.NONE : nesting.chain();
     }
@@ -93,5 +132,6 @@ public final class RoutedMessage {
         if (own != null) {
             own.ending().accept(outcome);
         }
+        source.ended();
     }
 }

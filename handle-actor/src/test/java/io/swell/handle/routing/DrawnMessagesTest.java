@@ -84,12 +84,30 @@ class DrawnMessagesTest {
         assertThat(seen).contains(Seen.FOUND_MISSING, Seen.ASKED_FOR_PACE, Seen.GIVEN_UP);
     }
 
+    @Test
+    void aBroadcastReachesEachReplicaThatStaysOnceAndInOrder() {
+        Seeds.check(300, random -> {
+            Day day = new Day(random, random.nextBoolean());
+            day.all().stream().filter(any -> random.nextInt(10) == 0).forEach(day.broadcasts::add);
+            day.play();
+
+            for (Actor actor : day.actors.values()) {
+                assertThat(actor.received).doesNotHaveDuplicates();
+                if (!actor.drains) {
+                    assertThat(actor.owed).isSubsetOf(actor.received);
+                }
+            }
+            assertThat(day.routers).allMatch(router -> router.open == 0);
+        });
+    }
+
     private record Event(long nanos, long number, Runnable action) {}
 
     private static final class Actor {
         final ReplicaLoad load;
         final MessageArrivals<String> arrivals = new MessageArrivals<>();
         final List<Integer> received = new ArrayList<>();
+        final List<Integer> owed = new ArrayList<>();
         final Set<Long> running = new HashSet<>();
         long inboundNanos;
         long outboundNanos;
@@ -135,6 +153,7 @@ class DrawnMessagesTest {
         private final List<Actor> listed = new ArrayList<>();
         private final List<Integer> atOthers = new ArrayList<>();
         private final List<Integer> givenUp = new ArrayList<>();
+        private final Set<Integer> broadcasts = new HashSet<>();
         private final List<Integer> thrown = new ArrayList<>();
         private final List<RoutedMessage.Source> routers;
         private long now;
@@ -185,10 +204,11 @@ class DrawnMessagesTest {
             }
             assertThat(memory.used()).isZero();
             assertThat(meter.ongoing()).isZero();
-            assertThat(meter.read(now).get(LoadCounters.ARRIVALS)).isEqualTo(MESSAGES);
+            long arrivals = meter.read(now).get(LoadCounters.ARRIVALS);
+            assertThat(arrivals - MESSAGES).as("copies").isBetween(0L, (long) broadcasts.size() * actors.size());
             assertThat(meter.read(now).get(LoadCounters.FAILURES)).isEqualTo(givenUp.size());
             assertThat(meter.read(now).get(LoadCounters.COMPLETIONS))
-                    .isEqualTo(MESSAGES - givenUp.size() - atOthers.size());
+                    .isEqualTo(arrivals - givenUp.size() - atOthers.size());
             if (!thrown.containsAll(givenUp)) {
                 seen.add(Seen.GIVEN_UP);
             }
@@ -223,9 +243,14 @@ class DrawnMessagesTest {
         }
 
         private void send(List<Integer> numbers) {
+            RoutedMessage.Own toAll = new RoutedMessage.Own(CallContext.NONE, outcome -> {}, true);
+            numbers.stream()
+                    .filter(broadcasts::contains)
+                    .forEach(number -> listed.forEach(actor -> actor.owed.add(number)));
             routing.route(
                     numbers.stream()
-                            .map(number -> new RoutedMessage(number, null, routerOf(number), null))
+                            .map(number -> new RoutedMessage(
+                                    number, null, routerOf(number), broadcasts.contains(number) ? toAll : null))
                             .toList(),
                     null,
                     now,
@@ -419,7 +444,9 @@ class DrawnMessagesTest {
         @Override
         public void tell(RoutedMessage message) {
             seen.add(Seen.PASSED_ON);
-            atOthers.add((Integer) message.content());
+            if (!message.isBroadcast()) {
+                atOthers.add((Integer) message.content());
+            }
         }
 
         private Actor actorOf(Attempt attempt) {

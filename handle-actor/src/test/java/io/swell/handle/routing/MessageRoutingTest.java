@@ -82,6 +82,41 @@ class MessageRoutingTest {
     }
 
     @Test
+    void aBroadcastWaitsForABusyReplicaWithoutHoldingUpTheOthers() {
+        Story story = new Story(serving(SECOND), serving(SECOND));
+        story.send(1);
+        Attempt slow = story.sent.get(0);
+        story.broadcast(7);
+        story.send(2);
+        RunReceipt receipt = new RunReceipt(serving(SECOND), 0, 1, List.of());
+
+        story.complete(story.sent.get(1).id(), receipt, 0);
+        story.complete(slow.id(), receipt, 0);
+
+        assertThat(story.sent).flatMap(Loads::numbersIn).containsExactly(0, 7, 0, 7);
+        assertThat(story.sent.get(3).replica()).isSameAs(slow.replica());
+    }
+
+    @Test
+    void aRefusedBroadcastGoesToNoOtherReplicaAndEndsWithItsOwn() {
+        Story story = new Story(serving(SECOND), serving(SECOND));
+        story.broadcast(7);
+        List<Integer> failedAtEnd = new ArrayList<>();
+        story.router.afterLastMessage(() -> failedAtEnd.addAll(story.failed));
+        ReplicaLoad refusing = story.sent.get(0).replica();
+
+        story.complete(story.sent.get(1).id(), new RunReceipt(serving(SECOND), 0, 1, List.of()), 0);
+        story.refuse(story.sent.get(0).id(), 0);
+        refusing.drains();
+        refusing.ends();
+        story.routing.advance(0);
+
+        assertThat(story.sent).hasSize(2);
+        assertThat(failedAtEnd).containsExactly(7);
+        assertThat(story.meter.ongoing()).isZero();
+    }
+
+    @Test
     void aTailIsSentAgainWhileTheFrontOfItsRunAwaitsAReply() {
         Story story = new Story(serving(1_000));
         story.send(5);
@@ -220,6 +255,11 @@ class MessageRoutingTest {
                     null,
                     now,
                     now);
+        }
+
+        void broadcast(int number) {
+            RoutedMessage.Own own = new RoutedMessage.Own(CallContext.NONE, outcome -> {}, true);
+            routing.route(List.of(new RoutedMessage(number, null, router, own)), null, now, now);
         }
 
         Story play(int bursts, int size, long gapNanos) {

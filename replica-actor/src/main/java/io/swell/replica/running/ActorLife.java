@@ -27,6 +27,7 @@ import io.swell.replica.Routee;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import scala.reflect.ClassTag;
 
@@ -63,7 +64,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
 
     private static final AtomicLong LISTENERS = new AtomicLong();
 
-    private final Routee<M> routee;
+    private final Supplier<Routee<M>> latest;
     private final Supervision supervision = new Supervision();
     private final StashWatch stashes = new StashWatch();
     private final CompletableFuture<Void> setUp = new CompletableFuture<>();
@@ -72,6 +73,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
     private @Nullable ActorRef<Object> actor;
     private @Nullable ReplicaLog log;
     private @Nullable ActorInbox inbox;
+    private volatile Routee<M> routee;
     private volatile boolean isStopping;
     private volatile boolean hasEverAnswered;
 
@@ -92,9 +94,10 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
     /** Unstashing can pass messages through here within a turn. */
     private boolean isInTurn;
 
-    ActorLife(Routee<M> routee) {
+    ActorLife(Supplier<Routee<M>> latest) {
         super(Object.class);
-        this.routee = routee;
+        this.latest = latest;
+        this.routee = latest.get();
     }
 
     /** The stage completes when the actor is ready, and fails if it ends before. */
@@ -104,7 +107,8 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
         // The public onFailure(Class, …) has one return type in Pekko 1.0, and another from 1.1.
         ActorRef<Object> spawned = context.spawn(
                 Supervisor.<Object, Restart>apply(
-                        Behaviors.intercept(() -> this, routee.behavior().<Object>unsafeCast()),
+                        Behaviors.intercept(() -> this, Behaviors.<Object>setup(each -> routee.behavior()
+                                .<Object>unsafeCast())),
                         SupervisorStrategy.restart().withLoggingEnabled(false),
                         ClassTag.apply(Restart.class)),
                 "handler");
@@ -206,6 +210,9 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
             turn(message, Source.MAILBOX);
             return conclude();
         }
+        if (!routee.equals(latest.get()) && !isStopping) {
+            throw renewal();
+        }
         try {
             noteRestart();
             requireNonNull(inbox).serve();
@@ -213,6 +220,15 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
             unhandled = ofTracer;
         }
         return conclude();
+    }
+
+    /** Its owner has registered it again, and may have closed the old arguments. The waiting requests go to the new actor. */
+    private Restart renewal() {
+        routee = latest.get();
+        Throwable cause = new IllegalStateException("it was registered again, and has started anew");
+        requireNonNull(inbox).hasThrown(cause, true);
+        call();
+        return new Restart(cause);
     }
 
     @Override

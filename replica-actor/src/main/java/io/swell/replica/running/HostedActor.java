@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,10 +35,10 @@ public final class HostedActor<M> {
 
     /** One that handles call. */
     public HostedActor(Routee<M> routee) {
-        this(routee, false);
+        this(() -> routee, false);
     }
 
-    HostedActor(Routee<M> routee, boolean isOfRouters) {
+    HostedActor(Supplier<Routee<M>> routee, boolean isOfRouters) {
         this.life = new ActorLife<>(routee);
         this.isOfRouters = isOfRouters;
     }

@@ -35,6 +35,7 @@ final class ReplyFields {
     };
 
     private final List<Field> fields;
+    private final int[] refs;
     private final int[] replyTos;
     private final AtomicBoolean owesAdvice;
 
@@ -43,7 +44,7 @@ final class ReplyFields {
 
     private ReplyFields(Class<?> type) {
         this.fields = fieldsOf(type);
-        int[] refs = IntStream.range(0, fields.size())
+        this.refs = IntStream.range(0, fields.size())
                 .filter(i -> fields.get(i).getType() == ActorRef.class
                         || fields.get(i).getType() == akka.actor.ActorRef.class)
                 .toArray();
@@ -86,10 +87,10 @@ final class ReplyFields {
     }
 
     /** An equal message whose replies are noted; the message itself if it has no reference that can be watched. */
-    Object watch(Object message, Consumer<@Nullable Throwable> onReply) {
+    Object watch(Object message, RouteeReplies replies, Consumer<@Nullable Throwable> onReply) {
         Constructor<?> copier = constructor;
         try {
-            return copier == null || !hasReference(message) ? message : copy(message, copier, onReply);
+            return copier == null || !hasReference(message) ? message : copy(message, copier, replies, onReply);
         } catch (ReflectiveOperationException changesOrRefusesItsArguments) {
             constructor = null;
             return message;
@@ -142,6 +143,16 @@ final class ReplyFields {
         return argument instanceof Class || argument instanceof ParameterizedType ? argument : Void.class;
     }
 
+    /** For a message that cannot be copied, but has just been decoded, so that nobody else sees its references change. */
+    void replaceReferences(Object decoded, RouteeReplies replies) throws IllegalAccessException {
+        for (int index : refs) {
+            Field field = fields.get(index);
+            if (!decoded.getClass().isRecord() && field.trySetAccessible()) {
+                field.set(decoded, WatchedReplyTo.unwatched(field.get(decoded), replies));
+            }
+        }
+    }
+
     private boolean hasReference(Object message) throws IllegalAccessException {
         for (int index : replyTos) {
             if (WatchedReplyTo.canWatch(fields.get(index).get(message))) {
@@ -151,7 +162,8 @@ final class ReplyFields {
         return false;
     }
 
-    private Object copy(Object message, Constructor<?> copier, Consumer<@Nullable Throwable> onReply)
+    private Object copy(
+            Object message, Constructor<?> copier, RouteeReplies replies, Consumer<@Nullable Throwable> onReply)
             throws ReflectiveOperationException {
         Object[] values = new Object[fields.size()];
         for (int i = 0; i < values.length; i++) {
@@ -160,9 +172,12 @@ final class ReplyFields {
         for (int i : replyTos) {
             if (WatchedReplyTo.canWatch(values[i])) {
                 values[i] = values[i] instanceof ActorRef<?> typed
-                        ? WatchedReplyTo.of(typed, onReply)
-                        : WatchedReplyTo.of((akka.actor.ActorRef) values[i], onReply);
+                        ? WatchedReplyTo.of(typed, replies, onReply)
+                        : WatchedReplyTo.of((akka.actor.ActorRef) values[i], replies, onReply);
             }
+        }
+        for (int i : refs) {
+            values[i] = WatchedReplyTo.unwatched(values[i], replies);
         }
         Object copy = copier.newInstance(values);
         for (int i = 0; i < values.length; i++) {

@@ -17,7 +17,6 @@ import io.swell.replica.factory.HandlerTypes;
 import io.swell.replica.pace.Visit.Until;
 import io.swell.replica.running.Delivery.Letter;
 import io.swell.shared.protocol.ReplicaCommand.Routed;
-import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.UnreadableRequest;
 import io.swell.shared.protocol.runs.MessageRun;
 import io.swell.shared.transport.ReplyRef;
@@ -28,8 +27,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,11 +51,18 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     private final ActorSystem<?> system;
 
     private volatile boolean isRegistered;
+    private volatile @Nullable RouteeReplies replies;
+    private volatile @Nullable RouteeReplies repliesToOldRouters;
 
     public RouteeHandler(Class<? extends M> messageType, Routee<M> routee, ActorSystem<?> system) {
+        this(messageType, () -> routee, system);
+    }
+
+    /** If {@code latest} changes, the actor starts anew with that behavior before its next message. */
+    public RouteeHandler(Class<? extends M> messageType, Supplier<Routee<M>> latest, ActorSystem<?> system) {
         this.messageType = MethodType.methodType(messageType).wrap().returnType();
-        this.routee = routee;
-        this.actor = new HostedActor<>(routee, true);
+        this.routee = latest.get();
+        this.actor = new HostedActor<>(latest, true);
         this.system = system;
     }
 
@@ -66,10 +73,13 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
 
     @Override
     public CompletionStage<Void> start(ReplicaContext context) {
-        // A protocol in Java is seldom sealed, but its messages are usually nested beside it.
-        Stream.of(messageType.getNestMembers())
-                .filter(messageType::isAssignableFrom)
-                .forEach(PayloadFormat.get(system)::declare);
+        BiConsumer<String, String> found = (type, finding) -> {
+            if (context instanceof SpawningContext own) {
+                own.host().tell(new ReplicaNews.OnlyLocal(own.replica(), type, finding));
+            }
+        };
+        replies = new RouteeReplies(context.replica().deployment(), system, found, true);
+        repliesToOldRouters = new RouteeReplies(context.replica().deployment(), system, found, false);
         return actor.start(context).thenRun(() -> routee.serviceKey().ifPresent(this::register));
     }
 
@@ -124,24 +134,36 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
             @Nullable ActorRef<Object> sender,
             Consumer<@Nullable Throwable> onReply,
             RequestContext context)
-            throws UnreadableRequest {
+            throws UnreadableRequest, IllegalAccessException {
         if (!messageType.isInstance(sent)) {
             throw new UnreadableRequest("its actor takes " + messageType.getName() + ", not "
                     + sent.getClass().getName());
         }
+        RouteeReplies way = repliesFor(context);
         Routee.ReplyTo<M> named = routee.replyToOf((M) sent).orElse(null);
         if (named != null) {
             Object copy = Objects.requireNonNull(
-                    named.replace().apply(WatchedReplyTo.of(named.ref(), onReply)), "the message is null");
-            return new Letter(sender == null ? copy : new ClassicActor.Sent(copy, sender), sent, Until.NAMED_REPLY);
+                    named.replace().apply(WatchedReplyTo.of(named.ref(), way, onReply)), "the message is null");
+            return new Letter(
+                    sender == null
+                            ? copy
+                            : new ClassicActor.Sent(copy, Objects.requireNonNull((ActorRef<Object>)
+                                    WatchedReplyTo.unwatched(sender, way))),
+                    sent,
+                    Until.NAMED_REPLY);
         }
         ReplyFields fields = ReplyFields.of(sent);
-        Object watched = fields.watch(sent, onReply);
+        Object watched = fields.watch(sent, way, onReply);
+        if (watched == sent
+                && context instanceof ActiveRequest own
+                && own.execute().request().local() == null) {
+            fields.replaceReferences(sent, way);
+        }
         if (sender != null) {
             // Classic code gives every message a sender, so with a window only its replies show which ones are asks.
             boolean isNamed = routee.repliesToSender() && !actor.inbox().hasWindow();
             return new Letter(
-                    new ClassicActor.Sent(watched, WatchedReplyTo.of(sender, onReply)),
+                    new ClassicActor.Sent(watched, WatchedReplyTo.of(sender, way, onReply)),
                     sent,
                     isNamed ? Until.NAMED_REPLY : Until.FOUND_REPLY);
         }
@@ -149,6 +171,12 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
             new ReplicaLog(context.replica().toString()).cannotWatch(sent.getClass());
         }
         return new Letter(watched, sent, watched == sent ? Until.END_OF_TURN : Until.FOUND_REPLY);
+    }
+
+    private RouteeReplies repliesFor(RequestContext context) {
+        Routed routed =
+                context instanceof ActiveRequest own ? own.execute().routed().orElse(null) : null;
+        return Objects.requireNonNull(routed != null && routed.messages() == 0 ? repliesToOldRouters : replies);
     }
 
     @Override

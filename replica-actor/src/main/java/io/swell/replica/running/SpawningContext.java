@@ -40,7 +40,8 @@ record SpawningContext(
         ReplicaMetrics metrics,
         RequestGauge gauge,
         ReplicaOrigin origin,
-        ActorContext<?> actor)
+        ActorContext<?> actor,
+        ActorRef<HostCommand> host)
         implements ReplicaContext, SpareThreads.Owner {
 
     /** @param host receives a message when user code records its first metric */
@@ -68,7 +69,8 @@ record SpawningContext(
                 new ReplicaMetrics(metrics -> host.tell(new ReplicaNews.Records(replica, metrics))),
                 gauge,
                 origin,
-                actor);
+                actor,
+                host);
     }
 
     /** Without a written number of slots, the actor of routers has a window. */

@@ -2,11 +2,13 @@ package io.swell.replica.running;
 
 import akka.actor.ActorPath;
 import akka.actor.InternalActorRef;
+import akka.actor.InvalidMessageException;
 import akka.actor.Status;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.internal.adapter.ActorRefAdapter;
 import akka.actor.typed.javadsl.Adapter;
 import akka.pattern.StatusReply;
+import akka.remote.RemoteActorRef;
 import akka.serialization.Serialization;
 import akka.serialization.Serialization$;
 import io.swell.shared.transport.ForwardingRef;
@@ -24,9 +26,12 @@ import scala.util.DynamicVariable;
 final class WatchedReplyTo extends ForwardingRef {
 
     private final InternalActorRef original;
+    private final RouteeReplies replies;
     private volatile @Nullable Consumer<@Nullable Throwable> onReply;
 
-    private WatchedReplyTo(InternalActorRef original, Consumer<@Nullable Throwable> onReply) {
+    private WatchedReplyTo(
+            InternalActorRef original, RouteeReplies replies, @Nullable Consumer<@Nullable Throwable> onReply) {
+        this.replies = replies;
         this.original = original;
         this.onReply = onReply;
     }
@@ -36,23 +41,38 @@ final class WatchedReplyTo extends ForwardingRef {
         return ref instanceof ActorRefAdapter<?> || ref instanceof InternalActorRef;
     }
 
-    /** @param onReply gets the error that a reply reports, or null; replies that come together may each call it */
-    static <R> ActorRef<R> of(ActorRef<R> original, Consumer<@Nullable Throwable> onReply) {
-        return Adapter.toTyped(of(Adapter.toClassic(original), onReply));
+    /** The reference, typed or classic, such that it takes replies without an Akka serializer. They are not noted. */
+    static @Nullable Object unwatched(@Nullable Object ref, RouteeReplies replies) {
+        if (ref instanceof ActorRefAdapter<?> typed && Adapter.toClassic(typed) instanceof RemoteActorRef) {
+            return of(typed, replies, null);
+        }
+        return ref instanceof RemoteActorRef remote ? of(remote, replies, null) : ref;
     }
 
-    static akka.actor.ActorRef of(akka.actor.ActorRef original, Consumer<@Nullable Throwable> onReply) {
+    /** @param onReply gets the error that a reply reports, or null; replies that come together may each call it */
+    static <R> ActorRef<R> of(
+            ActorRef<R> original, RouteeReplies replies, @Nullable Consumer<@Nullable Throwable> onReply) {
+        return Adapter.toTyped(of(Adapter.toClassic(original), replies, onReply));
+    }
+
+    static akka.actor.ActorRef of(
+            akka.actor.ActorRef original, RouteeReplies replies, @Nullable Consumer<@Nullable Throwable> onReply) {
         if (original instanceof WatchedReplyTo earlier) {
             earlier.note(null);
-            return new WatchedReplyTo(earlier.original, onReply);
+            return new WatchedReplyTo(earlier.original, replies, onReply);
         }
-        return new WatchedReplyTo((InternalActorRef) original, onReply);
+        return new WatchedReplyTo((InternalActorRef) original, replies, onReply);
     }
 
     @Override
     public void $bang(Object reply, akka.actor.ActorRef sender) {
-        original.tell(reply, sender);
-        if (reply instanceof StatusReply<?> status && status.isError()) {
+        if (reply == null) {
+            throw new InvalidMessageException("a reply must not be null");
+        }
+        Throwable unsendable = replies.send(reply, original, sender);
+        if (unsendable != null) {
+            note(unsendable);
+        } else if (reply instanceof StatusReply<?> status && status.isError()) {
             note(status.getError());
         } else {
             note(reply instanceof Status.Failure failure ? failure.cause() : null);

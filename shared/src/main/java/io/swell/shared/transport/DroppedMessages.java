@@ -36,7 +36,7 @@ final class DroppedMessages {
                 system.scheduler()
                         .scheduleOnce(
                                 PAUSE,
-                                () -> recipient.tell(dropped.message(), ActorRef.noSender()),
+                                () -> recipient.tell(dropped.message(), dropped.sender()),
                                 system.executionContext());
             }
             return Behaviors.same();
@@ -53,6 +53,7 @@ final class DroppedMessages {
         return message instanceof ReplicaCommand
                 || message instanceof HandleCommand
                 || message instanceof PackedCalls
+                || message instanceof EncodedReply
                 || message instanceof LargeMessage
                 || message instanceof HostCommand;
     }

@@ -2,6 +2,7 @@ package io.swell.shared.transport;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import io.swell.shared.protocol.LargeMessage;
 import io.swell.shared.protocol.LargeMessage.Declined;
@@ -35,7 +36,12 @@ final class LargeMessages {
             LargeMessages actor =
                     new LargeMessages(outgoing, incoming.apply(context.getSelf().narrow()));
             return Behaviors.receiveMessage(message -> {
-                actor.onMessage(message);
+                if (message instanceof EncodedReply.Addressed large) {
+                    large.recipient()
+                            .tell(large.reply(), Adapter.toClassic(context).sender());
+                } else {
+                    actor.onMessage(message);
+                }
                 if ((outgoing.bytes() > 0 || !actor.incoming.isEmpty()) && !timers.isTimerActive(Signal.TICK)) {
                     timers.startSingleTimer(Signal.TICK, IncomingTransfers.TICK);
                 }

@@ -92,6 +92,7 @@ public final class PayloadChannel implements Extension {
     private final ActorRef<Object> largeMessages;
     private final ActorRefResolver resolver;
     private final boolean isCluster;
+    private final long ordinaryFrame;
     private final long longestOrdinary;
     private final long longest;
     private final Outlet.Limits ordinaryLimits;
@@ -110,7 +111,7 @@ public final class PayloadChannel implements Extension {
         boolean hasLarge = isRemote
                 && config.getStringList(ARTERY + "large-message-destinations").contains(PATH);
         String limit = ARTERY + "advanced.maximum-" + (hasLarge ? "large-" : "") + "frame-size";
-        long ordinaryFrame =
+        this.ordinaryFrame =
                 isRemote ? config.getBytes(ARTERY + "advanced.maximum-frame-size") - FRAME_OVERHEAD : Long.MAX_VALUE;
         this.longestOrdinary = hasLarge ? Math.min(LARGE, ordinaryFrame) : ordinaryFrame;
         this.longest = isRemote ? config.getBytes(limit) - FRAME_OVERHEAD : Long.MAX_VALUE;
@@ -275,6 +276,34 @@ public final class PayloadChannel implements Extension {
                     == null;
         }
         return send(answer, bytes, handle, whenSent);
+    }
+
+    /** Why a reply of a router's actor cannot be sent to another process; empty if it can. */
+    public Optional<String> whyReplyIsTooLarge(int bytes) {
+        return bytes <= longest
+                ? Optional.empty()
+                : Optional.of("it takes " + bytes + " bytes, more than the " + longest
+                        + " of the largest frame; send it in parts");
+    }
+
+    /** Sends a reply to another process. Only one that fits no ordinary frame takes the other connection, where later ones overtake it. */
+    public void reply(EncodedReply reply, akka.actor.ActorRef recipient, akka.actor.ActorRef sender) {
+        ActorRef<Object> typed = Adapter.toTyped(recipient);
+        Peer peer = Objects.requireNonNull(peerOf(typed));
+        int bytes = reply.content().bytes().length;
+        if (bytes <= ordinaryFrame) {
+            peer.ordinary().send(bytes, () -> recipient.tell(reply, sender), () -> {});
+        } else {
+            akka.actor.ActorRef relay = Adapter.toClassic(largeMessagesAt(typed));
+            peer.large().send(bytes, () -> relay.tell(reply.addressedTo(recipient), sender), () -> {});
+        }
+    }
+
+    /** Sends a reply that Akka serializes, behind the encoded ones that wait for that process. */
+    public void replyBehind(Object reply, akka.actor.ActorRef recipient, akka.actor.ActorRef sender) {
+        Objects.requireNonNull(peerOf(Adapter.toTyped(recipient)))
+                .ordinary()
+                .send(0, () -> recipient.tell(reply, sender), () -> {});
     }
 
     /** Sends a message that is not repeated soon, perhaps later. */

@@ -8,6 +8,7 @@ import akka.actor.typed.Props;
 import io.swell.controller.pools.PoolGate;
 import io.swell.node.Joining;
 import io.swell.node.remoting.MovedHosts;
+import io.swell.node.remoting.OwnMessages;
 import io.swell.node.remoting.ShutdownDeadline;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.protocol.SeedCommand;
@@ -84,6 +85,7 @@ public final class ClusterFormation extends ExtensionId<ClusterFormation.Started
         if (!system.classicSystem().settings().HasCluster()) {
             return new Started(null); // Swell refuses such a system in one line
         }
+        OwnMessages.exemptFromVerification(system);
         try {
             MembershipSettings settings =
                     MembershipSettings.of(system.settings().config());

@@ -1,11 +1,13 @@
 package io.swell.node.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.routing.Broadcast;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
@@ -51,6 +53,13 @@ class RouterUpgradeIT {
                         .as(node.tail())
                         .isEqualTo("result: lost 0, doubled 0, overtaken 0, actors 2");
             }
+            ForkedJvm present = controllersClassPath.equals(ForkedJvmCommand.testsClassPath()) ? first : second;
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(present.output().all())
+                            .anyMatch(line -> line.contains("which a caller with Swell 0.9 needs"))
+                            .filteredOn(line -> line.startsWith("broadcast:"))
+                            .hasSize(2)
+                            .doesNotHaveDuplicates());
             for (ForkedJvm node : List.of(first, second)) {
                 assertThat(node.output().all())
                         .filteredOn(line -> line.contains("Failed to deserialize"))
@@ -63,6 +72,8 @@ class RouterUpgradeIT {
     static final class RouterNode {
 
         record Count(int number, boolean isSlow, ActorRef<String> replyTo) {}
+
+        record WithoutSerializer() {}
 
         private static final int BURST = 5000;
         private static final int STEADY = 1000;
@@ -114,6 +125,7 @@ class RouterUpgradeIT {
             return Behaviors.receive((context, count) -> {
                 if (count.isSlow()) {
                     Thread.sleep(1500);
+                    count.replyTo().unsafeUpcast().tell(new WithoutSerializer());
                 }
                 count.replyTo().tell(count.number() + " " + context.getSelf());
                 return Behaviors.same();
@@ -136,6 +148,15 @@ class RouterUpgradeIT {
                     LockSupport.parkNanos(STEADY_GAP_NANOS);
                 }
             }
+            ActorRef<String> printer = swell.system()
+                    .systemActorOf(
+                            Behaviors.receiveMessage(reply -> {
+                                System.out.println("broadcast: " + reply);
+                                return Behaviors.same();
+                            }),
+                            "printer",
+                            Props.empty());
+            router.unsafeUpcast().tell(new Broadcast(new Count(0, false, printer)));
             long lost = open.await(2, TimeUnit.MINUTES) ? 0 : open.getCount();
             synchronized (this) {
                 System.out.println("result: lost %d, doubled %d, overtaken %d, actors %d"

@@ -425,6 +425,11 @@ public final class PayloadFormat implements Extension {
         return content != null && serializerOf(content).isPresent() && !KnownClasses.isOfJava(content.getClass());
     }
 
+    /** Whether a plain {@code tell} to another node would find a serializer for this class. */
+    public boolean hasAkkaSerializer(Class<?> type) {
+        return bound.computeIfAbsent(type, this::boundTo).isPresent();
+    }
+
     /** Whether a serializer of Akka writes this class. A conversion takes precedence over a binding. */
     private boolean isBound(Class<?> type) {
         return bound.computeIfAbsent(type, this::boundTo).isPresent()

@@ -1,0 +1,156 @@
+package io.swell.replica.running;
+
+import akka.actor.ActorRef;
+import akka.actor.DeadLetter;
+import akka.actor.typed.ActorSystem;
+import akka.remote.RemoteActorRef;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.payload.CheckedValue;
+import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.text.Failures;
+import io.swell.shared.transport.EncodedReply;
+import io.swell.shared.transport.PayloadChannel;
+import io.swell.shared.transport.ReplyRef;
+import java.io.NotSerializableException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import scala.Some;
+
+/**
+ * Sends the replies of one actor. Behind a pool they never left their JVM, so they may lack an Akka serializer. Those travel by their
+ * fields, and a few local ones are copied to find out early whether they could. Thread-safe.
+ */
+final class RouteeReplies {
+
+    /** What is known of one class of replies. A race only repeats or skips a check. */
+    private static final class ReplyClass {
+        final String name;
+        final boolean isLeftToAkka;
+        int localReplies;
+        boolean hasFinding;
+
+        ReplyClass(String name, boolean isLeftToAkka) {
+            this.name = name;
+            this.isLeftToAkka = isLeftToAkka;
+        }
+
+        /** True for the first, second, fourth, eighth and so on. */
+        boolean isCheckDue() {
+            return !isLeftToAkka && !hasFinding && Integer.bitCount(++localReplies) == 1;
+        }
+    }
+
+    private final DeploymentId deployment;
+    private final ActorSystem<?> system;
+    private final PayloadFormat format;
+    private final PayloadChannel channel;
+    private final BiConsumer<String, String> found;
+    private final boolean callersReadFields;
+    private final Map<Class<?>, ReplyClass> classes = new ConcurrentHashMap<>();
+
+    /** An encoded reply may wait for its connection, and the others must not overtake it. */
+    private volatile boolean hasEncoded;
+
+    /** @param found gets the name of a class and why it cannot be sent, once */
+    RouteeReplies(
+            DeploymentId deployment,
+            ActorSystem<?> system,
+            BiConsumer<String, String> found,
+            boolean callersReadFields) {
+        this.deployment = deployment;
+        this.system = system;
+        this.format = PayloadFormat.get(system);
+        this.channel = PayloadChannel.get(system);
+        this.found = found;
+        this.callersReadFields = callersReadFields;
+    }
+
+    /** Returns why the reply cannot be sent to another node, or null. A local recipient gets it in any case. */
+    @Nullable
+    Throwable send(Object reply, ActorRef recipient, ActorRef sender) {
+        Object content = EncodedReply.Wrapper.of(reply).open(reply);
+        ReplyClass type = classOf(content);
+        if (!(recipient instanceof RemoteActorRef)) {
+            Throwable finding = type.isCheckDue() && couldBeRemote(recipient) ? check(content, type) : null;
+            recipient.tell(reply, sender);
+            return finding;
+        }
+        if (!type.isLeftToAkka) {
+            return sendEncoded(reply, type, recipient, sender);
+        }
+        if (hasEncoded) {
+            channel.replyBehind(reply, recipient, sender);
+        } else {
+            recipient.tell(reply, sender);
+        }
+        return null;
+    }
+
+    /** The reply to a call in JSON is converted on this node. */
+    private boolean couldBeRemote(ActorRef recipient) {
+        return !(recipient instanceof ReplyRef)
+                && !recipient.path().equals(system.ignoreRef().path());
+    }
+
+    /** Akka's serializer for an option needs one for its content. */
+    private ReplyClass classOf(Object content) {
+        if (content instanceof Some<?> some && some.value() != null) {
+            return classOf(some.value());
+        }
+        if (content instanceof Optional<?> optional && optional.isPresent()) {
+            return classOf(optional.get());
+        }
+        ReplyClass known = classes.get(content.getClass());
+        return known != null
+                ? known
+                : classes.computeIfAbsent(
+                        content.getClass(), it -> new ReplyClass(it.getName(), format.hasAkkaSerializer(it)));
+    }
+
+    private @Nullable Throwable sendEncoded(Object reply, ReplyClass type, ActorRef recipient, ActorRef sender) {
+        try {
+            if (!callersReadFields) {
+                throw new NotSerializableException("it has no Akka serializer, which a caller with Swell 0.9 needs");
+            }
+            EncodedReply encoded = EncodedReply.of(reply, deployment, format);
+            requireFitting(encoded.content().bytes().length);
+            hasEncoded = true;
+            channel.reply(encoded, recipient, sender);
+            return null;
+        } catch (NotSerializableException | RuntimeException | LinkageError e) {
+            ActorRef deadLetters = system.classicSystem().deadLetters();
+            deadLetters.tell(new DeadLetter(reply, sender == null ? deadLetters : sender, recipient), sender);
+            return report(type, e);
+        }
+    }
+
+    private @Nullable Throwable check(Object content, ReplyClass type) {
+        try {
+            for (CheckedValue value : CheckedValue.allIn(content, "reply", format)) {
+                requireFitting(value.bytes());
+            }
+            return null;
+        } catch (NotSerializableException | RuntimeException | LinkageError e) {
+            return report(type, e);
+        }
+    }
+
+    private void requireFitting(int bytes) throws NotSerializableException {
+        Optional<String> whyNot = channel.whyReplyIsTooLarge(bytes);
+        if (whyNot.isPresent()) {
+            throw new NotSerializableException(whyNot.get());
+        }
+    }
+
+    private Throwable report(ReplyClass type, Throwable cause) {
+        String finding = "the reply " + type.name + " cannot go to another node: " + Failures.message(cause);
+        if (!type.hasFinding) {
+            type.hasFinding = true;
+            found.accept(type.name, finding);
+        }
+        return new NotSerializableException(finding);
+    }
+}
