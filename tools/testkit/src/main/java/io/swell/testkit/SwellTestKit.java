@@ -57,6 +57,13 @@ public final class SwellTestKit implements AutoCloseable {
             }
             """);
 
+    /** The first message waits until the node and a replica have started, which may take more than Akka's 3 s. */
+    private static final Config PATIENT_PROBES = ConfigFactory.parseString(
+            """
+            akka.test { single-expect-default = 30s, default-timeout = 30s }
+            akka.actor.testkit.typed { single-expect-default = 30s, default-timeout = 30s }
+            """);
+
     private static final String CALLER =
             """
             akka.cluster { roles = [handle], seed-nodes = ["%s"], seed-node-timeout = 1s }
@@ -124,6 +131,20 @@ public final class SwellTestKit implements AutoCloseable {
      */
     public static SwellTestKit startTwoNodes(Config config, Consumer<NodeBuilder> handlers) {
         return new SwellTestKit(forTest(config), handlers, true);
+    }
+
+    /**
+     * The configuration for an actor system of Akka's own test kits, in which the tested code starts Swell: {@code application-test.conf} over
+     * {@code application.conf}, as a cluster of one node on free ports.
+     */
+    public static Config config() {
+        return config(ConfigFactory.parseResourcesAnySyntax("application-test"));
+    }
+
+    /** The same with these settings in place of {@code application-test.conf}. */
+    public static Config config(Config ofTest) {
+        return forTest(ConfigFactory.load(
+                ofTest.withFallback(ConfigFactory.defaultApplication()).withFallback(PATIENT_PROBES)));
     }
 
     private static Config forTest(Config config) {
