@@ -41,7 +41,8 @@ final class StashPace {
 
     /** So many messages have left, this long after the actor had begun the ones before them. The time in which it was stuck is no load. */
     void left(int messages, int remaining, long afterNanos) {
-        double nanos = spacing.samples() < 2 ? afterNanos : Math.min(afterNanos, overdueNanos() + ReplicaState.LASTING_NANOS);
+        double nanos =
+                spacing.samples() < 2 ? afterNanos : Math.min(afterNanos, overdueNanos() + ReplicaState.LASTING_NANOS);
         if (remaining > 0) {
             evidence = Math.min(MOST_EVIDENCE, evidence + 1);
             step = messages;
