@@ -34,6 +34,9 @@ public record ClusterStatus(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
                 List<String> unknownDeployments) {
 
+    @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
+    public ClusterStatus {}
+
     /** Without unknown deployments. */
     public ClusterStatus(
             Term term,
