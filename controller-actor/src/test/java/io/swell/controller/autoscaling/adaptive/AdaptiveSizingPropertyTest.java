@@ -61,14 +61,14 @@ class AdaptiveSizingPropertyTest {
                     random.nextDouble() / 4,
                     random.nextDouble() / 4,
                     random.nextDouble() / 4);
-            String words = need.words("node");
+            String words = need.words("request");
             int tenths = Pattern.compile("\\d\\.\\d")
                     .matcher(words)
                     .results()
                     .mapToInt(term -> Integer.parseInt(term.group().replace(".", "")))
                     .sum();
 
-            assertThat(words).contains(": " + (tenths + 9) / 10 + " node");
+            assertThat((tenths + 9) / 10).as(words).isEqualTo(need.replicas());
         }
     }
 
