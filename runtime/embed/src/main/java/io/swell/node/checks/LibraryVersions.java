@@ -11,10 +11,11 @@ import java.util.regex.Pattern;
 
 /**
  * Refuses versions of libraries that cannot work, before Swell uses them: Akka ends the JVM at the first {@link LinkageError} in an
- * actor. An empty version is unknown, and accepted; for HTTP it means that the library is missing.
+ * actor. An empty version is unknown or does not matter, and is accepted.
  */
 public record LibraryVersions(String toolkit, String toolkitVersion, String http, String jackson, String scala) {
 
+    private static final String MISSING = "none";
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
     /**
@@ -28,13 +29,22 @@ public record LibraryVersions(String toolkit, String toolkitVersion, String http
         new LibraryVersions(
                         Toolkit.OWN,
                         text(config, "akka.version"),
-                        text(config, "akka.http.version"),
+                        httpOf(config),
                         PackageVersion.VERSION.toString(),
                         text(ofScala, "maven.version.number"))
                 .problem()
                 .ifPresent(problem -> {
                     throw new IllegalStateException(problem);
                 });
+    }
+
+    /** Only the management port needs it. A wrong value of that key is reported later, with the other settings. */
+    private static String httpOf(Config config) {
+        String key = "swell.management.enabled";
+        if (!config.hasPath(key) || !config.getAnyRef(key).toString().matches("true|on|yes")) {
+            return "";
+        }
+        return config.hasPath("akka.http.version") ? config.getString("akka.http.version") : MISSING;
     }
 
     Optional<String> problem() {
@@ -44,7 +54,7 @@ public record LibraryVersions(String toolkit, String toolkitVersion, String http
             needs.add(toolkit + (isApache ? " 1.x" : " 2.6.21 or newer") + ", but has " + toolkitVersion
                     + ": declare all of its modules in such a version");
         }
-        if (http.isEmpty()) {
+        if (http.equals(MISSING)) {
             needs.add(toolkit + " HTTP: declare akka-http-core");
         } else if (!isApache && (isBefore(http, 10, 2) || (isBefore(toolkitVersion, 2, 7) && isFrom(http, 10, 3)))) {
             needs.add(

@@ -1,6 +1,7 @@
 package io.swell.node.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -38,7 +39,8 @@ class LibraryVersionsTest {
 
     @Test
     void eachWayToStartRefusesBeforeItReadsSettings() {
-        Config withoutHttp = ConfigFactory.parseString("akka.http.version = null, swell.cluster.size = wrong");
+        Config withoutHttp = ConfigFactory.parseString(
+                "akka.http.version = null, swell { management.enabled = on, cluster.size = wrong }");
         ActorTestKit kit = ActorTestKit.create(withoutHttp);
         try {
             assertThatThrownBy(() -> Swell.node(withoutHttp)).hasMessageContaining("declare akka-http-core");
@@ -47,6 +49,13 @@ class LibraryVersionsTest {
         } finally {
             kit.shutdownTestKit();
         }
+    }
+
+    @Test
+    void aNodeWithoutTheManagementPortNeedsNoHttp() {
+        Config withoutHttp = ConfigFactory.load(ConfigFactory.parseString("akka.http.version = null"));
+
+        assertThatCode(() -> LibraryVersions.require(withoutHttp)).doesNotThrowAnyException();
     }
 
     private static Optional<String> problem(
