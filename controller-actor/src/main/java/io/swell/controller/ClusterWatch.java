@@ -10,6 +10,7 @@ import akka.cluster.UniqueAddress;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.GetCurrentState;
 import akka.cluster.typed.Subscribe;
+import io.swell.controller.fleet.hosts.Host;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.probes.NodeProbes;
 import io.swell.shared.protocol.ControllerCommand;
@@ -33,8 +34,15 @@ final class ClusterWatch {
      * A process is a member of the cluster.
      *
      * @param leaving whether it leaves the cluster; then no load reports are expected
+     * @param upNumber see {@link Host#upNumber}
      */
-    record ProcessJoined(ProcessId process, Set<String> roles, boolean leaving) implements ControllerCommand.Local {}
+    record ProcessJoined(ProcessId process, Set<String> roles, boolean leaving, int upNumber)
+            implements ControllerCommand.Local {
+
+        ProcessJoined(ProcessId process, Set<String> roles, boolean leaving) {
+            this(process, roles, leaving, Host.NOT_UP);
+        }
+    }
 
     record ProcessGone(ProcessId process) implements ControllerCommand.Local {}
 
@@ -120,6 +128,7 @@ final class ClusterWatch {
     private static ProcessJoined joined(Member member) {
         boolean leaving = member.status().equals(MemberStatus.leaving())
                 || member.status().equals(MemberStatus.exiting());
-        return new ProcessJoined(processOf(member.uniqueAddress()), Set.copyOf(member.getRoles()), leaving);
+        return new ProcessJoined(
+                processOf(member.uniqueAddress()), Set.copyOf(member.getRoles()), leaving, member.upNumber());
     }
 }

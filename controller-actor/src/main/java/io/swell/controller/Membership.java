@@ -71,6 +71,7 @@ final class Membership {
         }
         if (joined.roles().contains(ClusterWatch.REPLICA_ROLE)) {
             fleet.hostsExpected(Set.of(joined.process()));
+            fleet.setUpNumber(joined.process(), joined.upNumber());
         }
     }
 

@@ -46,6 +46,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
     /**
      * One host.
      *
+     * @param upNumber see {@link Host#upNumber}
      * @param refusedVersions by version, why its class cannot be used there
      * @param handlers those that it has registered; any while it is so new that more may follow
      * @param doubts by version, if its replicas have failed there
@@ -55,6 +56,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
             ProcessId process,
             HostNode node,
             HostKind kind,
+            int upNumber,
             Phase phase,
             boolean reachable,
             ResourceAmounts resources,
@@ -71,6 +73,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                     process,
                     node,
                     kind,
+                    upNumber,
                     phase,
                     reachable,
                     resources,
@@ -349,6 +352,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 host.id(),
                 host.node(),
                 kind,
+                host.upNumber(),
                 host.phase(),
                 host.isReachable(),
                 host.resources(),

@@ -269,6 +269,11 @@ public final class ReplicaFleet {
         hosts.mayRunController(process);
     }
 
+    /** Notes a member's {@linkplain Host#upNumber age}, before or after it reports. */
+    public void setUpNumber(ProcessId process, int upNumber) {
+        hosts.setUpNumber(process, upNumber);
+    }
+
     /**
      * The host gets no more replicas. Its own are replaced, and then drain without a deadline.
      *

@@ -154,6 +154,25 @@ class ShrinkingPoolsTest {
         assertThat(cluster.orders).isEmpty();
     }
 
+    /** With one replica left, the choice of the one that stops decides. With none, both nodes are empty. */
+    @Test
+    void removesTheYoungestOfEqualNodes() {
+        for (int replicas = 0; replicas <= 1; replicas++) {
+            for (int oldest = 0; oldest <= 1; oldest++) {
+                PooledCluster cluster = new PooledCluster(CLUSTER + "node-pools.general.min-nodes = 1")
+                        .scale("large", 2)
+                        .run(120);
+                SimulatedHost stays = cluster.hosts().get(oldest);
+                cluster.fleet.setUpNumber(stays.process, 1);
+                cluster.fleet.setUpNumber(cluster.hosts().get(1 - oldest).process, 2);
+
+                assertThat(cluster.scale("large", replicas).run(600).hosts())
+                        .as("%d replicas, and node %d is the oldest", replicas, oldest)
+                        .containsExactly(stays);
+            }
+        }
+    }
+
     @Test
     void neverRemovesANodeThatMayRunTheController() {
         PooledCluster cluster = new PooledCluster(CLUSTER);

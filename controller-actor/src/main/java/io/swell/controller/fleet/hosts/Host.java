@@ -29,6 +29,9 @@ public final class Host implements NodeFilter.Node<HostNeed> {
     /** A program may register handlers after its node has started. For so long, their lack is no fault. */
     public static final long REGISTERS_MICROS = 10_000_000;
 
+    /** The {@link #upNumber} of a member that is still joining, as in Akka. */
+    public static final int NOT_UP = Integer.MAX_VALUE;
+
     private final ProcessId id;
     private final Map<ReplicaId, Replica> replicas = new LinkedHashMap<>();
     private final Holdings holdings = new Holdings();
@@ -44,6 +47,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
 
     private RegisteredHandlers handlers = RegisteredHandlers.ANY;
     private long joinedMicros;
+    private int upNumber = NOT_UP;
     private boolean isAdopted;
     private boolean reachable;
     private boolean absent;
@@ -60,6 +64,18 @@ public final class Host implements NodeFilter.Node<HostNeed> {
 
     public ProcessId id() {
         return id;
+    }
+
+    /**
+     * Its place in the order in which members were admitted. Of equal nodes the youngest goes first, since singletons and the
+     * coordinators of shards run on the oldest.
+     */
+    public int upNumber() {
+        return upNumber;
+    }
+
+    void setUpNumber(int number) {
+        upNumber = number;
     }
 
     /** Sequence of the latest report; {@link HostChanges#EVERYTHING} for none. */

@@ -31,6 +31,7 @@ public final class Hosts {
     private final Set<ProcessId> unreachable = new HashSet<>();
     private final Set<ProcessId> gone = new LinkedHashSet<>();
     private final Set<ProcessId> mayRunController = new HashSet<>();
+    private final Map<ProcessId, Integer> upNumbers = new HashMap<>();
 
     /** Also of hosts whose first report is still to come. */
     private final Map<ProcessId, HostUse> uses = new HashMap<>();
@@ -102,6 +103,14 @@ public final class Hosts {
         mayRunController.add(process);
     }
 
+    public void setUpNumber(ProcessId process, int upNumber) {
+        upNumbers.put(process, upNumber);
+        Host host = hosts.get(process);
+        if (host != null) {
+            host.setUpNumber(upNumber);
+        }
+    }
+
     public void runsController(ProcessId process) {
         controller = process;
     }
@@ -151,6 +160,7 @@ public final class Hosts {
         hosts.values()
                 .forEach(other -> other.unable().keySet().forEach(version -> host.checked(Map.of(version, UNCHECKED))));
         host.setUse(uses.get(process));
+        host.setUpNumber(upNumbers.getOrDefault(process, Host.NOT_UP));
         hosts.put(process, host);
         return host;
     }
@@ -217,6 +227,7 @@ public final class Hosts {
         }
         unreachable.remove(process);
         mayRunController.remove(process);
+        upNumbers.remove(process);
         uses.remove(process);
         usedUp.remove(process);
         gone.add(process);

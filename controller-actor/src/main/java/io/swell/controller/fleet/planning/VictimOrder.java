@@ -21,7 +21,7 @@ import java.util.Map;
  *   <li>its zone has the most replicas of the deployment
  *   <li>it has the fewest requests that a drain might lose
  *   <li>it still warms up
- *   <li>it is on the emptiest node of a pool, so that the node can go
+ *   <li>it is on the emptiest node of a pool, or the youngest of those, so that the node can go
  *   <li>its host has the most replicas of the deployment, so that the others stay spread
  *   <li>it is the newest
  * </ol>
@@ -30,6 +30,9 @@ final class VictimOrder {
 
     private static final Comparator<Replica> NEWEST_FIRST =
             Comparator.comparingLong(Replica::number).reversed();
+
+    private static final Comparator<Host> YOUNGEST_FIRST =
+            Comparator.comparingInt(Host::upNumber).thenComparing(Host::id).reversed();
 
     private VictimOrder() {}
 
@@ -109,7 +112,7 @@ final class VictimOrder {
     /** Of equally full nodes, all deployments empty the same one. */
     private static int compareFills(Host one, Host other, Map<Host, Double> fills) {
         int byFill = Double.compare(fills.computeIfAbsent(one, Host::fill), fills.computeIfAbsent(other, Host::fill));
-        return byFill != 0 ? byFill : other.id().compareTo(one.id());
+        return byFill != 0 ? byFill : YOUNGEST_FIRST.compare(one, other);
     }
 
     private static int soundness(Replica replica) {

@@ -59,10 +59,11 @@ public final class Retirements {
         }
     }
 
-    /** Of nodes that have the same reason to go: empty ones, those with the fewest requests at risk, those with the fewest replicas. */
+    /** Of nodes that have the same reason to go: empty ones, those with the fewest requests at risk, those with the fewest replicas, the youngest. */
     public static final Comparator<HostState> CHEAPEST_TO_EMPTY = Comparator.comparing(HostState::serves)
             .thenComparingInt(host -> host.node().requestsAtRisk())
             .thenComparingInt(host -> host.replicas().size())
+            .thenComparing(HostState::upNumber, Comparator.reverseOrder())
             .thenComparing(HostState::process, Comparator.reverseOrder());
 
     public final Roll roll;

@@ -95,6 +95,7 @@ public record NodeDemand(int present, int wanted) {
                 host.process(),
                 new HostNode(pool, host.process().address(), false, false, node.requestsAtRisk(), node.zone()),
                 HostKind.PLAIN,
+                host.upNumber(),
                 host.phase(),
                 host.reachable(),
                 host.resources(),

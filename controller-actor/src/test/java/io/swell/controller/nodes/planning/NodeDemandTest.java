@@ -122,6 +122,7 @@ class NodeDemandTest {
                 new ProcessId("h" + hosts.size() + ":1", 1),
                 HostNode.OUTSIDE,
                 HostKind.MAY_RUN_CONTROLLER,
+                1,
                 phase,
                 reachable,
                 offered,

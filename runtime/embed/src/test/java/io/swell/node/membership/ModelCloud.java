@@ -76,6 +76,7 @@ final class ModelCloud {
                         node.process,
                         new HostNode(CONFIG.name(), node.host.name, false, false, 0),
                         HostKind.PLAIN,
+                        1,
                         Phase.OPEN,
                         controller.talksTo(node),
                         CONFIG.resources(),
