@@ -27,7 +27,11 @@ import io.swell.handle.statistics.CallEvent;
 import io.swell.node.checks.DifferingFile;
 import io.swell.node.checks.MissingRoles;
 import io.swell.node.checks.OtherToolkitWatch;
+import io.swell.node.entities.EntityLog;
+import io.swell.node.entities.EntitySurvey;
+import io.swell.node.entities.LocalEntities;
 import io.swell.node.health.NodeHealth;
+import io.swell.node.management.ControllerClient;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.metrics.WorkerMeters;
@@ -142,6 +146,10 @@ public final class ProcessParts implements HandleRegistry {
         OtherToolkitWatch.start(system);
         MissingRoles.warnAfterJoining(system);
         DifferingFile.warn(system, settings.deployments(), parts.controller, parts.directory);
+        LocalEntities.start(system);
+        ControllerClient client = new ControllerClient(
+                system, parts.controller, settings.management().controllerTimeout());
+        EntityLog.start(system, new EntitySurvey(system, client::pools));
         if (parts.host.isPresent()) {
             time.log(config);
         }

@@ -132,6 +132,8 @@ class WireRoundTripTest {
         messages.add(ConfigurationAnswer.class);
         messages.add(HistoryAnswer.class);
         messages.add(NotableRequests.class);
+        messages.add(GetEntityTypes.class);
+        messages.add(EntityTypes.class);
 
         assertThat(SAMPLES.stream().map(Object::getClass)).containsExactlyInAnyOrderElementsOf(messages);
     }
@@ -249,6 +251,8 @@ class WireRoundTripTest {
                         prefix + "HistoryCommand$GetHistory[deployments, after, stepMillis, steps, replyTo]",
                         prefix + "HistoryCommand$KeepCopy[copies, replays, served]",
                         prefix + "HistoryAnswer[knownMillis, sinceMillis, watchedMillis, found, last, replays]",
+                        prefix + "GetEntityTypes[replyTo]",
+                        prefix + "EntityTypes[coordinators, regions]",
                         prefix + "RequestsCommand$GetRequests[deployment, replyTo]",
                         prefix + "NotableRequests[slowest, failed, waits, counts]");
     }

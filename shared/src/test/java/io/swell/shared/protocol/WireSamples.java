@@ -409,6 +409,8 @@ final class WireSamples {
                         List.of(history()),
                         false,
                         List.of(replay())),
+                new GetEntityTypes(curious.unsafeUpcast()),
+                new EntityTypes(List.of(new EntityTypes.Coordinator("Cart", "carts", true)), List.of("Cart")),
                 new RequestsCommand.GetRequests(ECHO, curious),
                 new NotableRequests(
                         List.of(new NotableRequests.Notable("order-7", "", 1_900_000_000_000L, 5, 6, "", "", "")),

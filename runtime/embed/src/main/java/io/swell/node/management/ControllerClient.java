@@ -26,8 +26,10 @@ import io.swell.shared.protocol.DeploymentAnswer;
 import io.swell.shared.protocol.HostsAnswer;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import io.swell.shared.protocol.IntervalAnswer;
+import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.OrderAnswer;
 import io.swell.shared.protocol.PoolAnswer;
+import io.swell.shared.protocol.StatusPage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +69,13 @@ public final class ControllerClient {
      */
     public CompletionStage<ClusterStatus> status(int decisions) {
         return remembered(StatusPages.collect(inquiry(), decisions), status -> last.heard(status.deployments()));
+    }
+
+    /** The status of the node pools, which the first page of the status has. */
+    public CompletionStage<List<NodesStatus.PoolStatus>> pools() {
+        return inquiry()
+                .<StatusPage>ask(replyTo -> new ControllerCommand.GetStatus(replyTo, StatusPage.Cursor.START, 0))
+                .thenApply(page -> page.status().nodes().map(NodesStatus::pools).orElse(List.of()));
     }
 
     /** The status of a deployment; empty if there is none of this name. */

@@ -13,6 +13,7 @@ import akka.http.javadsl.model.headers.Allow;
 import akka.http.javadsl.model.headers.RawHeader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swell.handle.reports.ControllerAbsence;
+import io.swell.node.entities.EntitySurvey;
 import io.swell.node.management.access.Visitor;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentsView;
@@ -195,7 +196,10 @@ final class ManagementRoutes {
                 .thenCombine(
                         PortExposure.get(system).finding(),
                         (missing, open) -> Stream.concat(missing.stream(), open.stream()))
-                .thenApply(all -> JsonResponses.ok(new FindingsView(all.toList())));
+                .thenCombine(
+                        new EntitySurvey(system, controller::pools).findings(),
+                        (own, entities) -> JsonResponses.ok(new FindingsView(
+                                Stream.concat(own, entities.findings().stream()).toList(), entities.notes())));
     }
 
     private CompletionStage<HttpResponse> deployments() {

@@ -10,6 +10,7 @@ import io.swell.cli.operate.NotDone;
 import io.swell.cli.settings.SettingsFiles;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.management.view.DeploymentsView;
+import io.swell.node.management.view.FindingsView;
 import io.swell.node.remoting.ClusterPort;
 import io.swell.node.services.HttpEndpoint;
 import io.swell.shared.config.ConfigurationFile;
@@ -162,7 +163,9 @@ final class DoctorCommand extends Subcommand {
             }
             findings.addAll(RunningCluster.findings(status, isOtherProgram ? List.of() : declared));
             notes.addAll(RunningCluster.notes(status));
-            findings.addAll(connection.findings());
+            FindingsView ofNode = connection.findings();
+            findings.addAll(ofNode.findings());
+            notes.addAll(ofNode.notes());
         } catch (NotDone e) {
             findings.add(String.valueOf(e.getMessage()));
         }

@@ -1,0 +1,8 @@
+/**
+ * Internal. Finds where Swell's nodes and pools can harm the program's sharded entities, without a dependency on Cluster Sharding. See
+ * docs/development/adr/0085-shards-are-not-scaled.md.
+ */
+@NullMarked
+package io.swell.node.entities;
+
+import org.jspecify.annotations.NullMarked;
