@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,6 +130,15 @@ public final class ChildJvm implements AutoCloseable {
                     .ifPresent(line -> {
                         throw new BenchFailure(name + " logged: " + line);
                     });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The number of lines of its log that have a match. */
+    public long countLogged(Pattern pattern) {
+        try (var lines = Files.lines(log, StandardCharsets.UTF_8)) {
+            return lines.filter(pattern.asPredicate()).count();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

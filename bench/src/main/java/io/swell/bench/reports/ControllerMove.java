@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A planned fail-over of the controller: a second node with the role {@code controller} joins, then the first one
+ * A planned fail-over of the controller: another node with the role {@code controller} joins, then the oldest one
  * leaves. The new controller starts without load data and gets it from the reports of all processes.
  */
 final class ControllerMove {
 
     private static final Duration STEP = Duration.ofMillis(20);
 
-    /** Long enough for Distributed Data to copy the first controller's targets to the second node. */
+    /** Long enough for Distributed Data to copy the first controller's targets to the new node. */
     private static final Duration STANDS_BY = Duration.ofSeconds(5);
 
     /** It copies the state of each policy by itself, a few hundred a second. */
@@ -33,16 +33,16 @@ final class ControllerMove {
     private double rightMillis;
     private long starts;
 
-    ControllerMove(Site site, String overrides, int heapMebibytes) {
+    /** @param controllerNodes how many the cluster has with the new one */
+    ControllerMove(Site site, String overrides, int heapMebibytes, int controllerNodes) {
         this.site = site;
         this.successor = site.successor(overrides, heapMebibytes);
         Rig.await(
-                "the second node to join",
-                () -> successor.ask("members").get("up").asInt() == 3);
+                "the new node to join", () -> successor.ask("members").get("up").asInt() == controllerNodes + 1);
         Rig.sleep(STANDS_BY);
     }
 
-    /** Waits until the second node has the states of so many policies too. */
+    /** Waits until the new node has the states of so many policies too. */
     ControllerMove afterCopying(int policies) {
         Rig.sleep(FOR_EACH_POLICY.multipliedBy(policies));
         return this;

@@ -19,10 +19,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Measures the controller of a {@link FleetPlan}: while all deployments start, under steady load, with ten times
- * the reports, after the loss of a process, after a pause, and through two hand-overs.
+ * the reports, after the loss of a process, after a pause, and through two hand-overs: among three controller nodes, and then two.
  */
 public final class Fleet implements Bench {
 
@@ -31,6 +32,7 @@ public final class Fleet implements Bench {
 
     private static final Duration PAUSE = Duration.ofSeconds(30);
     private static final double MEBIBYTE = 1024 * 1024;
+    private static final Pattern PHASE_TIMED_OUT = Pattern.compile("Coordinated shutdown phase .* timed out");
 
     private final BenchReport report = new BenchReport("fleet");
     private final List<String> findings = new ArrayList<>();
@@ -224,25 +226,31 @@ public final class Fleet implements Bench {
 
     /** @param replaced so many of the plan's last processes were lost */
     private void handOverTwice(Rig rig, FleetPlan plan, int replaced, Recovery recovery) {
-        ChildJvm controller = rig.controller;
-        for (String name : List.of("controller-move", "second-controller-move")) {
-            ControllerMove move = new ControllerMove(rig.site, configuration(plan), heapMebibytes(plan));
-            move.afterCopying(plan.deployments())
+        List<ControllerMove> moves = new ArrayList<>();
+        for (int controllerNodes = 2; controllerNodes <= 3; controllerNodes++) {
+            moves.add(new ControllerMove(rig.site, configuration(plan), heapMebibytes(plan), controllerNodes)
+                    .afterCopying(plan.deployments())
                     .expect(0, plan.jvms() - replaced, true)
-                    .expect(plan.jvms(), replaced, false)
-                    .run(controller);
-            controller.close();
-            controller = move.successor();
-            requireNothingLowered("the controller moved", controller);
-            recovery.after(name, move.leftNanos(), controller).forEach(report::must);
-            report.must(Must.atMost(name + ": replicas started", "", 0, (double) move.starts()));
-            Map<String, Object> figures = report.variant(name);
-            figures.put("leaveToDecidingMillis", move.handoverMillis());
-            figures.put("decidingToRightTotalsMillis", move.rightMillis());
-            finding(
-                    "Controller's node left: a standby JVM's controller started after %.0f ms, and had correct totals %.0f ms later.",
-                    move.handoverMillis(), move.rightMillis());
+                    .expect(plan.jvms(), replaced, false));
         }
+        handOver("controller-move", 3, rig.controller, moves.get(0), recovery);
+        handOver("second-controller-move", 2, moves.get(0).successor(), moves.get(1), recovery);
+    }
+
+    private void handOver(String name, int controllerNodes, ChildJvm leaver, ControllerMove move, Recovery recovery) {
+        move.run(leaver);
+        requireNothingLowered("the controller moved", move.successor());
+        recovery.after(name, move.leftNanos(), move.successor()).forEach(report::must);
+        report.must(Must.atMost(name + ": replicas started", "", 0, (double) move.starts()));
+        report.must(Must.atMost(
+                name + ": phases of the shutdown that timed out", "", 0, (double) leaver.countLogged(PHASE_TIMED_OUT)));
+        leaver.close();
+        Map<String, Object> figures = report.variant(name);
+        figures.put("leaveToDecidingMillis", move.handoverMillis());
+        figures.put("decidingToRightTotalsMillis", move.rightMillis());
+        finding(
+                "The first of %d controller nodes left: the next controller started after %.0f ms, and had correct totals %.0f ms later.",
+                controllerNodes, move.handoverMillis(), move.rightMillis());
     }
 
     /**
