@@ -2,6 +2,7 @@ package io.swell.controller;
 
 import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
+import akka.actor.typed.Signal;
 import akka.dispatch.Envelope;
 import akka.dispatch.MailboxType;
 import akka.dispatch.MessageQueue;
@@ -15,7 +16,9 @@ import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.Readings;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,8 @@ import scala.Option;
  *
  * <p>To its sender, a replaced report is a lost one. A message with {@link Readings} is never replaced, since some of them are sent only
  * once. These cannot pile up: each follows an acknowledgement.
+ *
+ * <p>The singleton's order to stop, which is the only {@link Signal} here, goes first. The successor waits for that stop, and gets all reports anew.
  */
 public final class ControllerMailbox implements MailboxType, ProducesMessageQueue<ControllerMailbox.NewestReports> {
 
@@ -81,7 +86,7 @@ public final class ControllerMailbox implements MailboxType, ProducesMessageQueu
     /** The queue of one controller. */
     public static final class NewestReports implements MessageQueue, UnboundedMessageQueueSemantics {
 
-        private final Queue<Place> line = new ArrayDeque<>();
+        private final Deque<Place> line = new ArrayDeque<>();
 
         /** Places of which nothing was read yet. A report of many parts might never be complete if its rest could be replaced. */
         private final Map<Source, Place> unread = new HashMap<>();
@@ -89,7 +94,9 @@ public final class ControllerMailbox implements MailboxType, ProducesMessageQueu
         @Override
         public synchronized void enqueue(ActorRef receiver, Envelope envelope) {
             ReportPart part = ReportPart.of(envelope.message());
-            if (part == null) {
+            if (envelope.message() instanceof Signal) {
+                line.addFirst(new Place(null, new ArrayDeque<>(List.of(envelope))));
+            } else if (part == null) {
                 addPlace(null).messages().add(envelope);
             } else {
                 Place place = unread.computeIfAbsent(part.source(), this::addPlace);

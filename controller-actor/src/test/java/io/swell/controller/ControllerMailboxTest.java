@@ -9,6 +9,7 @@ import akka.actor.ActorCell;
 import akka.actor.ActorRef;
 import akka.actor.ActorRefWithCell;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.Adapter;
 import akka.dispatch.Envelope;
 import akka.dispatch.MessageQueue;
@@ -19,6 +20,7 @@ import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.HostCommand.IntroduceController;
 import io.swell.shared.protocol.Readings;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +52,32 @@ class ControllerMailboxTest {
         ActorCell cell = (ActorCell) ((ActorRefWithCell) controller).underlying();
         assertThat(cell.mailbox().messageQueue()).isInstanceOf(ControllerMailbox.NewestReports.class);
         assertThat(cell.dispatcher().id()).isEqualTo("swell.controller.controller-dispatcher");
+    }
+
+    @Test
+    void aLeavingControllerStopsBeforeItReadsWhatWaits() {
+        ControllerFixture leaver = new ControllerFixture();
+        try {
+            ActorSystem<?> system = leaver.kit.system();
+            ControllerSingleton.init(
+                    system, SwellSettings.fromConfig(system.settings().config()));
+            ActorRef controller = Adapter.toClassic(
+                    leaver.expectHost(IntroduceController.class).controller());
+            ActorCell cell = (ActorCell) ((ActorRefWithCell) controller).underlying();
+            cell.suspend();
+            for (int i = 0; i < 10_000; i++) { // far more than the wait below takes out
+                controller.tell(Turns.Tick.INSTANCE, ActorRef.noSender());
+            }
+
+            system.terminate();
+
+            leaver.host.awaitAssert(
+                    Duration.ofSeconds(30),
+                    () -> assertThat(cell.mailbox().dequeue().message()).isInstanceOf(Signal.class));
+            cell.stop();
+        } finally {
+            leaver.close();
+        }
     }
 
     @Test
