@@ -56,7 +56,8 @@ class ControllerMailboxTest {
 
     @Test
     void aLeavingControllerStopsBeforeItReadsWhatWaits() {
-        ControllerFixture leaver = new ControllerFixture();
+        ControllerFixture leaver = new ControllerFixture(
+                "akka.coordinated-shutdown.phases { cluster-leave.timeout = 1m, cluster-exiting.timeout = 1m }");
         try {
             ActorSystem<?> system = leaver.kit.system();
             ControllerSingleton.init(
