@@ -73,9 +73,7 @@ final class HostEvents {
         observations.measure(host, changes, !heap.equals(host.heap()), now);
         if (isNews) {
             news++;
-            boolean isRemovable = hosts.kindOf(host) == HostKind.PLAIN
-                    && hosts.supply().isPool(host.node().pool());
-            host.setRemovableBy(isRemovable ? hosts.supply() : null);
+            decideIfRemovable(host);
             touchAllOn(host);
             attention.touchUnplaced();
             touchAllIfLargestChanged();
@@ -87,6 +85,17 @@ final class HostEvents {
             quarantine.joined(host, hosts.members() == 1, now);
             retryOn(host, now);
         }
+    }
+
+    void setUpNumber(ProcessId process, int upNumber) {
+        hosts.setUpNumber(process, upNumber);
+        hosts.controllerNodes().forEach(this::decideIfRemovable);
+    }
+
+    private void decideIfRemovable(Host host) {
+        boolean isRemovable = hosts.kindOf(host) == HostKind.PLAIN
+                && hosts.supply().isPool(host.node().pool());
+        host.setRemovableBy(isRemovable ? hosts.supply() : null);
     }
 
     private void spreadAgain(long now) {
@@ -133,6 +142,7 @@ final class HostEvents {
 
     void gone(ProcessId process, long now) {
         Host host = hosts.remove(process);
+        hosts.controllerNodes().forEach(this::decideIfRemovable);
         news++;
         if (host != null) {
             absences.forget(host);

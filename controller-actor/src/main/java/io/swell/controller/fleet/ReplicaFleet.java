@@ -264,14 +264,14 @@ public final class ReplicaFleet {
         hosts.runsController(process);
     }
 
-    /** Notes a process that is never removed, before it reports. */
+    /** Notes a controller node before it reports. */
     public void mayRunController(ProcessId process) {
         hosts.mayRunController(process);
     }
 
     /** Notes a member's {@linkplain Host#upNumber age}, before or after it reports. */
     public void setUpNumber(ProcessId process, int upNumber) {
-        hosts.setUpNumber(process, upNumber);
+        events.setUpNumber(process, upNumber);
     }
 
     /**

@@ -174,7 +174,7 @@ class ShrinkingPoolsTest {
     }
 
     @Test
-    void neverRemovesANodeThatMayRunTheController() {
+    void neverRemovesTheOnlyNodeThatMayRunTheController() {
         PooledCluster cluster = new PooledCluster(CLUSTER);
         cluster.platform().ordered = 2;
         cluster.platform().advance(0);
@@ -185,6 +185,21 @@ class ShrinkingPoolsTest {
         assertThat(cluster.run(600).pool().nodes())
                 .extracting(NodeStatus::why)
                 .containsExactly("it may run the controller");
+    }
+
+    @Test
+    void aPoolOfControllerNodesKeepsItsThreeOldest() {
+        PooledCluster cluster = new PooledCluster(CLUSTER);
+        cluster.platform().ordered = 5;
+        cluster.platform().advance(0);
+        cluster.now = Times.MINUTE;
+        cluster.platform().advance(cluster.now);
+        cluster.hosts().forEach(host -> host.mayRunController = true);
+        for (int i = 0; i < 5; i++) {
+            cluster.fleet.setUpNumber(cluster.hosts().get(i).process, 5 - i);
+        }
+
+        assertThat(cluster.run(600).platform().machines).containsOnlyKeys("general-3", "general-4", "general-5");
     }
 
     @Test

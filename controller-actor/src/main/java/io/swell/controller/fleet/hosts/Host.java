@@ -154,7 +154,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
         supply = pools;
     }
 
-    /** Whether it is in a pool and cannot run the controller. Replicas are packed on such hosts. */
+    /** Whether it is in a pool, and none of the oldest controller nodes. Replicas are packed on such hosts. */
     public boolean isRemovable() {
         return supply != null;
     }

@@ -5,11 +5,15 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -21,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Hosts {
 
+    /** So many controller nodes keep a majority when one fails. A pool may remove younger ones, so that all its nodes can be alike. */
+    private static final int KEPT_CONTROLLER_NODES = 3;
+
     /** Number of removed processes that are remembered, so that a late report does not bring one back. */
     private static final int REMEMBERED_GONE = 1_000;
 
@@ -30,8 +37,10 @@ public final class Hosts {
     private final Map<ProcessId, Host> hosts = new TreeMap<>();
     private final Set<ProcessId> unreachable = new HashSet<>();
     private final Set<ProcessId> gone = new LinkedHashSet<>();
-    private final Set<ProcessId> mayRunController = new HashSet<>();
     private final Map<ProcessId, Integer> upNumbers = new HashMap<>();
+
+    /** The oldest first. */
+    private final List<ProcessId> mayRunController = new ArrayList<>();
 
     /** Also of hosts whose first report is still to come. */
     private final Map<ProcessId, HostUse> uses = new HashMap<>();
@@ -100,11 +109,19 @@ public final class Hosts {
 
     /** To be called before the process reports. */
     public void mayRunController(ProcessId process) {
-        mayRunController.add(process);
+        if (!mayRunController.contains(process)) {
+            mayRunController.add(process);
+            sortControllerNodes();
+        }
+    }
+
+    private void sortControllerNodes() {
+        mayRunController.sort(Comparator.comparingInt(process -> upNumbers.getOrDefault(process, Host.NOT_UP)));
     }
 
     public void setUpNumber(ProcessId process, int upNumber) {
         upNumbers.put(process, upNumber);
+        sortControllerNodes();
         Host host = hosts.get(process);
         if (host != null) {
             host.setUpNumber(upNumber);
@@ -121,7 +138,18 @@ public final class Hosts {
     }
 
     public HostKind kindOf(Host host) {
-        return mayRunController.contains(host.id()) ? HostKind.MAY_RUN_CONTROLLER : HostKind.PLAIN;
+        int older = mayRunController.indexOf(host.id());
+        boolean stays = older >= 0
+                && (older < KEPT_CONTROLLER_NODES || host.node().pool().isEmpty());
+        return stays ? HostKind.MAY_RUN_CONTROLLER : HostKind.PLAIN;
+    }
+
+    /** Their {@linkplain #kindOf kinds} depend on each other's ages. */
+    public List<Host> controllerNodes() {
+        return mayRunController.stream()
+                .map(hosts::get)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** By version, why the host has said that its replicas cannot start there. */
