@@ -72,6 +72,15 @@ public final class NodeHealth implements Extension {
         return system.registerExtension(ID);
     }
 
+    /** Whether callers should leave a node, because its pool removes it or it stops. False where Swell does not run, or only watches. */
+    static boolean drains(ActorSystem<?> system) {
+        if (!system.hasExtension(ID)) {
+            return false;
+        }
+        NodeHealth health = get(system);
+        return !health.onlyWatches && (health.isLeaving() ? !health.awaitsSuccessor : health.sealed);
+    }
+
     /** Watches actors that must not end before the process leaves, since nothing restarts them. */
     public void needs(ActorSystem<?> system, Map<ActorRef<?>, String> parts) {
         ended = "";
