@@ -101,7 +101,7 @@ public final class Joining {
      * Logs a warning if the node is in no cluster after a while: until then it runs no replicas and answers no calls.
      */
     static void warnIfOutside(ActorSystem<?> system) {
-        Duration delay = hasDiscovery(system.settings().config()) ? WARNING_DELAY_WITH_DISCOVERY : WARNING_DELAY;
+        Duration delay = mayBootstrap(system.settings().config()) ? WARNING_DELAY_WITH_DISCOVERY : WARNING_DELAY;
         system.scheduler()
                 .scheduleOnce(
                         delay,
@@ -111,7 +111,7 @@ public final class Joining {
                                 LOG.warn(
                                         "This node is in no cluster after {} s, so it runs no replicas and answers no calls: {}",
                                         delay.toSeconds(),
-                                        reason(system));
+                                        reason(system.settings().config()));
                             }
                         },
                         system.executionContext());
@@ -149,15 +149,24 @@ public final class Joining {
                         .contains(other.toString());
     }
 
-    private static String reason(ActorSystem<?> system) {
-        if (hasSeeds(system.settings().config())) {
+    static String reason(Config config) {
+        if (hasSeeds(config)) {
             return "no node of akka.cluster.seed-nodes has admitted it";
         }
-        return hasDiscovery(system.settings().config())
+        return mayBootstrap(config)
                 ? "discovery has found neither a cluster nor enough nodes to form one; set the level of the"
                         + " logger akka.management to INFO to see what it finds"
                 : "set akka.cluster.seed-nodes, join a cluster in the program, or set swell.cluster.join-itself = true to run"
                         + " this node alone on a loopback address";
+    }
+
+    /** A program may also start Cluster Bootstrap in code, and later than Swell. It has then replaced a placeholder by its method. */
+    private static boolean mayBootstrap(Config config) {
+        String method = "akka.management.cluster.bootstrap.contact-point-discovery.discovery-method";
+        return hasDiscovery(config)
+                || (config.hasPath(method)
+                        && !(config.getString(method).equals("akka.discovery")
+                                && config.getString("akka.discovery.method").equals("<method>")));
     }
 
     /** Compares the name of the extension, since its library is optional. */
