@@ -27,7 +27,7 @@ startupSeconds: 120
 
 # The Service RELEASE-http, which selects the pods of the pool `general`.
 service:
-  # Swell's HTTP port for callers, as port 80. It needs a token.
+  # Swell's HTTP port for callers, as port 80. It needs a token, and swell-http in the image.
   swellHttp: true
   # The port of the application's own server, such as 8080; the Service has it under the same number.
   applicationPort: null

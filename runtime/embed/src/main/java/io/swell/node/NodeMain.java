@@ -17,7 +17,6 @@ import io.swell.node.remoting.ClusterPort;
 import io.swell.node.services.HttpEndpoint;
 import io.swell.node.shutdown.LeavingTime;
 import io.swell.shared.config.ClusterSettings;
-import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.ServerDeployments;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.input.BadInput;
@@ -25,7 +24,6 @@ import io.swell.shared.jackson.JacksonParts;
 import io.swell.shared.recording.RecordingWriter;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +45,7 @@ public final class NodeMain {
      * configuration, which overrides {@code
      * swell-node.conf} and the defaults of libraries. Unless they are set, the times of Akka's split brain
      * resolver follow from {@code swell.cluster.size}, and the time that a node may take to leave from {@link
-     * LeavingTime}.
+     * LeavingTime}. The platform's roles are added to the application's own.
      *
      * @throws io.swell.shared.config.InvalidConfiguration if what is under {@code swell.cluster} is wrong
      */
@@ -57,7 +55,9 @@ public final class NodeMain {
 
     static Config withDefaults(Config operators, Map<String, String> environment) {
         MergedJar.requireDefaults();
-        Config configured = withOverrides(operators);
+        Config overrides = ConfigFactory.defaultOverrides();
+        Config platform = PlatformFile.read(environment);
+        Config configured = overrides.withFallback(platform).withFallback(operators);
         Config defaults = ConfigFactory.parseResources("swell-node.conf")
                 .withFallback(ConfigFactory.defaultReferenceUnresolved());
         Config resolved = configured.withFallback(defaults).resolve();
@@ -68,30 +68,25 @@ public final class NodeMain {
             resolved = configured.withFallback(defaults).resolve();
         }
         ClusterSettings cluster = ClusterSettings.fromConfig(resolved);
-        return JacksonParts.adapt(PodDefaults.withBrackets(configured
+        Config node = JacksonParts.adapt(PodDefaults.withBrackets(configured
                 .withFallback(RemovalTimes.of(cluster.size()))
                 .withFallback(LeavingTime.derived(resolved))
                 .withFallback(ServerDeployments.nodeDefaults(resolved))
                 .withFallback(WebStarter.defaults(resolved))
                 .withFallback(defaults)
                 .resolve()));
+        boolean hasFile = !platform.root().isEmpty();
+        if (hasFile || !ofPod.isEmpty()) {
+            Config ofPlatform = platform.withFallback(defaults);
+            node = NodeRoles.joined(node, overrides.withFallback(operators).withFallback(ofPlatform), ofPlatform);
+        }
+        return hasFile ? PlatformFile.withoutUnusedHttp(node) : node;
     }
 
     static Config withOverrides(Config operators) {
-        return ConfigFactory.defaultOverrides().withFallback(platformConfig()).withFallback(operators);
-    }
-
-    /** Lets one image run as controller and as node, without knowing the platform. */
-    private static Config platformConfig() {
-        String name = System.getenv(PLATFORM_CONFIG);
-        if (name == null || name.isEmpty()) {
-            return ConfigFactory.empty();
-        }
-        Path file = Path.of(name).toAbsolutePath();
-        if (!Files.isRegularFile(file)) {
-            throw BadInput.of(PLATFORM_CONFIG, "must name a file", file);
-        }
-        return ConfigurationFile.read(file).config();
+        return ConfigFactory.defaultOverrides()
+                .withFallback(PlatformFile.read(System.getenv()))
+                .withFallback(operators);
     }
 
     /**

@@ -12,12 +12,17 @@ import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The defaults with which the identical pods of a Deployment form a cluster, from nothing but their label selector. */
 @InternalApi
 public final class PodDefaults {
 
     private static final String SELECTOR = "swell.kubernetes.pods";
+    private static final String APPLIED = "akka.discovery.swell-pods.label-selector";
+
+    /** Only Spring reads it as the selector. */
+    private static final String VARIABLE = "SWELL_KUBERNETES_PODS";
 
     private PodDefaults() {}
 
@@ -40,7 +45,7 @@ public final class PodDefaults {
         Map<String, Object> derived = new HashMap<>();
         derived.put("akka.remote.artery.canonical.hostname", address(environment));
         if (!resolved.getString("swell.replica-host.pool").isEmpty()) {
-            derived.put("akka.cluster.roles", List.of("replica", "handle")); // a pool removes no controller node
+            derived.put("akka.cluster.roles", List.of("replica", "handle")); // its controllers are other pods
         }
         if (ServerDeployments.areAll(resolved)) {
             // The Deployment's own strategy provides a successor, which may run without Swell.
@@ -51,6 +56,22 @@ public final class PodDefaults {
         return ServerDeployments.onlyWatches(resolved)
                 ? pod.withFallback(ConfigFactory.parseResources("swell-advising.conf"))
                 : pod;
+    }
+
+    /** Says that a running pod has the selector without its effect; otherwise empty. */
+    static Optional<String> problem(Config node, Map<String, String> environment) {
+        if (!environment.containsKey("KUBERNETES_SERVICE_HOST")) {
+            return Optional.empty();
+        }
+        if (!node.hasPath(SELECTOR)) {
+            return environment.containsKey(VARIABLE)
+                    ? Optional.of(
+                            "This actor system ignores %s. Set %s = ${?%s}".formatted(VARIABLE, SELECTOR, VARIABLE))
+                    : Optional.empty();
+        }
+        return node.hasPath(APPLIED) && node.getValue(APPLIED).equals(node.getValue(SELECTOR))
+                ? Optional.empty()
+                : Optional.of("This actor system ignores " + SELECTOR + ". " + PlatformFile.CURE);
     }
 
     /** Kubernetes gives a pod its address of IPv6 without the brackets that Akka needs, and HOCON cannot add them only then. */

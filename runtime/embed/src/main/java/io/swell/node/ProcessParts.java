@@ -126,6 +126,7 @@ public final class ProcessParts implements HandleRegistry {
         ManagementEndpoint.check(settings.management());
         HttpEndpoint.check(system.settings().config());
         Config config = system.settings().config();
+        PlatformFile.logIgnored(config, System.getenv());
         LeavingTime time = new LeavingTime(
                 ShutdownPhases.timeoutOf(system, CoordinatedShutdown.PhaseServiceRequestsDone()), config);
         ProcessParts parts = new ProcessParts(system, settings, handlers, time);

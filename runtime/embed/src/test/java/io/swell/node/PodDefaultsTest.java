@@ -60,6 +60,26 @@ class PodDefaultsTest {
     }
 
     @Test
+    void aPodAddsSwellsRolesToThoseOfTheApplication() {
+        Config node = node("swell.replica-host.pool = general, akka.cluster.roles = [carts]", POD);
+
+        assertThat(node.getStringList("akka.cluster.roles")).containsExactly("carts", "replica", "handle");
+    }
+
+    @Test
+    void namesASelectorThatAnOwnActorSystemIgnores() {
+        Config own = ConfigFactory.parseString(SHOP);
+        Map<String, String> variable =
+                Map.of("KUBERNETES_SERVICE_HOST", "127.0.0.1", "SWELL_KUBERNETES_PODS", "app=shop");
+
+        assertThat(PodDefaults.problem(own, POD).orElseThrow()).contains("ignores swell.kubernetes.pods");
+        assertThat(PodDefaults.problem(ConfigFactory.empty(), variable).orElseThrow())
+                .contains("ignores SWELL_KUBERNETES_PODS");
+        assertThat(PodDefaults.problem(own, Map.of())).isEmpty();
+        assertThat(PodDefaults.problem(node("", POD), variable)).isEmpty();
+    }
+
+    @Test
     void outsideAPodTheNodeRunsAlone() {
         assertThat(Joining.isToJoinItself(node("", Map.of()))).isTrue();
     }

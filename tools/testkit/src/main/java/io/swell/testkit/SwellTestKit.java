@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.swell.NodeBuilder;
 import io.swell.Swell;
 import io.swell.handle.DeploymentHandle;
+import io.swell.node.NodeRoles;
 import io.swell.shared.jackson.JacksonParts;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import java.util.ArrayList;
@@ -110,7 +111,7 @@ public final class SwellTestKit implements AutoCloseable {
     }
 
     /**
-     * Starts a node with this configuration, except for its addresses, roles and seed nodes. It has room for any number of
+     * Starts a node with this configuration, except for its addresses, seed nodes and Swell's roles. It has room for any number of
      * replicas, unless the configuration sets {@code swell.replica-host.resources}.
      *
      * @param config need not include {@code swell-node.conf}
@@ -148,11 +149,11 @@ public final class SwellTestKit implements AutoCloseable {
     }
 
     private static Config forTest(Config config) {
-        return withPlenty(
-                JacksonParts.adapt(TEST.withFallback(withCopies(config).withoutPath("akka.actor.provider"))
-                        .withFallback(ConfigFactory.parseResources("swell-node.conf"))
-                        .withFallback(ConfigFactory.defaultReferenceUnresolved())
-                        .resolve()));
+        return withPlenty(JacksonParts.adapt(NodeRoles.withThoseOf(config, TEST)
+                .withFallback(withCopies(config).withoutPath("akka.actor.provider"))
+                .withFallback(ConfigFactory.parseResources("swell-node.conf"))
+                .withFallback(ConfigFactory.defaultReferenceUnresolved())
+                .resolve()));
     }
 
     /** A loaded configuration has the default of {@code reference.conf}, which is no choice of the test. */

@@ -25,6 +25,13 @@ class SwellTestKitTest {
     }
 
     @Test
+    void keepsTheApplicationsRoles() {
+        assertThat(SwellTestKit.config(ConfigFactory.parseString("akka.cluster.roles = [carts]"))
+                        .getStringList("akka.cluster.roles"))
+                .containsExactly("controller", "handle", "replica", "carts");
+    }
+
+    @Test
     void runsTheDeploymentsOfAProgram() throws Exception {
         var config = ConfigFactory.parseString("swell.deployments.greeter.autoscaling.min-replicas = 0");
 

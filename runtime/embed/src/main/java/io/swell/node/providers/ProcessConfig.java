@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
 import io.swell.node.RemovalExit;
 import io.swell.shared.config.ResourceAmounts;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,10 +33,15 @@ record ProcessConfig(String system, String mainClass, List<String> arguments, Co
         return ProcessPools.ROLE_PREFIX + pool + ":";
     }
 
+    /** Who a process is. Swell adds its own roles to these. */
+    record Identity(String pool, String id, List<String> roles) {}
+
     /** The settings in which a process differs from the node that starts it. */
-    static Config differences(Config parent, String pool, ResourceAmounts size, String id, List<String> seeds) {
+    static Config differences(Config parent, Identity process, ResourceAmounts size, List<String> seeds) {
+        List<String> roles = new ArrayList<>(List.of("replica", "handle", rolePrefix(process.pool()) + process.id()));
+        roles.addAll(process.roles());
         Map<String, Object> own = new LinkedHashMap<>();
-        own.put("akka.cluster.roles", List.of("replica", "handle", rolePrefix(pool) + id));
+        own.put("akka.cluster.roles", roles);
         own.put("akka.cluster.seed-nodes", seeds);
         own.put("akka.remote.artery.canonical.port", 0);
         own.put("akka.remote.artery.bind.port", "");
@@ -50,8 +56,8 @@ record ProcessConfig(String system, String mainClass, List<String> arguments, Co
         own.put("swell.management.enabled", false);
         own.put("swell.http.enabled", false);
         own.put("swell.replica-host.serves-callers", false);
-        own.put("swell.replica-host.pool", pool);
-        own.put("swell.replica-host.node-id", id);
+        own.put("swell.replica-host.pool", process.pool());
+        own.put("swell.replica-host.node-id", process.id());
         Map<String, Object> resources = new HashMap<>(Map.of("cpu", "auto", "memory", "auto"));
         size.amounts()
                 .forEach((name, amount) ->

@@ -9,6 +9,7 @@ import akka.cluster.Cluster;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import com.typesafe.config.Config;
+import io.swell.node.NodeRoles;
 import io.swell.provider.NodeListing;
 import io.swell.provider.NodeListing.Exit;
 import io.swell.provider.NodeListing.Node;
@@ -57,7 +58,20 @@ public final class ProcessesProvider implements NodeProvider {
 
     private static final int MOST_EXITS = 100;
 
-    private record Settings(Optional<String> mainClass, List<String> arguments, List<String> javaOptions) {}
+    private static final ValueType<List<String>> ROLES =
+            new ValueType<>("must be a list of the application's roles, without Swell's", List.of(), value -> {
+                List<String> roles = value.atKey("it").getStringList("it");
+                if (roles.stream().anyMatch(NodeRoles::isSwells)) {
+                    throw new IllegalArgumentException("a role of Swell");
+                }
+                return roles;
+            });
+
+    private record Settings(
+            Optional<String> mainClass,
+            List<String> arguments,
+            Optional<List<String>> roles,
+            List<String> javaOptions) {}
 
     private record Crash(String cause, long listedUntilNanos) {}
 
@@ -88,6 +102,7 @@ public final class ProcessesProvider implements NodeProvider {
                 section -> new Settings(
                         section.optional("main-class", ValueType.TEXT),
                         section.read("arguments", ProviderSection.WORDS),
+                        section.optional("roles", ROLES),
                         section.read("java-options", ProviderSection.WORDS)));
     }
 
@@ -104,6 +119,12 @@ public final class ProcessesProvider implements NodeProvider {
         // After this node has left: until then its handles may wait for answers from these processes.
         CoordinatedShutdown.get(system)
                 .addTask(CoordinatedShutdown.PhaseClusterShutdown(), "swell-pool-" + pool.name(), this::leave);
+    }
+
+    /** A JVM without the application must not have its roles: it could be given a singleton that it never starts. */
+    List<String> roles(Config parent) {
+        return settings.roles()
+                .orElseGet(() -> settings.mainClass().isPresent() ? NodeRoles.ofApplication(parent) : List.of());
     }
 
     private synchronized void handOver(ProcessesProvider next) {
@@ -196,7 +217,8 @@ public final class ProcessesProvider implements NodeProvider {
         Config parent = system().settings().config();
         for (int ordered = list().ordered(); ordered < count; ordered++) {
             String id = pool.name() + "-" + UUID.randomUUID().toString().substring(0, 8);
-            Config own = ProcessConfig.differences(parent, pool.name(), resources, id, seeds());
+            Config own = ProcessConfig.differences(
+                    parent, new ProcessConfig.Identity(pool.name(), id, roles(parent)), resources, seeds());
             ProcessConfig config = new ProcessConfig(
                     system().name(),
                     settings.mainClass().orElse(""),

@@ -70,8 +70,17 @@ public interface HttpEndpoint {
         return settings.enabled() ? Optional.of(provider().start(settings, node)) : Optional.empty();
     }
 
+    /** Whether the class path has an implementation. */
+    static boolean isAvailable() {
+        return providers().stream().findAny().isPresent();
+    }
+
+    private static ServiceLoader<Provider> providers() {
+        return ServiceLoader.load(Provider.class, HttpEndpoint.class.getClassLoader());
+    }
+
     private static Provider provider() {
-        return ServiceLoader.load(Provider.class, HttpEndpoint.class.getClassLoader())
+        return providers()
                 .findFirst()
                 .orElseThrow(() -> new InvalidConfiguration(List.of(new ConfigProblem(
                         "swell.http.enabled", "needs the dependency io.swell:swell-http on the class path", "", ""))));

@@ -1,6 +1,7 @@
 package io.swell.node.providers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import io.swell.shared.config.SwellSettings;
@@ -15,6 +16,19 @@ import org.junit.jupiter.api.Test;
 class ProcessStartTest {
 
     @Test
+    void hasTheApplicationsRolesIfItRunsTheApplication() {
+        assertThat(rolesWith("main-class = Carts")).containsExactly("carts");
+        assertThat(rolesWith("main-class = null")).isEmpty();
+        assertThat(rolesWith("main-class = Carts, roles = [prices]")).containsExactly("prices");
+        assertThatThrownBy(() -> rolesWith("roles = [controller]")).hasMessageContaining("without Swell's");
+    }
+
+    private static List<String> rolesWith(String settings) {
+        return new ProcessesProvider(Pools.of("processes { " + settings + " }"))
+                .roles(Pools.root("", "akka.cluster.roles += carts"));
+    }
+
+    @Test
     void hasTheParentsConfigurationWithoutItsPortsFilesRolesAndResources() {
         Config parent = Pools.root(
                 "resources.memory = 3GiB",
@@ -27,9 +41,8 @@ class ProcessStartTest {
                 """);
         Config own = ProcessConfig.differences(
                 parent,
-                "general",
+                new ProcessConfig.Identity("general", "general-1", List.of("carts")),
                 SwellSettings.fromConfig(parent).nodePools().get(0).resources(),
-                "general-1",
                 List.of("seed"));
 
         String line = new ProcessConfig("acme", "", List.of(), ProcessConfig.merge(parent, own), own).render();
@@ -39,7 +52,7 @@ class ProcessStartTest {
         assertThat(child.getString("acme.password")).isEqualTo("two\nlines ${ü}");
         assertThat(child.getStringList("akka.extensions")).containsExactly("com.acme.Tracing");
         assertThat(child.getStringList("akka.cluster.roles"))
-                .containsExactly("replica", "handle", "swell-process:general:general-1");
+                .containsExactly("replica", "handle", "swell-process:general:general-1", "carts");
         assertThat(child.getInt("akka.remote.artery.canonical.port")).isZero();
         assertThat(child.getString("akka.remote.artery.bind.port")).isEmpty();
         assertThat(child.hasPath("swell.cluster.state-folder")).isFalse();
