@@ -284,7 +284,7 @@ const installations = [
     return parse(helm("template", "shop", CHART, "--values", values));
   }),
 ];
-const objects = [...installations.flat(), ...checkAttachment()];
+const objects = [...installations.flat(), ...checkAttachment(), ...kustomize(join(here, "../../../examples/sharded-cluster/kubernetes/swell"))];
 await checkSchemas(objects);
 if (problems.length === 0) {
   installations.forEach(checkReferences);

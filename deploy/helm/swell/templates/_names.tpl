@@ -47,7 +47,7 @@ app.kubernetes.io/component: {{ last . }}
     {{- else if eq . (include "swell.name" $) }}
       {{- fail (printf "the release must have another name than existingDeployment, such as %s-swell, or its objects would clash with yours" .) }}
     {{- else if not (contains "server" $.Values.config) }}
-      {{- fail (printf "config must declare the server of existingDeployment, since the controller does not run your application: swell.deployments.%s { server = true, autoscaling { max-replicas = 10, slo.wait = 500ms } }" .) }}
+      {{- fail (printf "config must declare the server of existingDeployment, since the controller does not run your application: swell.deployments.%s { server = true, autoscaling { max-replicas = 10, slo.wait = 500ms } }. An application with its own actor system needs no chart: see docs/start/cluster-on-kubernetes.md" .) }}
     {{- end }}
     {{- . }}
   {{- else }}

@@ -1,0 +1,4 @@
+package com.example.carts;
+
+/** Marks what travels between nodes, for Jackson. */
+public interface Message {}
