@@ -122,10 +122,11 @@ final class Decider {
                 : afterDelay(direction);
     }
 
+    /** A policy with a memory goes to zero without regard to the look-back window, so that must not undo it. */
     private boolean startsFromZero() {
         Coverage coverage = seen.coverage();
-        return seen.running() == 0
-                && (isAwaited || coverage.certain(load.ongoing()) > 0 || coverage.certain(seen.ongoing()) > 0);
+        boolean hadLoad = !policy.hasMemory() && coverage.certain(load.ongoing()) > 0;
+        return seen.running() == 0 && (isAwaited || hadLoad || coverage.certain(seen.ongoing()) > 0);
     }
 
     /** Without a delay. Few policies can say how many the waiting requests need. */

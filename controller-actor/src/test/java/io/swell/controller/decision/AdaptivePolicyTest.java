@@ -138,6 +138,18 @@ class AdaptivePolicyTest {
     }
 
     @Test
+    void staysAtZeroWhileTheLookBackWindowStillHasLoad() {
+        Timeline timeline = of(deployment().bounds(0, 5).delayToZero(3)).adopts(1);
+        play(timeline.load(1), 0, 5);
+        play(timeline.load(0), 5, 60);
+
+        assertThat(timeline.state().history())
+                .filteredOn(Decision::changesTarget)
+                .extracting(Decision::target)
+                .containsExactly(0);
+    }
+
+    @Test
     void unprovenSlotsLetOnlyOneReplicaWaitForANode() {
         DeploymentScaler state = of(deployment().bounds(1, 50)).state();
         state.account().reconfigure(new SlotConfig(200, SlotConfig.Kind.AUTO, 0));
