@@ -109,6 +109,9 @@ final class InnerQueue {
         /** Requests that were held back by one that still waited itself. An actor that writes one batch after the other has none. */
         int twiceHeld;
 
+        /** The latest unhindered request that took over twice the usual time. */
+        private @Nullable Request slow;
+
         Lanes(int count, Mean unhindered) {
             this.count = count;
             this.unhindered = unhindered;
@@ -116,9 +119,7 @@ final class InnerQueue {
 
         void add(Request request, @Nullable Request ahead) {
             if (ahead == null) {
-                double nanos = (double) (request.ownEndNanos - request.begunNanos);
-                // The spacing is clipped too, so one long request must not count in full here.
-                unhindered.add(unhindered.samples() == 0 ? nanos : Math.min(nanos, 2 * unhindered.value()));
+                addUnhindered(request);
                 return;
             }
             double usual = unhindered.value();
@@ -138,6 +139,20 @@ final class InnerQueue {
             if (gap > 2 * (request.begunNanos - ahead.begunNanos) && gap > usual / 4) {
                 score = Math.min(3 * enoughScore(), score + 1);
                 twiceHeld = Math.min(2, twiceHeld + ((request.thirdInLane >> (count - 1)) & 1));
+            }
+        }
+
+        /**
+         * The spacing is clipped too, so one long request must not count in full here. Those of one stall count once, or the replies after
+         * it would seem too close for a queue.
+         */
+        private void addUnhindered(Request request) {
+            double nanos = (double) (request.ownEndNanos - request.begunNanos);
+            if (unhindered.samples() == 0 || nanos <= 2 * unhindered.value()) {
+                unhindered.add(nanos);
+            } else if (slow == null || request.begunNanos - slow.repliedNanos >= 0) {
+                unhindered.add(2 * unhindered.value());
+                slow = request;
             }
         }
 

@@ -255,6 +255,25 @@ final class ActorPaceTest {
     }
 
     @Test
+    void aStallOfManyReplicasDoesNotMakeAStashSeemToOverlap() {
+        InnerQueue queue = new InnerQueue();
+        InnerQueue.Line line = new InnerQueue.Line();
+        for (long at = 0; at < 20_000; at += 1_000) {
+            queue.replied(line.begin(false, at), 0, at + 600);
+        }
+        for (int replica = 0; replica < 10; replica++) {
+            queue.replied(new InnerQueue.Line().begin(false, 20_000), 0, 40_000);
+        }
+
+        InnerQueue.Request first = line.begin(false, 41_000);
+        InnerQueue.Request second = line.begin(false, 41_400);
+        queue.replied(first, 0, 41_600);
+        queue.replied(second, 0, 42_200);
+
+        assertThat(queue.mayHaveOneLane()).isTrue();
+    }
+
+    @Test
     void seesUnderLightLoadThatRequestsOverlapButNotBehindAStash() {
         assertThat(shareOf(story -> story.withoutQueue(story.work(0.1))
                                 .play(4, 20)
