@@ -48,6 +48,8 @@ final class Overrides {
     /** Null while none is needed. */
     private @Nullable Substitutes substitutes;
 
+    private long excusedUntilMicros = Long.MIN_VALUE;
+
     private long scheduledUntilMicros;
     private long dataMissingSinceMicros = NOT_MISSING;
 
@@ -129,9 +131,11 @@ final class Overrides {
 
     /** Notes the sick replicas. Those that a full callee holds up need no substitutes, which would only wait too. */
     void observeActors(LoadAccount account, long answers, long nowMicros) {
-        ActorStates states =
-                account.chain().isHeldUp() ? ActorStates.NONE : account.calls().states();
-        if (substitutes != null || states.anyIsSick()) {
+        ActorStates states = account.calls().states();
+        excusedUntilMicros = account.chain().isHeldUp() ? nowMicros + Substitutes.RECOVERY_MICROS : excusedUntilMicros;
+        if (nowMicros < excusedUntilMicros) {
+            substitutes = null;
+        } else if (substitutes != null || states.anyIsSick()) {
             Substitutes its = substitutes == null ? new Substitutes() : substitutes;
             its.observe(states, account.replicas(), answers, nowMicros / 1e6);
             substitutes = its.count() == 0 ? null : its;
@@ -151,7 +155,7 @@ final class Overrides {
     Evaluation apply(Evaluation decided, int target, ScalingDelay delay, LoadAccount account) {
         Evaluation outcome = heldByCallee(heldInStall(decided, delay, account), delay, account);
         int needed = outcome.decision().target();
-        if (substitutes != null && needed > 0 && !account.chain().isHeldUp()) {
+        if (substitutes != null && needed > 0) {
             outcome = atLeast(needed + substitutes.count(), DecisionReason.SUBSTITUTES, outcome);
         }
         outcome = atLeast(account.withTrials(needed), DecisionReason.TRIES_ONE_MORE, outcome);

@@ -89,6 +89,21 @@ final class SickActorsTest {
     }
 
     @Test
+    void aSubstituteGoesForGoodOnceACalleeTurnsOutToBeTheCause() {
+        PlayedActors tax = quiet(README);
+        Actor waiting = tax.oneBecomes(STUCK);
+        assertThat(tax.play(1).target()).isEqualTo(2);
+
+        for (double share : new double[] {0.9, 0.4, 0.9, 0}) {
+            tax.account().chain().set(ChainLoad.Held.NONE, new ChainLoad.Blocked(share, 0.1, true));
+            assertThat(tax.play(2).target()).isOne();
+        }
+        waiting.state = SERVING;
+
+        assertThat(tax.play(30).target()).isOne();
+    }
+
+    @Test
     void aFullCalleeBringsNoSubstitute() {
         PlayedActors tax = quiet(README);
         tax.account().chain().set(ChainLoad.Held.NONE, new ChainLoad.Blocked(0.9, 0.1, true));
