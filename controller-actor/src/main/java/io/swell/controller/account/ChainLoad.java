@@ -19,6 +19,15 @@ public final class ChainLoad {
      */
     public record Held(double calls, double toDrain, double arrivals, double concurrency) {
         public static final Held NONE = new Held(0, 0, 0, 0);
+
+        /** The part of that queue which has yet to arrive. */
+        public double expectedToDrain() {
+            return Math.min(calls, toDrain);
+        }
+
+        public double ownToDrain() {
+            return toDrain - expectedToDrain();
+        }
     }
 
     /**

@@ -19,6 +19,7 @@ import io.swell.controller.slots.Step;
 import io.swell.controller.throughput.KeptTotals;
 import io.swell.controller.throughput.Totals;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
+import io.swell.shared.protocol.hosts.ActorUse;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -110,9 +111,11 @@ public final class LoadAccount {
 
     /** For which a request keeps an actor busy; 0 if that is not known. */
     public double actorSeconds() {
-        return capacity instanceof ActorWindows windows
+        double seconds = capacity instanceof ActorWindows windows
                 ? windows.messageSeconds()
                 : calls.actor().seconds();
+        // The pace of a stash includes the waits for callees.
+        return calls.actor().kind() == ActorUse.Kind.INNER_QUEUE ? chain.own(seconds) : seconds;
     }
 
     /** Takes in what a server's node has measured. */
@@ -168,6 +171,7 @@ public final class LoadAccount {
     public void watch(Totals now, long integralMicros, BottleneckWatch.@Nullable Terms terms) {
         lacksProcess = false;
         calls.usual().setOwnShare(chain.isHeldUp() ? 0 : chain.own(1));
+        calls.usual().setCalleesDelay(chain.explainsWaits());
         cold.watch(now, () -> usualCallMicros(now.atMicros()));
         calls.setColdShare(cold.share());
         boolean wasContended = capacity.limit() == SlotLimit.CONTENTION;
@@ -299,6 +303,11 @@ public final class LoadAccount {
     /** Whether nothing is answered, or the calls of such a time are still leaving. Nothing may be learned from it. */
     public boolean isStalled() {
         return stall.isOn();
+    }
+
+    /** Routers set the messages of such actors aside, so that those may not show as a stall. */
+    public boolean areMostActorsSick() {
+        return 2 * (calls.states().stuck() + calls.states().suspect()) > replicas;
     }
 
     /** The time since the last answer. */

@@ -212,8 +212,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         }
         return new Interval(
                 seconds,
-                (double) (context.counts().arrivals() - seenArrivals)
-                        + (chain.held().arrivals() - seenHeld),
+                (double) (context.counts().arrivals() - seenArrivals),
                 ended(context),
                 (double) (judgedLate(context) - seenLate),
                 chain.isHeldUp() ? 0 : context.liveQueued() * full.curableShare(),
@@ -222,7 +221,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
                 full.callsPerReplica(),
                 context.running(),
                 context.target() > context.running(),
-                pace());
+                pace(context));
     }
 
     /** A router's messages time out before an actor has them. Counted as ended, they would make the others look cheap. */
@@ -244,8 +243,9 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         return context.integralMicros() - account().chain().addedMicros();
     }
 
-    private Pace pace() {
-        if (account().isStalled()) {
+    private Pace pace(AutoscalingContext context) {
+        if (account().isStalled()
+                || (account().areMostActorsSick() && context.counts().ends() == seenEnds)) {
             return Pace.STALLED;
         }
         if (account().chain().isHeldUp()) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * ratio(A, B)   the calls from A to B for each request that A begins
  * blocked(A)    the share of A's running time in which its calls wait at their callees, or further down;
- *               at most what its requests take beyond their usual time
+ *               at most what its requests take beyond their usual time, and all of that if they wait for a full deployment
  * held(B)       the sum over its callers A of ratio(A, B) × (queued(A) + held(A)),
  *               as far as A could pass that on with all the replicas that it may get
  * </pre>

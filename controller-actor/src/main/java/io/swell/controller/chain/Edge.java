@@ -99,8 +99,13 @@ final class Edge {
         return open > SKEW * Math.max(1, meanRatio()) * caller.flow.running() ? 0 : open;
     }
 
+    /** Whether nearly all requests call a full callee, and may wait for it. */
+    boolean leadsToFullOne() {
+        return callee.isFull() && shareOfRequests() >= Stage.NEARLY_ALL && caller.flow.perSecond(openSeconds) > 0.5;
+    }
+
     /**
-     * Those of them that wait. An answer tells its wait exactly, but only at its end, and in a cycle that includes the caller's own queue. So
+     * The {@link #open} calls that wait. An answer tells its wait exactly, but only at its end, and in a cycle that includes the caller's own queue. So
      * the callee's present waits count too, as far as these calls take longer than its usual time: they may go ahead of others.
      */
     double waiting() {

@@ -41,6 +41,7 @@ final class Flow {
     private final FadingSum ends = new FadingSum();
     private final FadingSum runningSeconds = new FadingSum();
     private final FadingSum requests = new FadingSum();
+    private final FadingSum endedRequests = new FadingSum();
     private final FadingSum failures = new FadingSum();
 
     private Counters before;
@@ -50,6 +51,7 @@ final class Flow {
     private double latestArrivals;
     private double queuedShare;
     private int idleSteps;
+    private boolean hasLanes;
 
     Flow(DeploymentLoad load, long nowMicros) {
         this.load = load;
@@ -57,8 +59,13 @@ final class Flow {
         this.before = Counters.of(load, nowMicros);
     }
 
-    /** @param firstCalls in the first step, the calls of its busiest edge. Their requests may have been counted before this object existed */
-    void step(double stepSeconds, long firstCalls, long nowMicros) {
+    /**
+     * Takes in the time since the last step.
+     *
+     * @param firstCalls in the first step, the calls of its busiest edge. Their requests may have been counted before this object existed
+     * @param lanes the requests that its actors work on at a time, while further ones queue in them; 0 for no such limit
+     */
+    void step(double stepSeconds, long firstCalls, int lanes, long nowMicros) {
         Counters now = Counters.of(load, nowMicros);
         long counted = now.begun() - before.begun();
         double began = (double) (firstCalls > 0 ? Math.max(Math.min(firstCalls, now.begun()), counted) : counted);
@@ -68,6 +75,8 @@ final class Flow {
         queuedShare =
                 waited + worked > 0 ? waited / (waited + worked) : (double) load.queued() / Math.max(1, load.ongoing());
         latestOngoing = Math.max(0, now.integralMicros() - before.integralMicros()) / 1e6 / stepSeconds;
+        hasLanes = lanes > 0;
+        queuedShare = hasLanes && latestRunning() > lanes ? 1 - lanes / latestOngoing : queuedShare;
         idleSteps = began > 0 || worked > 0 || load.ongoing() > 0 ? 0 : Math.min(2, idleSteps + 1);
 
         age = nowMicros / 1e6 / MEMORY_SECONDS;
@@ -79,6 +88,7 @@ final class Flow {
         runningSeconds.add(latestRunning() * stepSeconds, age);
         requestAge += Math.min(stepSeconds / RATIO_SECONDS, Math.max(0, began) / RATIO_REQUESTS);
         requests.add(began, requestAge);
+        endedRequests.add((double) (now.ends() - before.ends()), requestAge);
         failures.add((double) (now.failures() - before.failures()), requestAge);
         before = now;
     }
@@ -107,8 +117,13 @@ final class Flow {
         return requests.at(requestAge);
     }
 
+    /** A request that queues in an actor has made no call yet, so there only the ended ones count. */
     double requestsWithoutFailures() {
-        return requests() - failures.at(requestAge);
+        return (hasLanes ? endedRequests.at(requestAge) : requests()) - failures.at(requestAge);
+    }
+
+    double failedShare() {
+        return failures.at(requestAge) / Math.max(1, endedRequests.at(requestAge));
     }
 
     double arrivalRate() {

@@ -4,7 +4,9 @@ import io.swell.controller.account.ChainLoad;
 import io.swell.controller.account.ChainLoad.Blocked;
 import io.swell.controller.account.ChainLoad.Held;
 import io.swell.controller.account.LoadAccount;
+import io.swell.controller.slots.Slowdown;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.ActorUse;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -25,8 +27,8 @@ final class Stage {
     /** Some calls wait at any callee that is well used. Their requests need slots for that like for any other time. */
     private static final double ORDINARY_SHARE = 0.25;
 
-    /** Of the requests. */
-    private static final double NEARLY_ALL = 0.8;
+    /** Of the requests, or of the replicas. */
+    static final double NEARLY_ALL = 0.8;
 
     final Chains.Member member;
     final Flow flow;
@@ -46,6 +48,7 @@ final class Stage {
 
     private boolean isNew = true;
     private boolean leadsToCycle;
+    private boolean isBehindFullOne;
     private Blocked blocked = Blocked.NONE;
 
     /** The share of its requests that take a way on which calls wait. */
@@ -74,9 +77,15 @@ final class Stage {
     }
 
     void measure(double seconds, long nowMicros) {
-        flow.step(seconds, isNew ? live.stream().mapToLong(Edge::newCalls).max().orElse(0) : 0, nowMicros);
+        flow.step(seconds, isNew ? live.stream().mapToLong(Edge::newCalls).max().orElse(0) : 0, lanes(), nowMicros);
         isNew = false;
         live.removeIf(edge -> !edge.step());
+    }
+
+    private int lanes() {
+        ActorUse actor = member.account().calls().actor();
+        boolean queues = actor.kind() == ActorUse.Kind.INNER_QUEUE || actor.kind() == ActorUse.Kind.ONE_SO_FAR;
+        return queues ? member.running() * Math.max(1, actor.lanes()) : 0;
     }
 
     /** After its callees. */
@@ -86,13 +95,18 @@ final class Stage {
         double most = 0;
         double spared = 1;
         Stage slowest = null;
+        Stage full = null;
         leadsToCycle = false;
         for (Edge edge : live) {
             leadsToCycle |= closesCycle(edge) || edge.callee.leadsToCycle;
             double its = closesCycle(edge) ? 0 : edge.waiting();
             open += edge.open();
             waiting += its;
-            spared *= its > edge.open() / 10 ? 1 - edge.shareOfRequests() * edge.callee.waitingRequests() : 1;
+            boolean isToFullOne = !closesCycle(edge) && edge.leadsToFullOne() && seemsToAwait(edge);
+            full = isToFullOne ? edge.callee : full;
+            spared *= isToFullOne || its > edge.open() / 10
+                    ? 1 - edge.shareOfRequests() * edge.callee.waitingRequests()
+                    : 1;
             if (its > most) {
                 most = its;
                 slowest = edge.callee;
@@ -103,15 +117,23 @@ final class Stage {
         double share = waiting == 0 || !flow.hasRequests()
                 ? 0
                 : Math.min(waiting / Math.max(open, flow.running()), shareBeyondUsual());
+        isBehindFullOne = full != null && flow.hasRequests();
+        if (isBehindFullOne && lostShare() > Math.max(0.5, share)) {
+            // Open calls understate this: a request in a stash has none, and timeouts leave theirs behind.
+            slowest = lostShare() > 2 * share ? full : slowest;
+            share = lostShare();
+        }
         blocked = new Blocked(share, 0, false);
 
         double age = nowMicros / 1e6 / BLAME_SECONDS;
-        double lost = (share * flow.latestRunning() + (blocked.holdsUp() ? flow.latestQueued() : 0)) * seconds;
+        // A few callers can keep a callee full without waiting for most of their time.
+        boolean queuesForCallee = blocked.holdsUp() || (isBehindFullOne && share > 0);
+        double lost = (share * flow.latestRunning() + (queuesForCallee ? flow.latestQueued() : 0)) * seconds;
         if (slowest != null && lost >= waitsForCallees.at(age) * seconds / BLAME_SECONDS / 2) {
             awaited = slowest;
         }
         waitsForCallees.add(lost, age);
-        waitsForItself.add(((blocked.holdsUp() ? 0 : flow.latestQueued()) + ownWaitsInReplicas()) * seconds, age);
+        waitsForItself.add(((queuesForCallee ? 0 : flow.latestQueued()) + ownWaitsInReplicas()) * seconds, age);
         boolean isMainWait =
                 blocked.holdsUp() || (flow.hasRequests() && waitsForCallees.at(age) > waitsForItself.at(age));
         blocked = new Blocked(share, blocked.holdsUp() ? flow.arrivalRate() * ownSeconds() : 0, isMainWait);
@@ -137,6 +159,28 @@ final class Stage {
         return Double.isFinite(usualSeconds()) && running > 0
                 ? Math.max(0, 1 - flow.endRate() * usualSeconds() / running)
                 : 1;
+    }
+
+    /** Calls also pile up behind a caller that never waits for them. Timeouts differ from that by failures, or by the waits before them. */
+    private boolean seemsToAwait(Edge edge) {
+        return member.account().slowdown() != Slowdown.CPU
+                && (edge.open() > 0 || blocked.isMainWait() || flow.failedShare() > 0.5);
+    }
+
+    /** Of its requests' time. While the usual time is not known, only failures show a loss. */
+    private double lostShare() {
+        return Double.isFinite(usualSeconds()) ? shareBeyondUsual() : flow.failedShare();
+    }
+
+    /** Whether its requests wait, here or further down, and no replica will come to change that. */
+    boolean isFull() {
+        LoadAccount account = member.account();
+        if (account.isStalled() || account.areMostActorsSick()) {
+            return true;
+        }
+        boolean isLimited = member.limit().isLasting() || (isBehindFullOne && blocked.isMainWait());
+        boolean isBusy = account.fullness(flow.running()).busyReplicas() >= NEARLY_ALL * member.running();
+        return isLimited && waitShare() > (isBusy ? ORDINARY_SHARE : 0.5);
     }
 
     /** The time of a request that waits nowhere; 0 if that is not known. */
@@ -187,12 +231,16 @@ final class Stage {
 
     /** A caller that got no replicas for its queue would be the next link to wait for, once its callee's have started. */
     private double toDrain() {
-        if (!blocked.holdsUp() || !isExcused()) {
-            return heldCalls;
+        if (isStuck()) {
+            return 0;
         }
-        return link().filter(link -> link.limit().isLasting()).isPresent()
-                ? 0
-                : heldCalls + member.load().queued();
+        return heldCalls + (blocked.holdsUp() && isExcused() ? member.load().queued() : 0);
+    }
+
+    /** Whether it can serve no more until someone acts on a deployment behind it. */
+    private boolean isStuck() {
+        return (isBehindFullOne || (blocked.holdsUp() && isExcused()))
+                && link().filter(link -> link.limit().isLasting()).isPresent();
     }
 
     private void announce(double seconds) {
@@ -227,10 +275,7 @@ final class Stage {
                     flow.requestAge());
             served.add(flow.endRate() * seconds, flow.requestAge());
         }
-        boolean isStuck = blocked.holdsUp()
-                && isExcused()
-                && link().filter(link -> link.limit().isLasting()).isPresent();
-        if (isStuck || member.reachableReplicas() == 0) {
+        if (isStuck() || member.reachableReplicas() == 0) {
             return 0;
         }
         double busy = busySeconds.at(flow.requestAge());

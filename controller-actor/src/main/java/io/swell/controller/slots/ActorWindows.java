@@ -87,13 +87,17 @@ public final class ActorWindows implements Capacity {
         double rate = ended / window.seconds();
         // A message that ends in this step may have begun in the one before.
         double byRate = Math.min(rate * messageSeconds, serving * (1 + messageSeconds / window.seconds()));
-        double inActors = ownShare * Math.min(open, use().calls());
+        double inActors = Math.min(open, use().calls());
         if (areMessagesLong(ended)) {
-            byActor = Math.min(serving, ownShare * open / (actor.kind() == Kind.INNER_QUEUE ? reach() : 1));
+            byActor = ownShare * Math.min(serving, open / (actor.kind() == Kind.INNER_QUEUE ? reach() : 1));
+        } else if (actor.kind() == Kind.INNER_QUEUE && ownShare < 1) {
+            byActor = Math.min(byRate, ownShare * Math.min(serving, open)); // the pace of a stash includes those waits
         } else {
-            byActor = Math.max(byRate, actor.kind() == Kind.ONE_SO_FAR ? Math.min(serving, inActors) : 0);
+            byActor = Math.max(byRate, actor.kind() == Kind.ONE_SO_FAR ? ownShare * Math.min(serving, inActors) : 0);
         }
-        byBound = actor.kind() == Kind.MANY && actor.slots() > 0 ? Math.min(serving, inActors / actor.slots()) : 0;
+        byBound = actor.kind() == Kind.MANY && actor.slots() > 0
+                ? Math.min(serving, ownShare * inActors / actor.slots())
+                : 0;
         inLanes = reach() * Math.max(rate * messageSeconds, Math.max(byActor, byBound));
         double ownCpu = Math.max(Math.min(use().cpu(), byActor), use().cpu() - rate * OVERHEAD_SECONDS);
         byCpu = ownCpu == 0 ? 0 : ownCpu / use().cpu() * calls.busyByCpu(Math.max(byActor, open), config.cpu());

@@ -104,10 +104,9 @@ public final class AutoSlots implements Capacity {
         return slots.present();
     }
 
-    /** An actor that may be stashing has its slots all the same, since only they can show it. */
     @Override
     public int proven() {
-        return calls.actor().kind() == ActorUse.Kind.ONE_SO_FAR ? 1 : slots.proven();
+        return slots.proven();
     }
 
     @Override
@@ -123,6 +122,10 @@ public final class AutoSlots implements Capacity {
     /** Calls beyond the slots have begun before a cut, or are an error of the means. */
     @Override
     public Fullness fullness(double running, int replicas) {
+        if (calls.actor().kind() == ActorUse.Kind.ONE_SO_FAR) {
+            // It may be stashing. It has its slots all the same, since only they can show that.
+            return calls.fullness(Math.min(running, replicas), replicas, 1, config.cpu());
+        }
         return calls.fullness(Math.min(running, (double) present() * replicas), replicas, reach(), config.cpu());
     }
 

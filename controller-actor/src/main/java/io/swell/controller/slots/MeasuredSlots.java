@@ -266,7 +266,7 @@ final class MeasuredSlots {
                 || (byContention.exists() && served * replicas < byContention.slots() / HEADROOM);
         recentRate -= Math.expm1(-window.seconds() / UsualTime.RECENT_SECONDS) * (window.rate() - recentRate);
         worked = Math.max(served, worked * Math.pow(0.5, window.seconds() / WORKED_HALF_LIFE_SECONDS));
-        if (hasCredit() && slowdown > HEADROOM && concurrency > earned) {
+        if (hasCredit() && slowdown > HEADROOM && concurrency > earned && !usual.doCalleesDelay()) {
             distrustSeconds =
                     DISTRUST_SECONDS; // they may queue behind the actor, which only a trial of full slots shows
             settle(window.work());

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deployments that call each other, in virtual time. Replicas start in 10 s. */
@@ -125,6 +126,51 @@ class ChainsTest {
         assertThat(orders.scaler().bottleneck().finding()).isEmpty();
         assertThat(linkOf(orders)).contains(new Link(ledger.config.id(), Link.Limit.MAX_REPLICAS));
         assertThat(linkOf(ledger)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 60", "true, 2", "false, 2"})
+    void aFullCalleeBuysNothingForCallersThatStashOrTimeOut(boolean stashes, double patience) {
+        String slots = stashes ? "" : "max-ongoing-requests = 1";
+        Service ledger = chain.add("ledger", 0.3, "max-ongoing-requests = 1, autoscaling.max-replicas = 1");
+        Service prices = chain.add("prices", 0.05, slots).calls(ledger);
+        Service orders = chain.add("orders", 0.05, slots).calls(prices);
+        for (Service caller : List.of(orders, prices)) {
+            caller.stashes = stashes;
+            caller.patience = patience;
+            caller.start = 1;
+        }
+
+        chain.play(orders, 1, 60).play(orders, 6, 200);
+
+        assertThat(orders.mostTarget + prices.mostTarget).isLessThanOrEqualTo(20);
+        assertThat(linkOf(orders)).map(Link::deployment).contains(ledger.config.id());
+    }
+
+    @Test
+    void aStashingCallerThatDoesNotWaitForItsFullCalleeGetsItsReplicas() {
+        Service orders = chain.add("orders", 0.1, "").tells(chain.add("audit", 2, FULL));
+        orders.stashes = true;
+
+        chain.play(orders, 5, 60).play(orders, 80, 90);
+
+        assertThat(chain.lastLateArrival).isLessThan(110);
+    }
+
+    @Test
+    void replicasForCallsThatDoNotComeGoAgainAfterEachBurst() {
+        Service store = chain.add("store", 0.6, "").serial();
+        Service pages = chain.add("pages", 0.3, "").serial().calls(store, at -> at % 200 < 150 ? 1 : 0);
+        pages.start = 1;
+        for (int burst = 0; burst < 3; burst++) {
+            int before = chain.play(pages, 0.5, 150).autoscaler.target(store.config.id());
+
+            chain.play(pages, 150, 1).play(pages, 0.5, 49);
+
+            assertThat(store.mostTarget).isGreaterThan(before + 2);
+            assertThat(store.scaler().target()).isLessThanOrEqualTo(before);
+            assertThat(store.scaler().burstRate()).isLessThan(3);
+        }
     }
 
     @Test

@@ -53,6 +53,12 @@ final class PlayedChain {
         /** Whether a replica works on one request at a time, as an actor does in its turn. */
         boolean isSerial;
 
+        /** Whether it keeps further requests in a stash until it has the answers to its calls. */
+        boolean stashes;
+
+        /** After which a request fails, and leaves its calls behind. */
+        double patience = Double.POSITIVE_INFINITY;
+
         double start = 10;
         double stalledUntil;
         int running;
@@ -63,6 +69,7 @@ final class PlayedChain {
         private final Deque<Double> starting = new ArrayDeque<>();
         private final LoadMeter outer = new LoadMeter(0);
         private final LoadMeter inner = new LoadMeter(0);
+        private final Queue<Request> stash = new ArrayDeque<>();
         private int open;
         private int inTurn;
         private double meanOpen;
@@ -102,6 +109,9 @@ final class PlayedChain {
             for (Request next = queue.peek(); next != null && (next.isOver || hasRoom(next)); next = queue.peek()) {
                 queue.remove().begin();
             }
+            while (!stash.isEmpty() && open - stash.size() < running) {
+                stash.remove().work();
+            }
         }
 
         private boolean hasRoom(Request next) {
@@ -140,6 +150,9 @@ final class PlayedChain {
                     meanOpen < 0.01 ? 0 : meanOpen,
                     0,
                     scaler().slots().present());
+            if (stashes) {
+                return share.withActor(new ActorUse(ActorUse.Kind.ONE_SO_FAR, 0, 1e-5));
+            }
             return isSerial ? share.withActor(actor) : share;
         }
     }
@@ -209,8 +222,23 @@ final class PlayedChain {
                 queued = now - arrived;
                 meter.assigned(nanos(), queued > GOAL);
                 service.open++;
-                service.inTurn++;
-                at(Math.max(now, service.stalledUntil) + service.work * chance.nextDouble(0.5, 1.5), this::call);
+                if (service.stashes) {
+                    service.stash.add(this);
+                } else {
+                    work();
+                }
+            }
+        }
+
+        void work() {
+            service.inTurn++;
+            at(Math.max(now, service.stalledUntil) + service.work * chance.nextDouble(0.5, 1.5), this::call);
+        }
+
+        void giveUp() {
+            if (!isOver) {
+                hasFailed = true;
+                end();
             }
         }
 
@@ -224,6 +252,8 @@ final class PlayedChain {
             }
             if (openCalls == 0) {
                 end();
+            } else if (Double.isFinite(service.patience)) {
+                at(now + service.patience, this::giveUp);
             }
             service.dispatch();
         }
@@ -252,7 +282,7 @@ final class PlayedChain {
                 return;
             }
             edges.ended(edgeFrom(parent), (long) (1e9 * waited), nanos());
-            if (isAwaited) {
+            if (isAwaited && !parent.isOver) {
                 parent.nestedWait = Math.max(parent.nestedWait, waited);
                 parent.hasFailed |= hasFailed;
                 if (--parent.openCalls == 0) {

@@ -3,6 +3,7 @@ package io.swell.controller.slots;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.swell.controller.account.ChainLoad;
 import io.swell.controller.account.LoadAccount;
 import io.swell.controller.throughput.Totals;
 import io.swell.shared.load.Part;
@@ -83,9 +84,22 @@ class ActorSlotsTest {
     }
 
     @Test
+    void anActorKeepsThoseSlotsIfItsCalleesMakeItSlow() {
+        ActorUse overlaps = new ActorUse(ActorUse.Kind.MANY, 0, 0.00002);
+        run(overlaps, 30);
+        account.chain().set(ChainLoad.Held.NONE, new ChainLoad.Blocked(0, 0, true));
+
+        running = 100;
+        assertThat(run(overlaps, 10)).endsWith(40);
+    }
+
+    @Test
     void anActorThatHasNotOverlappedItsCallsGetsSlotsThatAreNotCountedOn() {
         assertThat(run(new ActorUse(ActorUse.Kind.ONE_SO_FAR, 0, 0.00002), 10)).endsWith(MeasuredSlots.FIRST);
-        assertThat(account.capacity().proven()).isOne();
+        assertThat(account.capacity().fullness(2, 3).busyReplicas()).isEqualTo(2);
+        assertThat(account.capacity().fullness(12, 3).busyReplicas())
+                .as("the others wait")
+                .isEqualTo(3);
     }
 
     @Test

@@ -89,6 +89,23 @@ final class ActorWindowsTest {
         assertThat(tax.play(300).target()).isBetween(least, most);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, true", "15, false"})
+    void replicasForASingleLaneGoOnceRepliesKeepOverlapping(int seconds, boolean doStay) {
+        PlayedActors tax = new PlayedActors(README);
+        ActorUse guess = new ActorUse(Kind.ONE_SO_FAR, 0, 10e-6, true);
+        tax.rate = 3;
+        tax.trip = 0.7;
+        tax.use = guess;
+        int bought = tax.play(60).target();
+        assertThat(bought).isGreaterThan(2);
+
+        tax.use = new ActorUse(Kind.MANY, 0, 10e-6, true);
+        tax.play(seconds).use = doStay ? guess : tax.use;
+
+        assertThat(tax.play(15).target()).isEqualTo(doStay ? bought : 1);
+    }
+
     @Test
     void aLongerRoundTripIsNoBottleneck() {
         PlayedActors tax = new PlayedActors(README + ", autoscaling { stop-at-bottleneck = true, min-replicas = 4 }");

@@ -28,8 +28,8 @@ import java.util.OptionalInt;
  *            a replica that runs counts as needed until the need plus the margin fits into fewer
  * </pre>
  *
- * The load is taken from arrivals, since ongoing requests grow without bound in a queue or a stall. Rate and queue include what the
- * callers hold back ({@link ChainLoad}). Times are in seconds.
+ * The load is taken from arrivals, since ongoing requests grow without bound in a queue or a stall. The need is worked out a second
+ * time with what the callers hold back ({@link ExpectedCalls}). Times are in seconds.
  */
 public final class AdaptiveSizing {
 
@@ -61,6 +61,8 @@ public final class AdaptiveSizing {
     private final LateQueue queue = new LateQueue();
     private final LateByNeed lateByNeed = new LateByNeed();
     private final Waves waves = new Waves(load -> WholeReplicas.up(load + scatter(load)));
+    private final ExpectedCalls expectedCalls = new ExpectedCalls();
+    private final SerialGuess serialGuess = new SerialGuess();
     private final Hold held = new Hold(HOLD_SECONDS);
     private final Hold heldCalls = new Hold(HOLD_SECONDS);
 
@@ -106,6 +108,7 @@ public final class AdaptiveSizing {
         now += interval.seconds();
         start.observe(facts);
         ChainLoad chain = facts.account().chain();
+        serialGuess.check(facts.account().calls().actor(), cost, held, now);
         cost.observe(interval, window(), facts.account().lacksProcess());
         cost.fitActor(facts.account().actorSeconds(), interval);
         double waiting = interval.isStalled() ? 0 : interval.queued();
@@ -118,15 +121,18 @@ public final class AdaptiveSizing {
         allowance.observe(interval, isLatenessIncurable);
         double caution = interval.hidesWaits() ? 1 : allowance.caution(allowedShare, now);
         rate.observe(interval, window(), start.seconds(), caution == 0 || needsEvidence(interval));
-        need = need(
-                interval,
-                waiting + (interval.isStalled() ? 0 : chain.held().toDrain()),
-                caution,
-                facts.hasCheapReplicas());
+        waiting += interval.isStalled() ? 0 : chain.held().ownToDrain();
+        need = need(interval, rate.mean(), waiting, caution, facts.hasCheapReplicas());
+        expectedCalls.observe(chain.held(), interval.seconds(), window());
+        double coming = interval.isStalled() ? 0 : chain.held().expectedToDrain();
+        Need withExpected = coming == 0
+                ? need
+                : need(interval, expectedRate(), waiting + coming, caution, facts.hasCheapReplicas());
         worthKeeping = WholeReplicas.up(need.sum() + margin(interval.slots()));
         boolean isTrickle = cost.hasFewCalls() && interval.queued() <= interval.slots() * interval.busy();
         int most = !cost.isCold() ? maxReplicas : Math.max(1, isTrickle ? 0 : 2 * interval.replicas());
         held.add(Math.min(most, Math.max(need.replicas(), Math.min(held.highest(), worthKeeping))), now);
+        expectedCalls.size(need, withExpected, interval.slots(), most, now);
         if (!cost.isCold() && !interval.isStalled()) {
             waves.observe(now, need, start.seconds(), waitSeconds);
         }
@@ -137,12 +143,20 @@ public final class AdaptiveSizing {
                 isLatenessIncurable ? LateByNeed.INCURABLE : WholeReplicas.up(peak + scatter(peak)),
                 interval.late(),
                 now);
-        return target();
+        return Math.max(target(), forExpectedCalls());
     }
 
-    private Need need(Interval interval, double waiting, double caution, boolean hasCheapReplicas) {
+    private double expectedRate() {
+        return rate.meanWith(expectedCalls.rate(), window());
+    }
+
+    private int forExpectedCalls() {
+        return Math.min(maxReplicas, expectedCalls.replicas());
+    }
+
+    private Need need(Interval interval, double perSecond, double waiting, double caution, boolean hasCheapReplicas) {
         double each = cost.replicaSeconds();
-        double ofRate = rate.mean() * each;
+        double ofRate = perSecond * each;
         double load = Math.max(ofRate, cost.lastingBusy());
         double trend = queue.isOfPause() ? 0 : trend(load, rate.rise() * each);
         double drift = Math.max(0, DRIFT * load * Math.sqrt(start.seconds() / 60) - trend);
@@ -157,7 +171,7 @@ public final class AdaptiveSizing {
             toDrain = Math.max(toDrain, spare + (queue.grows() ? 0.1 : 0));
         }
         double most = Math.max(MOST_CATCH_UP * Math.max(1, load), spare);
-        return new Need(2 * ofRate < load ? 0 : rate.mean(), load, trend, Math.min(toDrain, most), reserve);
+        return new Need(2 * ofRate < load ? 0 : perSecond, load, trend, Math.min(toDrain, most), reserve);
     }
 
     /** Whether chance must not add a replica, since that costs a node. A rise beyond the drift is evidence enough. */
@@ -206,9 +220,10 @@ public final class AdaptiveSizing {
         return waves.expected(now).rate();
     }
 
-    /** The most requests that would have run at a time in the last minutes, had none waited. */
+    /** The most requests that would have run at a time in the last minutes, had none waited, or that are expected now. */
     public int concurrency() {
-        return heldCalls.highest();
+        double calls = expectedCalls.rate() > 0 && !cost.isCold() ? expectedRate() * cost.callSeconds() : 0;
+        return Math.max(heldCalls.highest(), WholeReplicas.up(calls + Math.sqrt(calls)));
     }
 
     /** How the goal is missed, in words; empty while it is met. */
@@ -235,6 +250,9 @@ public final class AdaptiveSizing {
     public String result(String noun) {
         String needs = "the load needs " + needed() + " " + noun + (needed() == 1 ? "" : "s");
         int kept = target();
+        if (forExpectedCalls() > kept) {
+            return needs + ", and " + forExpectedCalls() + " for the calls that it expects";
+        }
         if (kept == needed()) {
             return needs;
         }

@@ -66,6 +66,11 @@ final class ArrivalRate {
         return Math.min(1, seconds / Math.min(Math.max(1, age), memory));
     }
 
+    /** What the mean would jump to, if so many more came each second. */
+    double meanWith(double more, double window) {
+        return more == 0 ? mean : Math.max(mean, present + more - chance(present + more, window));
+    }
+
     double present() {
         return present;
     }

@@ -26,6 +26,10 @@ public final class Hold {
         }
     }
 
+    void clear() {
+        entries.clear();
+    }
+
     public int highest() {
         return entries.isEmpty() ? 0 : entries.getFirst().number;
     }
