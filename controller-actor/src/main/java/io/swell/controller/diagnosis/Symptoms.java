@@ -55,7 +55,7 @@ public record Symptoms(
     /** The same for a single request, or without a goal: as long as a call waits by default. */
     private static final double VERY_OLD_SECONDS = 60;
 
-    /** Without a goal, a shorter mean wait troubles nobody. */
+    /** Without a goal, a shorter mean wait is no trouble. */
     private static final double NOTABLE_WAIT_SECONDS = 0.1;
 
     /**

@@ -109,7 +109,7 @@ final class ReplyFields {
         return empty;
     }
 
-    /** Puts the reference into those fields. Only a record is copied for that, so nobody else may have the message yet. */
+    /** Puts the reference into those fields. Only a record is copied for that, so the message must not be shared yet. */
     Object withReplyTo(Object message, ActorRef<?> replyTo) throws ReflectiveOperationException {
         Map<Field, Object> supplied = new HashMap<>();
         for (Field field : emptyReplyTos(message)) {
@@ -143,7 +143,7 @@ final class ReplyFields {
         return argument instanceof Class || argument instanceof ParameterizedType ? argument : Void.class;
     }
 
-    /** For a message that cannot be copied, but has just been decoded, so that nobody else sees its references change. */
+    /** For a message that cannot be copied, but has just been decoded, and so is not shared. */
     void replaceReferences(Object decoded, RouteeReplies replies) throws IllegalAccessException {
         for (int index : refs) {
             Field field = fields.get(index);

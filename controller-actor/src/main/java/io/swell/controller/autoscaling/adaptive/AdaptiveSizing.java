@@ -236,7 +236,7 @@ public final class AdaptiveSizing {
         return lateByNeed.replicasFor(allowance.allowedRequests(allowedShare) / 2);
     }
 
-    /** The replicas that the load needs, whatever {@code max-replicas} allows. */
+    /** The replicas that the load needs, also beyond {@code max-replicas}. */
     public int needed() {
         return need.replicas();
     }
