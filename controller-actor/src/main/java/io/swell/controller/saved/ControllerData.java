@@ -61,7 +61,6 @@ public final class ControllerData implements Extension {
     private final ActorRef<Replicator.Command> replicator;
     private final SelfUniqueAddress self;
     private final Optional<SavedState> saved;
-    private final Quorum quorum;
     private final StateHandover handover;
 
     private ControllerData(ActorSystem<?> system) {
@@ -79,8 +78,7 @@ public final class ControllerData implements Extension {
                         .withDurableStoreProps(StateStore.props(it, self, store::obtrudeValue)))
                 .orElse(settings);
         this.replicator = system.systemActorOf(Replicator.behavior(kept), "swell-controller-data", Props.empty());
-        this.quorum = Quorum.start(system);
-        this.handover = new StateHandover(system, replicator, quorum);
+        this.handover = new StateHandover(system, replicator);
     }
 
     /** The replica in this process, which must have the role {@code controller}. */
@@ -103,10 +101,6 @@ public final class ControllerData implements Extension {
 
     public SelfUniqueAddress self() {
         return self;
-    }
-
-    Quorum quorum() {
-        return quorum;
     }
 
     /** Makes an update, and then has it written to this node's disk. Never fails. */

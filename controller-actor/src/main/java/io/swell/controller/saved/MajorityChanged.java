@@ -1,21 +1,23 @@
 package io.swell.controller.saved;
 
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Adapter;
+import akka.cluster.ClusterEvent.MemberRemoved;
+import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Subscribe;
 import io.swell.shared.protocol.ControllerCommand;
 
 /**
- * Tells a starting controller that a node no longer counts for the {@link Quorum}. A read or write that waits for that node would run
- * into its timeout, so it is made again.
+ * Tells a starting controller that a member was removed. In a hand-over the old node stops answering, and counts for majorities until then.
+ * A read or write that waits for it would run into its timeout, so it is made again.
  */
 enum MajorityChanged implements ControllerCommand.Local {
     INSTANCE;
 
-    /** Holds at once, unlike a subscription by message, so that no change after the first read is missed. */
+    /** Holds until the actor registers another adapter for events of members. */
     static void subscribe(ActorContext<ControllerCommand> context) {
-        context.getSystem()
-                .classicSystem()
-                .getEventStream()
-                .subscribe(Adapter.toClassic(context.getSelf()), MajorityChanged.class);
+        Cluster.get(context.getSystem())
+                .subscriptions()
+                .tell(Subscribe.create(
+                        context.messageAdapter(MemberRemoved.class, removed -> INSTANCE), MemberRemoved.class));
     }
 }
