@@ -41,7 +41,7 @@ final class Stage implements AutoCloseable {
             """
             akka.remote.artery { bind.port = %d, canonical.port = %d }
             akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s] }
-            stories.other-replier = "akka://swell@127.0.0.1:%d/system/replier"
+            stage.other-replier = "akka://swell@127.0.0.1:%d/system/replier"
             akka.actor.serialization-bindings { "io.swell.stories.Message" = jackson-cbor }
             akka.actor.default-blocking-io-dispatcher.thread-pool-executor { fixed-pool-size = 200, keep-alive-time = 1m }
             akka.remote.default-remote-dispatcher.fork-join-executor.parallelism-min = 3
@@ -148,7 +148,7 @@ final class Stage implements AutoCloseable {
     }
 
     static ActorSelection otherReplier(ActorSystem<?> node) {
-        return node.classicSystem().actorSelection(node.settings().config().getString("stories.other-replier"));
+        return node.classicSystem().actorSelection(node.settings().config().getString("stage.other-replier"));
     }
 
     private void timeATrip(ActorSystem<?> home) {
