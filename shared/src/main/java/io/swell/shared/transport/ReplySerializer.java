@@ -36,7 +36,7 @@ public final class ReplySerializer extends SerializerWithStringManifest {
         this.system = system;
     }
 
-    /** Sets who hears of each reply that this node cannot read. Akka logs it. */
+    /** Sets the listener for each reply that this node cannot read. Akka logs it. */
     public static void onUnreadable(LastingNode node, BiConsumer<DeploymentId, String> listener) {
         Listener.of(node).onUnreadable = listener;
     }

@@ -33,7 +33,7 @@ record ProcessConfig(String system, String mainClass, List<String> arguments, Co
         return ProcessPools.ROLE_PREFIX + pool + ":";
     }
 
-    /** Who a process is. Swell adds its own roles to these. */
+    /** The pool, id and roles of a process. Swell adds its own roles. */
     record Identity(String pool, String id, List<String> roles) {}
 
     /** The settings in which a process differs from the node that starts it. */
