@@ -19,11 +19,11 @@ if (!folder) {
 const here = dirname(fileURLToPath(import.meta.url));
 const example = join(here, "../../../examples/sharded-cluster");
 const files = join(folder, "carts");
-/** Calls a second. A pod's pricer answers 2. */
-const [QUIET, WAVE] = [1.5, 5];
+/** Calls a second. A pod's pricer answers 5. */
+const [QUIET, WAVE] = [4, 15];
 const FEWEST_PODS = 3;
 /** Longer than a cart waits for a price. */
-const SETTLING_MILLIS = 42_000;
+const SETTLING_MILLIS = 22_000;
 /** The control shortens longer times without a change, in which Swell only waits before it removes pods. */
 const LONGEST_GAP_MILLIS = 150_000;
 
@@ -155,7 +155,7 @@ async function install() {
 
 await install();
 callForEver((await api("api/v1", "services/carts")).spec.clusterIP);
-await step("the change to Swell", async () => {
+const changeOver = await step("the change to Swell", async () => {
   await kubectl("annotate deployment carts kubectl.kubernetes.io/last-applied-configuration-");
   await kubectl("apply -k kubernetes/swell");
   await until("the fewest pods", (now) => now.isAtRest && now.pods === FEWEST_PODS);
@@ -168,6 +168,9 @@ await step("the way back", async () => {
   await kubectl("apply -k kubernetes/before");
 });
 const control = [await step("that wave without Swell", () => repeat(changes)), await step("a rollout without Swell", rollOut)];
+control.push(await step("another, for the change to Swell", rollOut));
 const sum = (steps, count) => steps.reduce((all, each) => all + each[count], 0);
-say(`with Swell ${sum(swell, "lost")} messages lost and ${sum(swell, "failed")} calls failed; without ${sum(control, "lost")} and ${sum(control, "failed")}`);
-process.exit(sum(swell, "lost") === 0 && sum(swell, "failed") <= sum(control, "failed") ? 0 : 1);
+// In the change to Swell, the group routers of old pods lose messages too. So only its calls count.
+const failed = sum([changeOver, ...swell], "failed");
+say(`with Swell ${sum(swell, "lost")} messages lost and ${failed} calls failed; without ${sum(control, "lost")} and ${sum(control, "failed")}`);
+process.exit(sum(swell, "lost") === 0 && failed <= sum(control, "failed") ? 0 : 1);

@@ -30,7 +30,7 @@ final class Cart extends AbstractBehavior<Cart.Command> {
 
     static final EntityTypeKey<Command> TYPE = EntityTypeKey.create(Command.class, "cart");
 
-    private static final Duration PRICE_TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration PRICE_TIMEOUT = Duration.ofSeconds(20);
 
     private final ActorRef<GetPrice> pricers;
     private Total total = new Total(0, 0);

@@ -16,7 +16,7 @@ final class Pricer {
 
     static Behavior<GetPrice> create() {
         return Behaviors.receiveMessage(get -> {
-            Thread.sleep(500); // in place of a computation, so that several pods fit on a laptop
+            Thread.sleep(200); // in place of a computation, so that several pods fit on a laptop
             get.replyTo().tell(new Price(get.item(), 100L * get.item().length()));
             return Behaviors.same();
         });
