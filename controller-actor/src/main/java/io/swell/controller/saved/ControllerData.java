@@ -61,6 +61,7 @@ public final class ControllerData implements Extension {
     private final ActorRef<Replicator.Command> replicator;
     private final SelfUniqueAddress self;
     private final Optional<SavedState> saved;
+    private final Quorum quorum;
     private final StateHandover handover;
 
     private ControllerData(ActorSystem<?> system) {
@@ -78,7 +79,8 @@ public final class ControllerData implements Extension {
                         .withDurableStoreProps(StateStore.props(it, self, store::obtrudeValue)))
                 .orElse(settings);
         this.replicator = system.systemActorOf(Replicator.behavior(kept), "swell-controller-data", Props.empty());
-        this.handover = new StateHandover(system, replicator);
+        this.quorum = Quorum.start(system);
+        this.handover = new StateHandover(system, replicator, quorum);
     }
 
     /** The replica in this process, which must have the role {@code controller}. */
@@ -101,6 +103,10 @@ public final class ControllerData implements Extension {
 
     public SelfUniqueAddress self() {
         return self;
+    }
+
+    Quorum quorum() {
+        return quorum;
     }
 
     /** Makes an update, and then has it written to this node's disk. Never fails. */

@@ -44,6 +44,7 @@ public final class Recall {
             implements ControllerCommand.Local {}
 
     private final ReplicatorMessageAdapter<ControllerCommand, LWWMap<String, String>> replicator;
+    private final Quorum quorum;
     private final SavedTexts saved;
     private final Replicator.ReadConsistency nodes;
     private final Logger log;
@@ -53,10 +54,12 @@ public final class Recall {
 
     Recall(
             ReplicatorMessageAdapter<ControllerCommand, LWWMap<String, String>> replicator,
+            Quorum quorum,
             SavedTexts saved,
             boolean asksAll,
             Logger log) {
         this.replicator = replicator;
+        this.quorum = quorum;
         this.saved = saved;
         this.nodes = asksAll ? FROM_ALL : FROM_MAJORITY;
         this.log = log;
@@ -68,7 +71,12 @@ public final class Recall {
      * @param asksAll after another node has brought newer entries: it may not be among the majority
      */
     public Recall(ActorContext<ControllerCommand> context, SavedTexts saved, boolean asksAll) {
-        this(ControllerData.adapter(context), saved, asksAll, context.getLog());
+        this(
+                ControllerData.adapter(context),
+                ControllerData.get(context.getSystem()).quorum(),
+                saved,
+                asksAll,
+                context.getLog());
     }
 
     /** Reads all shards of targets or of applied configurations, and continues with {@code next}. */
@@ -114,8 +122,9 @@ public final class Recall {
     private void read(String key, Replicator.ReadConsistency from) {
         if (saved.term().number() > 1) {
             awaited.put(key, from);
+            Replicator.ReadConsistency asked = from.equals(FROM_MAJORITY) ? quorum.read(from.timeout()) : from;
             replicator.askGet(
-                    ask -> new Replicator.Get<>(LWWMapKey.create(key), from, ask),
+                    ask -> new Replicator.Get<>(LWWMapKey.create(key), asked, ask),
                     response -> new Read(key, from, response));
         }
     }

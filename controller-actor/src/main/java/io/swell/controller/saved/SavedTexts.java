@@ -61,9 +61,6 @@ public final class SavedTexts {
     /** In place of the time of an operator's command: the controller made the change by itself. */
     private static final long DECIDED = -1;
 
-    private static final Replicator.WriteConsistency TO_MAJORITY =
-            new Replicator.WriteMajority(TermAcquisition.TIMEOUT);
-
     private final ActorSystem<?> system;
     private final ControllerData data;
     private final Term term;
@@ -195,7 +192,7 @@ public final class SavedTexts {
     }
 
     private void keep(String name, byte[] state) {
-        write(change(Kind.POLICY, name, new KeptState(term, name, state).text(), DECIDED), TO_MAJORITY);
+        write(change(Kind.POLICY, name, new KeptState(term, name, state).text(), DECIDED), toMajority());
     }
 
     /** The configurations that other controllers saved. */
@@ -269,7 +266,7 @@ public final class SavedTexts {
         }
         unwrittenTargets.values().stream()
                 .collect(Collectors.groupingBy(change -> Kind.TARGET.shard(change.name())))
-                .forEach((shard, changes) -> data.replicator().tell(update(changes, TO_MAJORITY, system.ignoreRef())));
+                .forEach((shard, changes) -> data.replicator().tell(update(changes, toMajority(), system.ignoreRef())));
         unwrittenTargets = new HashMap<>(); // a stream reads the whole table, which the first turn makes large
     }
 
@@ -281,12 +278,12 @@ public final class SavedTexts {
         String text = new KeptState(term, state.policy(), state.bytes()).text();
         write(
                 change(Kind.POLICY, state.deployment().name(), text, DECIDED),
-                isBuiltIn(state.policy()) ? Replicator.writeLocal() : TO_MAJORITY);
+                isBuiltIn(state.policy()) ? Replicator.writeLocal() : toMajority());
     }
 
     /** Saves the end of a trial. */
     public void save(DeploymentId deployment, AppliedDeployment applied) {
-        write(change(Kind.APPLIED, deployment.name(), applied.text(), DECIDED), TO_MAJORITY);
+        write(change(Kind.APPLIED, deployment.name(), applied.text(), DECIDED), toMajority());
     }
 
     /** Saves an operator's change. */
@@ -301,14 +298,14 @@ public final class SavedTexts {
         return data.updateDurably(replyTo -> new Replicator.Update<>(
                 LWWMapKey.create(Kind.TARGET.key(deployment.name())),
                 LWWMap.empty(),
-                TO_MAJORITY,
+                toMajority(),
                 replyTo,
                 unchanged -> unchanged));
     }
 
     /** Saves the progress of a roll or a drain. */
     public void save(SavedPool pool) {
-        write(change(Kind.APPLIED, POOL + pool.orders().pool(), pool.text(), DECIDED), TO_MAJORITY);
+        write(change(Kind.APPLIED, POOL + pool.orders().pool(), pool.text(), DECIDED), toMajority());
     }
 
     /**
@@ -321,7 +318,7 @@ public final class SavedTexts {
     }
 
     private CompletionStage<Durability> writeDurably(Change change) {
-        return data.updateDurably(replyTo -> update(List.of(change), TO_MAJORITY, replyTo));
+        return data.updateDurably(replyTo -> update(List.of(change), toMajority(), replyTo));
     }
 
     /**
@@ -338,12 +335,16 @@ public final class SavedTexts {
     /** Deletes the policy's state of a removed deployment, and its target with the next {@link #writeTargets}. */
     public void forget(DeploymentId deployment) {
         forgetTarget(deployment);
-        write(change(Kind.POLICY, deployment.name(), null, DECIDED), TO_MAJORITY);
+        write(change(Kind.POLICY, deployment.name(), null, DECIDED), toMajority());
     }
 
     /** Deletes the entry that says that a deployment was removed. */
     public void forgetRemoval(DeploymentId deployment) {
-        write(change(Kind.APPLIED, deployment.name(), null, DECIDED), TO_MAJORITY);
+        write(change(Kind.APPLIED, deployment.name(), null, DECIDED), toMajority());
+    }
+
+    private Replicator.WriteConsistency toMajority() {
+        return data.quorum().write();
     }
 
     private Change change(Kind kind, String name, @Nullable String text, long commandMillis) {

@@ -4,6 +4,7 @@ import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
@@ -13,6 +14,7 @@ import akka.cluster.ddata.LWWMapKey;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.typed.Cluster;
 import akka.japi.function.Function;
+import akka.pattern.Patterns;
 import io.swell.controller.ControllerSingleton;
 import io.swell.controller.saved.file.SavedEntry.Kind;
 import java.time.Duration;
@@ -28,12 +30,18 @@ import java.util.stream.StreamSupport;
 
 /**
  * Writes this node's {@link ControllerData} to a majority of the controller nodes before it leaves the cluster. Gossip needs
- * seconds to bring it to a node that has just joined, and that node may be the only one that stays.
+ * seconds to bring it to a node that has just joined, and that node may be the only one that stays. It then leaves the {@link Quorum}.
  */
 final class StateHandover {
 
     /** Above the timeout of a write, and below that of the phase of the shutdown. */
     private static final Duration LONGEST_ANSWER = TermAcquisition.TIMEOUT.multipliedBy(2);
+
+    /**
+     * Of the 256 shards, whose deployments' policies are read in one round. With all, the successor's question for the term would wait
+     * behind thousands of reads. With one, the rounds outlast the phase on busy CPUs, since each waits for several threads.
+     */
+    private static final int SHARDS_AT_ONCE = 32;
 
     /** A controller saves these once more as it ends, which it does in the same phase. */
     private static final List<String> SAVED_LAST = List.of(
@@ -41,34 +49,53 @@ final class StateHandover {
             Kind.POLICY.key(SavedTexts.VERDICTS),
             Kind.POLICY.key(SavedTexts.CURES));
 
+    private static final CompletionStage<Done> DONE = CompletableFuture.completedFuture(Done.done());
+
     private final ActorSystem<?> system;
     private final ActorRef<Replicator.Command> replicator;
+    private final Quorum quorum;
 
-    StateHandover(ActorSystem<?> system, ActorRef<Replicator.Command> replicator) {
+    /** Kept from one phase to the next, in which Akka forgets the members. */
+    private volatile List<Member> heirs = List.of();
+
+    StateHandover(ActorSystem<?> system, ActorRef<Replicator.Command> replicator, Quorum quorum) {
         this.system = system;
         this.replicator = replicator;
+        this.quorum = quorum;
     }
 
     /** {@code cluster-exiting} is the last phase of the shutdown in which the other nodes take this one's writes. */
     void runOnLeaving(Supplier<CompletionStage<Done>> controllerEnded) {
-        CoordinatedShutdown.get(system)
-                .addTask(
-                        CoordinatedShutdown.PhaseClusterExiting(),
-                        "swell-controller-data",
-                        () -> leavesOthersBehind()
-                                ? handOver(controllerEnded.get())
-                                : CompletableFuture.completedFuture(Done.done()));
+        CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
+        shutdown.addTask(CoordinatedShutdown.PhaseClusterExiting(), "swell-controller-data", () -> {
+            heirs = othersThatStay();
+            return heirs.isEmpty() ? DONE : handOver(controllerEnded.get());
+        });
+        shutdown.addTask(
+                CoordinatedShutdown.PhaseClusterExitingDone(),
+                "swell-leave-quorum",
+                () -> heirs.isEmpty() ? DONE : leaveQuorum());
     }
 
-    /** Whether another controller node stays. False if this node was downed, since the others ignore its writes. */
-    private boolean leavesOthersBehind() {
+    /** Controller nodes. None if this node was downed, since the others ignore its writes. */
+    private List<Member> othersThatStay() {
         Cluster cluster = Cluster.get(system);
         Member self = cluster.selfMember();
-        return !Set.of(MemberStatus.down(), MemberStatus.removed()).contains(self.status())
-                && StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
-                        .anyMatch(member -> !member.equals(self)
-                                && member.hasRole(ControllerSingleton.ROLE)
-                                && member.status().equals(MemberStatus.up()));
+        if (Set.of(MemberStatus.down(), MemberStatus.removed()).contains(self.status())) {
+            return List.of();
+        }
+        return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+                .filter(member -> !member.equals(self)
+                        && member.hasRole(ControllerSingleton.ROLE)
+                        && member.status().equals(MemberStatus.up()))
+                .toList();
+    }
+
+    /** Akka ends the replicator in this phase anyway. If that takes too long, the others count this node until its removal. */
+    private CompletionStage<Done> leaveQuorum() {
+        return Patterns.gracefulStop(Adapter.toClassic(replicator), LONGEST_ANSWER)
+                .thenRun(() -> Quorum.announceEnd(system, heirs))
+                .handle((announced, late) -> Done.done());
     }
 
     /** The controller ends only when its successor asks it to, so the first write does not wait for that. */
@@ -86,14 +113,19 @@ final class StateHandover {
         return all(Stream.concat(maps, Stream.of(writePolicies())));
     }
 
-    /** Reads one shard of deployments at a time, since the successor's question for the term would wait behind thousands of reads. */
     private CompletionStage<Done> writePolicies() {
-        CompletionStage<Done> written = CompletableFuture.completedFuture(Done.done());
-        for (String shard : Kind.TARGET.keys()) {
-            written = written.thenCompose(done -> entries(LWWMapKey.create(shard)))
-                    .thenCompose(targets -> all(targets.keySet().stream().map(name -> write(Kind.POLICY.key(name)))));
+        List<String> shards = Kind.TARGET.keys();
+        CompletionStage<Done> written = DONE;
+        for (int first = 0; first < shards.size(); first += SHARDS_AT_ONCE) {
+            List<String> round = shards.subList(first, Math.min(first + SHARDS_AT_ONCE, shards.size()));
+            written = written.thenCompose(done -> all(round.stream().map(this::writePoliciesOf)));
         }
         return written;
+    }
+
+    private CompletionStage<Done> writePoliciesOf(String shard) {
+        return entries(LWWMapKey.create(shard))
+                .thenCompose(targets -> all(targets.keySet().stream().map(name -> write(Kind.POLICY.key(name)))));
     }
 
     /** Writes a map if this node has it. */
@@ -101,7 +133,7 @@ final class StateHandover {
         Key<LWWMap<String, String>> key = LWWMapKey.create(id);
         return entries(key).thenCompose(entries -> {
             if (entries.values().stream().allMatch(text -> isDispensable(id, text))) {
-                return CompletableFuture.completedFuture(Done.done());
+                return DONE;
             }
             return all(Stream.of(toMajority(key)));
         });
@@ -126,9 +158,8 @@ final class StateHandover {
     }
 
     private CompletionStage<?> toMajority(Key<LWWMap<String, String>> key) {
-        var majority = new Replicator.WriteMajority(TermAcquisition.TIMEOUT);
-        return this.<Replicator.UpdateResponse<LWWMap<String, String>>>ask(
-                replyTo -> new Replicator.Update<>(key, LWWMap.empty(), majority, replyTo, unchanged -> unchanged));
+        return this.<Replicator.UpdateResponse<LWWMap<String, String>>>ask(replyTo ->
+                new Replicator.Update<>(key, LWWMap.empty(), quorum.write(), replyTo, unchanged -> unchanged));
     }
 
     private <R> CompletionStage<R> ask(Function<ActorRef<R>, Replicator.Command> command) {

@@ -67,6 +67,7 @@ public final class TermAcquisition {
     private final ActorContext<ControllerCommand> context;
     private final ReplicatorMessageAdapter<ControllerCommand, LWWMap<String, String>> replicator;
     private final SelfUniqueAddress self;
+    private final Quorum quorum;
     private final Term heard;
     private final Function<Term, Behavior<ControllerCommand>> next;
     private Duration readTimeout = FIRST_READ_TIMEOUT;
@@ -78,6 +79,7 @@ public final class TermAcquisition {
         this.replicator = ControllerData.adapter(context);
         this.heard = heard;
         this.self = ControllerData.get(context.getSystem()).self();
+        this.quorum = ControllerData.get(context.getSystem()).quorum();
         this.next = next;
     }
 
@@ -111,9 +113,7 @@ public final class TermAcquisition {
 
     private Behavior<ControllerCommand> read() {
         attempt = new Object();
-        replicator.askGet(
-                ask -> new Replicator.Get<>(KEY, new Replicator.ReadMajority(readTimeout), ask),
-                answerTo(this::onRead));
+        replicator.askGet(ask -> new Replicator.Get<>(KEY, quorum.read(readTimeout), ask), answerTo(this::onRead));
         return Behaviors.same();
     }
 
@@ -122,8 +122,7 @@ public final class TermAcquisition {
             return tryAgain("no majority to read the term from");
         }
         replicator.askUpdate(
-                ask -> new Replicator.Update<>(
-                        KEY, LWWMap.empty(), new Replicator.WriteMajority(TIMEOUT), ask, this::raised),
+                ask -> new Replicator.Update<>(KEY, LWWMap.empty(), quorum.write(), ask, this::raised),
                 answerTo(this::onRaised));
         return Behaviors.same();
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.Done;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.MemberStatus;
 import akka.cluster.ddata.LWWMap;
 import akka.cluster.ddata.LWWMapKey;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +57,7 @@ class StateHandoverTest {
 
     @Test
     void theSuccessorGetsAllButTheStatesOfBuiltInPolicies() throws Exception {
+        ControllerData.get(leaver.system()).handOverOnLeaving(() -> controllerEnded);
         join(leaver);
         save(Kind.TERM, "controller", "1:7");
         save(Kind.APPLIED, "search", "a configuration");
@@ -82,6 +86,7 @@ class StateHandoverTest {
 
     @Test
     void theSuccessorGetsWhatTheControllerSavesAsItEnds() throws Exception {
+        ControllerData.get(leaver.system()).handOverOnLeaving(() -> controllerEnded);
         join(leaver);
         save(Kind.TERM, "controller", "1:7");
         join(successor);
@@ -100,10 +105,36 @@ class StateHandoverTest {
         assertThat(inherited(Kind.POLICY, SavedTexts.NODE_POOLS)).containsValue(state(SavedTexts.NODE_POOLS));
     }
 
+    /** A question for each shard in turn would take more than the minute of the phase. */
+    @Test
+    void aSlowReplicatorHandsOverTheLastShardWithinThePhase() throws Exception {
+        ControllerData data = ControllerData.get(leaver.system());
+        ActorRef<Replicator.Command> slow = leaver.spawn(Behaviors.receive((context, command) -> {
+            context.scheduleOnce(Duration.ofMillis(250), data.replicator(), command);
+            return Behaviors.same();
+        }));
+        new StateHandover(leaver.system(), slow, data.quorum()).runOnLeaving(() -> controllerEnded);
+        String last = Stream.iterate(0, i -> i + 1)
+                .map(i -> "search-" + i)
+                .filter(name -> Kind.TARGET.shard(name) == Kind.TARGET.keys().size() - 1)
+                .findFirst()
+                .orElseThrow();
+        join(leaver);
+        save(Kind.TARGET, last, "1:7:4");
+        save(Kind.POLICY, last, state("com.acme.Seasonal"));
+        join(successor);
+
+        controllerEnded.complete(Done.done());
+        leaver.system().terminate();
+        leaver.system().getWhenTerminated().toCompletableFuture().get(2, TimeUnit.MINUTES);
+
+        assertThat(inherited(Kind.POLICY, last)).containsValue(state("com.acme.Seasonal"));
+    }
+
     private ActorTestKit node() {
         ActorTestKit node = ActorTestKit.create(
                 "handover", ConfigFactory.parseString(WITHOUT_GOSSIP_OF_DATA).withFallback(ConfigFactory.load()));
-        ControllerData.get(node.system()).handOverOnLeaving(() -> controllerEnded);
+        ControllerData.get(node.system());
         return node;
     }
 

@@ -166,6 +166,7 @@ class TargetRecallTest {
         SavedTexts saved = new SavedTexts(cluster.kit.system(), new Term(2, 1));
         return cluster.kit.spawn(Behaviors.<ControllerCommand>setup(context -> new Recall(
                         new ReplicatorMessageAdapter<>(context, replicator.getRef(), Duration.ofSeconds(10)),
+                        ControllerData.get(context.getSystem()).quorum(),
                         saved,
                         false,
                         context.getLog())
