@@ -16,12 +16,12 @@
   <modules>
     <!-- The design: three kinds of actors, and what they share. -->
     <module>shared</module>
+    <module>shared/json</module>
     <module>controller-actor</module>
     <module>handle-actor</module>
     <module>replica-actor</module>
 
     <!-- What an application runs on top of them. -->
-    <module>runtime/json</module>
     <module>runtime/services</module>
     <module>runtime/workers</module>
     <module>runtime/embed</module>
