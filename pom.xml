@@ -298,6 +298,7 @@
           <!-- Akka's timeouts of 3 to 10 s are too short on a busy machine. Only failing tests wait this long. -->
           <systemPropertyVariables>
             <tests.release>${tests.release}</tests.release>
+            <tests.logs>${project.build.directory}/test-logs</tests.logs>
             <akka.actor.creation-timeout>60s</akka.actor.creation-timeout>
             <akka.logger-startup-timeout>60s</akka.logger-startup-timeout>
             <akka.actor.testkit.typed.single-expect-default>20s</akka.actor.testkit.typed.single-expect-default>
@@ -319,6 +320,7 @@
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <tests.release>${tests.release}</tests.release>
+            <tests.logs>${project.build.directory}/test-logs</tests.logs>
           </systemPropertyVariables>
         </configuration>
         <executions>

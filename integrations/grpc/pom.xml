@@ -72,5 +72,10 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.swell</groupId>
+      <artifactId>swell-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>
