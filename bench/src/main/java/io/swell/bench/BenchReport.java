@@ -69,8 +69,8 @@ public final class BenchReport {
         return lines;
     }
 
-    /** @throws BenchFailure if a promise is broken */
-    void requirePromisesKept() {
+    /** Throws a {@link BenchFailure} if a promise is broken. */
+    public void requirePromisesKept() {
         List<String> broken =
                 musts.stream().filter(Must::isBroken).map(Must::what).toList();
         BenchFailure.unless(broken.isEmpty(), "broken promises: " + String.join("; ", broken));

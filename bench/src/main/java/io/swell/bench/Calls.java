@@ -206,7 +206,7 @@ final class Calls implements Bench {
                 Samples times = group.times(way, Way.GROUP);
                 table.row(what, kind.micros().text("%.1f"), times.text("%.2f"));
                 report.variant(what + ", beside a group router").put("timesGroupRouter", times.median());
-                if (way == Way.SPAWNED && !kind.isLocal() && kind.inFlight() > 1) {
+                if (way != Way.GROUP && !kind.isLocal() && kind.inFlight() > 1) {
                     report.must(Must.atMost(what, "times a group router", MOST_TIMES_GROUP_ROUTER, times.median()));
                 }
             }

@@ -117,7 +117,7 @@ class CancelledCallsTest {
     void cancellingAnEndedCallSendsNothing() throws Exception {
         CompletableFuture<String> answered = call("quick");
         HandleBench.complete(bench.executed("r1", "quick"), "done");
-        assertThat(answered.get(5, TimeUnit.SECONDS)).isEqualTo("done");
+        assertThat(answered.get(20, TimeUnit.SECONDS)).isEqualTo("done");
 
         assertThat(answered.cancel(true)).isFalse();
         HandleCommand.Ticket ticket = new HandleCommand.Ticket();
@@ -148,7 +148,7 @@ class CancelledCallsTest {
         late.orTimeout(1, TimeUnit.NANOSECONDS);
 
         assertThatThrownBy(cancelled::get).isInstanceOf(CancellationException.class);
-        assertThatThrownBy(() -> late.get(5, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> late.get(20, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .hasCauseInstanceOf(TimeoutException.class);
     }

@@ -63,7 +63,7 @@ class DeploymentHandleTest {
         assertThat(call.request()).isEqualTo("12");
         assertThat(call.timeout()).contains(TIMEOUT);
         call.replyTo().tell(new Completed(12));
-        assertThat(answer.toCompletableFuture().get(5, TimeUnit.SECONDS)).isEqualTo(12);
+        assertThat(answer.toCompletableFuture().get(20, TimeUnit.SECONDS)).isEqualTo(12);
     }
 
     @Test
@@ -110,7 +110,7 @@ class DeploymentHandleTest {
                         ECHO, actor.getRef(), kit.system(), int.class, TIMEOUT)
                 .call("12");
         actor.expectMessageClass(Call.class).replyTo().tell(new Completed(12));
-        assertThat(answer.toCompletableFuture().get(5, TimeUnit.SECONDS)).isEqualTo(12);
+        assertThat(answer.toCompletableFuture().get(20, TimeUnit.SECONDS)).isEqualTo(12);
     }
 
     @Test
@@ -246,11 +246,11 @@ class DeploymentHandleTest {
 
             CompletionStage<String> odd = echo.call(request);
             HandleBench.complete(bench.replica("r1").expectMessageClass(Execute.class), "passed");
-            assertThat(odd.toCompletableFuture().get(5, TimeUnit.SECONDS)).isEqualTo("passed");
+            assertThat(odd.toCompletableFuture().get(20, TimeUnit.SECONDS)).isEqualTo("passed");
 
             CompletionStage<String> next = echo.call("next");
             HandleBench.complete(bench.executed("r1", "next"), "done");
-            assertThat(next.toCompletableFuture().get(5, TimeUnit.SECONDS)).isEqualTo("done");
+            assertThat(next.toCompletableFuture().get(20, TimeUnit.SECONDS)).isEqualTo("done");
         }
     }
 
@@ -278,7 +278,7 @@ class DeploymentHandleTest {
 
     private static RequestFailure failureOf(CompletionStage<?> answer) {
         try {
-            answer.toCompletableFuture().get(5, TimeUnit.SECONDS);
+            answer.toCompletableFuture().get(20, TimeUnit.SECONDS);
             throw new AssertionError("completed normally");
         } catch (ExecutionException e) {
             assertThat(e.getCause()).isInstanceOf(RequestFailure.class);

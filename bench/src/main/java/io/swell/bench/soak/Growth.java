@@ -115,7 +115,7 @@ final class Growth {
     }
 
     /** @param byNode after the time {@link #REST} without load */
-    static void reportRest(BenchReport report, Map<String, JsonNode> byNode) {
+    synchronized void reportRest(BenchReport report, Map<String, JsonNode> byNode) {
         TextTable table = new TextTable("node", "replica threads", ">at rest");
         long most = 0;
         for (Map.Entry<String, JsonNode> node : new TreeMap<>(byNode).entrySet()) {
@@ -127,8 +127,19 @@ final class Growth {
         }
         report.line("")
                 .table(table)
+                .must(Must.atLeast("threads of replicas that were seen under load", "", 1, mostReplicaThreads())
+                        .promised())
                 .must(Must.atMost("threads of a deployment at rest", "", MOST_AT_REST, (double) most)
                         .promised());
+    }
+
+    /** None if these threads have other names by now. The count at rest would then pass with any leak. */
+    private int mostReplicaThreads() {
+        return samples.values().stream()
+                .flatMap(List::stream)
+                .mapToInt(sample -> sample.get(OF_REPLICAS).asInt())
+                .max()
+                .orElse(0);
     }
 
     /** Names the threads that have become more, so that a miss can be explained without another hour. */

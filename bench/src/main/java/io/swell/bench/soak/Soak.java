@@ -153,7 +153,7 @@ public final class Soak implements Bench {
         checkExits(report, journal, incidents.killed());
         growth.report(report);
         Rig.sleep(Growth.REST);
-        Growth.reportRest(report, cluster.usage());
+        growth.reportRest(report, cluster.usage());
         return report;
     }
 

@@ -33,11 +33,8 @@ public final class Tenants implements Bench {
     /** Tenants in one command to the callers, which must be answered within two minutes. */
     private static final int VISITS = 100;
 
-    /**
-     * Akka caches the last 1,024 actor refs that each stream or thread has resolved, and a stopped actor's ref holds its dispatcher. So many
-     * tenants fill those caches on two hosts, which takes about 15 MB once.
-     */
-    private static final int FILL_CACHES = 3_000;
+    /** The controller keeps an empty key for a removed deployment, and a running one takes about 60 kB. */
+    private static final int MOST_BYTES_PER_TENANT = 1_000;
 
     private enum Figure {
         START("CPU to start, s"),
@@ -176,22 +173,28 @@ public final class Tenants implements Bench {
         }
     }
 
-    /** Few deployments stay, so that their growing history hides no leak. Others come first, to fill the caches. */
+    /**
+     * Few deployments stay, so that their growing history hides no leak. The first round also fills caches of a fixed size, such as Akka's
+     * of actor refs, so the slope of the second is judged.
+     */
     private void turnOver(int tenants) {
         try (TenantCluster cluster = new TenantCluster()) {
             cluster.start(20, List.of());
-            visitAndRest(cluster, Math.min(tenants, FILL_CACHES));
+            int round = tenants / 2;
+            long heapAtStart = cluster.each("heap", "bytes").sum();
+            visitAndRest(cluster, round);
             long heap = cluster.each("heap", "bytes").sum();
             long threads = cluster.each("use", "threads").sum();
-            JsonNode results = visitAndRest(cluster, tenants);
+            JsonNode results = visitAndRest(cluster, round);
             long heapAfter = cluster.each("heap", "bytes").sum();
             long threadsAfter = cluster.each("use", "threads").sum();
             cluster.requireCleanLogs();
             report.line("")
                     .line(String.format(
                             Locale.ROOT,
-                            "Before and after %,d tenants came and went: %.1f and %.1f MB of live heap, %d and %d threads.",
-                            tenants,
+                            "Two rounds of %,d tenants came and went. Live heap: %.1f, %.1f and %.1f MB. Threads after each: %d and %d.",
+                            round,
+                            heapAtStart / 1e6,
                             heap / 1e6,
                             heapAfter / 1e6,
                             threads,
@@ -202,7 +205,11 @@ public final class Tenants implements Bench {
                     .must(Must.atMost("threads of a node meanwhile", "", MOST_THREADS, (double)
                                     cluster.each("use", "mostThreads").max().orElseThrow())
                             .promised())
-                    .must(Must.atMost("growth of the heap", "%", 10, 100.0 * (heapAfter - heap) / heap)
+                    .must(Must.atMost(
+                                    "heap that a removed tenant leaves",
+                                    "bytes",
+                                    MOST_BYTES_PER_TENANT,
+                                    (double) (heapAfter - heap) / round)
                             .promised())
                     .must(Must.atMost("growth of the threads", "%", 10, 100.0 * (threadsAfter - threads) / threads)
                             .promised());

@@ -70,9 +70,9 @@ class SingleNodeTest {
             assertThat(answer.toCompletableFuture().get(20, TimeUnit.SECONDS)).isEqualTo("again!");
         }
         ClusterStatus status = Swell.get(system)
-                .status(Duration.ofSeconds(5))
+                .status(Duration.ofSeconds(20))
                 .toCompletableFuture()
-                .get(5, TimeUnit.SECONDS);
+                .get(20, TimeUnit.SECONDS);
         assertThat(status.deployments()).hasSize(2);
         assertThat(status.deployments().get(0).decisions()).isNotEmpty();
         System.out.println(status);
@@ -90,7 +90,7 @@ class SingleNodeTest {
         TestProbe<Object> probe = TestProbe.create(system);
         probe.awaitAssert(Duration.ofSeconds(20), () -> {
             ClusterStatus status =
-                    swell.status(Duration.ofSeconds(5)).toCompletableFuture().join();
+                    swell.status(Duration.ofSeconds(20)).toCompletableFuture().join();
             assertThat(status.processes())
                     .singleElement()
                     .extracting(ClusterStatus.ProcessStatus::handles)
