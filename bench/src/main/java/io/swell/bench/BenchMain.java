@@ -24,7 +24,6 @@ import io.swell.bench.slots.KindsOfCode;
 import io.swell.bench.slots.RealSlots;
 import io.swell.bench.soak.Soak;
 import io.swell.bench.tenants.Tenants;
-import io.swell.bench.trial.LoadTrial;
 import io.swell.bench.truth.Truth;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -141,7 +140,6 @@ public final class BenchMain {
         benches.put("warm-up", new ColdNodes());
         benches.put("node-kills", new NodeKills());
         benches.put("quiet-fleet", new QuietFleet());
-        benches.put("load-test", new LoadTrial());
         benches.put("shared-pool", new SharedPool());
         benches.put("soak", new Soak());
         benches.put("jmh", new Steps());
