@@ -4,7 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
-  # These two run everything.
+  # These two run everything, with a job for each stage.
   schedule:
     - cron: '17 2 * * *'
   workflow_dispatch:
@@ -14,8 +14,15 @@ permissions:
 
 jobs:
   ci:
+    name: ${{ matrix.stage }}
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: >-
+          ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '["landing"]'
+          || '["lint", "unit", "processes", "api", "pekko", "java25", "install", "tutorial", "benches"]') }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 90
     container:
       # .ci/tools installs Debian's packages. The tests of a cut network create network namespaces.
       image: node:20-bookworm
@@ -33,4 +40,4 @@ jobs:
       - run: |
           export HOME=/root
           git config --global --add safe.directory '*'
-          bash .ci/run ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || '' }}
+          bash .ci/run ${{ matrix.stage != 'landing' && format('all tools {0}', matrix.stage) || '' }}
