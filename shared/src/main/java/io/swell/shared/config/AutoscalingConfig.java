@@ -368,13 +368,15 @@ public record AutoscalingConfig(
     public static final class MoreSettings {
 
         /** The values of {@code reference.conf}. */
-        public static final MoreSettings DEFAULT = new MoreSettings(new Keys(OptionalInt.empty(), Map.of()));
+        public static final MoreSettings DEFAULT =
+                new MoreSettings(new Keys(OptionalInt.empty(), Map.of(), Duration.ofMinutes(3)));
 
         /** An applied configuration saves each component under its name with hyphens, which must be its key. */
-        private record Keys(OptionalInt maxConnections, Map<String, Object> policyConfig) {
+        private record Keys(OptionalInt maxConnections, Map<String, Object> policyConfig, Duration keepAfterPeak) {
             Keys {
                 new Require()
                         .atLeast(1, "max-connections", maxConnections.orElse(1))
+                        .notNegative("keep-after-peak", keepAfterPeak)
                         .orThrow();
             }
         }
@@ -395,12 +397,18 @@ public record AutoscalingConfig(
         static MoreSettings read(ConfigSection autoscaling) {
             return new MoreSettings(new Keys(
                     autoscaling.optionalWholeNumber("max-connections"),
-                    autoscaling.section("policy-config").freeForm().unwrapped()));
+                    autoscaling.section("policy-config").freeForm().unwrapped(),
+                    autoscaling.duration("keep-after-peak")));
         }
 
         /** The settings of a custom policy. */
         public Config policyConfig() {
             return policyConfig;
+        }
+
+        /** How long the policy {@code adaptive} keeps the replicas that a peak has needed. */
+        public Duration keepAfterPeak() {
+            return keys.keepAfterPeak();
         }
 
         /** The connections to databases that all nodes of the deployment may open together. */

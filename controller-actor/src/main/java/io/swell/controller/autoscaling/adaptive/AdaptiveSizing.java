@@ -2,6 +2,7 @@ package io.swell.controller.autoscaling.adaptive;
 
 import io.swell.controller.account.ChainLoad;
 import io.swell.controller.autoscaling.WholeReplicas;
+import io.swell.shared.config.AutoscalingConfig;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Locale;
@@ -24,7 +25,7 @@ import java.util.OptionalInt;
  *            plus up to 4 replicas that cost next to nothing, while the goal is at risk
  * margin     10 % × load, if a start costs a node   keeps replicas, but starts none: it is taken off the reserve, except in a steep rise
  * need       load + trend + queue + reserve, rounded up
- * target     the highest need of 3 min ({@link Hold}), and at least a sudden load that came twice ({@link Waves}), plus 3 σ
+ * target     the highest need of keep-after-peak ({@link Hold}), and at least a sudden load that came twice ({@link Waves}), plus 3 σ
  *            a replica that runs counts as needed until the need plus the margin fits into fewer
  * </pre>
  *
@@ -49,7 +50,8 @@ public final class AdaptiveSizing {
     static final double MOMENT_SECONDS = 10;
 
     /** With a pool's {@code keep-empty} and a drain, nodes are gone about five minutes after their load. */
-    private static final double HOLD_SECONDS = 180;
+    private static final double HOLD_SECONDS =
+            (double) AutoscalingConfig.MoreSettings.DEFAULT.keepAfterPeak().toSeconds();
 
     /** Of {@link #save}. */
     private static final int FORMAT = 6;
@@ -95,6 +97,15 @@ public final class AdaptiveSizing {
         allowedShare = share;
         slots = slotsOfReplica;
         maxReplicas = most;
+    }
+
+    public void keepAfterPeak(double seconds) {
+        boolean holdsAdopted = held.highest() > 0 && held.until() == adoptedUntil;
+        held.setSeconds(seconds);
+        heldCalls.setSeconds(seconds);
+        if (holdsAdopted) {
+            adoptedUntil = held.until();
+        }
     }
 
     /** Holds replicas that something else has chosen, such as another controller. */

@@ -10,10 +10,21 @@ public final class Hold {
     /** The highest and oldest first. */
     private final ArrayDeque<Entry> entries = new ArrayDeque<>(2);
 
-    private final double seconds;
+    private double seconds;
 
     public Hold(double seconds) {
         this.seconds = seconds;
+    }
+
+    /** Also applies to the numbers that it holds. */
+    void setSeconds(double changed) {
+        if (changed != seconds) {
+            for (int left = entries.size(); left > 0; left--) {
+                Entry entry = entries.removeFirst();
+                entries.addLast(new Entry(entry.number, entry.until - seconds + changed));
+            }
+            seconds = changed;
+        }
     }
 
     public void add(int number, double now) {

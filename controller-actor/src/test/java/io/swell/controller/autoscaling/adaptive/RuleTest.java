@@ -64,6 +64,18 @@ class RuleTest {
     }
 
     @Test
+    void aShorterHoldAlsoAppliesToTheWaveThatIsHeld() {
+        load(600, 0.3);
+        load(300, 3);
+        load(100, 0.3);
+        assertThat(target).isEqualTo(4);
+
+        sizing.keepAfterPeak(10);
+
+        assertThat(load(1, 0.3)).isOne();
+    }
+
+    @Test
     void burstsThatHaveComeBackKeepTheirReplicasThroughAFailOverUntilTheyAreOverdue() {
         for (int burst = 0; burst < 2; burst++) {
             load(840, 0.3);
