@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "demo",
-        description = "Start three JVMs, put load on sample deployments, and show how replicas and nodes come and go.")
+        description = "Start three JVMs, and send one wave of messages to a group router and to Swell's.")
 final class DemoCommand extends Subcommand {
 
     private static final int DAY = 86_400;
@@ -25,7 +25,10 @@ final class DemoCommand extends Subcommand {
     @Option(names = "--seconds", paramLabel = "N", description = "Duration of the load (default: 60).")
     private String seconds = "60";
 
-    @Option(names = "--handles", paramLabel = "N", description = "Handles in each JVM (default: 20).")
+    @Option(
+            names = "--handles",
+            paramLabel = "N",
+            description = "Routers in each JVM, or handles with --trace (default: 20).")
     private String handles = "20";
 
     @Option(

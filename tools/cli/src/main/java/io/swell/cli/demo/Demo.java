@@ -2,6 +2,7 @@ package io.swell.cli.demo;
 
 import akka.actor.typed.ActorSystem;
 import io.swell.cli.demo.DemoDriver.Progress;
+import io.swell.cli.demo.DemoSummary.RouterSummary;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.MessageCounts;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the demo: three JVMs on loopback and a pool that adds more, sample deployments, load, a live table and a summary. */
+/** Runs the demo: three JVMs on loopback and a pool that adds more, a load, a live table and a summary. */
 public final class Demo {
 
     /** Three JVMs on a starved CPU take minutes. One that fails is noticed immediately. */
@@ -59,7 +60,7 @@ public final class Demo {
         try {
             Path table = Files.createTempFile("swell-demo-", ".csv");
             table.toFile().deleteOnExit();
-            workload.loads().get(0).write(table);
+            workload.write(table);
             return options.withReplay(table);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the load for the other processes", e);
@@ -72,7 +73,10 @@ public final class Demo {
         List<MemberProcess> members = new ArrayList<>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> interrupted = true, "note-interruption"));
         int pagePort = isFree(DemoNode.USUAL_PAGE_PORT) ? DemoNode.USUAL_PAGE_PORT : ports[DemoNode.PROCESSES];
-        out.println("Starting " + DemoNode.PROCESSES + " JVMs");
+        if (workload.isWave()) {
+            Wave.introduction().forEach(part -> SummaryText.wrapped(part).forEach(out::println));
+        }
+        out.println("Starting  " + DemoNode.PROCESSES + " JVMs");
         out.flush();
         ActorSystem<Void> system = null;
         try {
@@ -103,7 +107,7 @@ public final class Demo {
                 },
                 START_LIMIT,
                 "the processes did not form a cluster with all replicas");
-        out.println("Watch them at " + run.page());
+        out.println("Live page " + run.page() + "\n");
         out.flush();
         observer.observe(run.status());
         long startMillis = System.currentTimeMillis();
@@ -112,13 +116,14 @@ public final class Demo {
         DemoDisplay display = DemoDisplay.open(out, environment);
         DemoSummary summary = watch(run, members, display, startMillis, startNanos);
         out.println();
-        observer.usage().ifPresent(usage -> out.println("Nodes     " + NodeLines.cost(usage)));
-        SummaryText.lines(summary).forEach(out::println);
         if (!display.keepsEvents()) {
-            out.println();
             SummaryText.events(observer.events(), startMillis).forEach(out::println);
+            out.println();
         }
-        options.record().ifPresent(file -> out.println("Load recorded  " + file + ".1 to ." + DemoNode.PROCESSES));
+        SummaryText.lines(summary).forEach(out::println);
+        observer.usage().ifPresent(usage -> out.println("Nodes     " + NodeLines.cost(usage)));
+        options.record().ifPresent(file -> out.println("Recorded  " + file + ".1 to ." + DemoNode.PROCESSES));
+        out.println("Next      Scale your own actor: docs/calls/actors.md");
         out.flush();
         options.json().ifPresent(file -> write(file, summary));
         boolean good = summary.requests().addsUp() && summary.requests().failed() == 0;
@@ -148,6 +153,7 @@ public final class Demo {
                 observer.observe(status);
                 observer.observeNodes(status, System.currentTimeMillis());
                 long elapsedNanos = System.nanoTime() - startNanos;
+                observer.countReplicas(status, Math.min(elapsedNanos, loadNanos) / 1e9);
                 boolean finished = progress.done() && progress.counts().addsUp();
                 boolean isLast =
                         elapsedNanos >= loadNanos && (finished || elapsedNanos > loadNanos + FINISH_LIMIT.toNanos());
@@ -177,7 +183,19 @@ public final class Demo {
                 messages.heartbeats(),
                 messages.urgent(),
                 Math.round(progress.handles() * seconds / REPORT_INTERVAL_SECONDS),
-                observer.deployments());
+                observer.deployments(),
+                options.trace().isPresent()
+                        ? List.of()
+                        : List.of(
+                                router(
+                                        "group router",
+                                        progress.ofGroup(),
+                                        (long) Wave.FIXED_ACTORS * options.seconds()),
+                                router("Swell", progress.ofSwell(), Math.round(observer.replicaSeconds()))));
+    }
+
+    private static RouterSummary router(String name, LateCounts counts, long actorSeconds) {
+        return new RouterSummary(name, counts.ended(), counts.late(), actorSeconds);
     }
 
     private static void membersLive(List<MemberProcess> members) {

@@ -2,29 +2,37 @@ package io.swell.cli.demo;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.Routers;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import akka.pattern.StatusReply;
 import io.swell.Swell;
-import io.swell.cli.demo.DemoWorkload.DeploymentLoad;
 import io.swell.handle.ActorHandle;
+import io.swell.node.demo.DemoActor;
+import io.swell.node.demo.DemoActor.Work;
 import io.swell.node.demo.DemoMessage;
 import io.swell.node.demo.WorkDone;
 import io.swell.node.demo.WorkRequest;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Generates the demo's load in one of its processes. Its children are the callers, each of which spawns a handle of its own. */
+/** Sends one process's share of the demo's load: the wave through Swell's routers and a group router, or a trace through handles. */
 final class DemoDriver extends AbstractBehavior<DemoDriver.Command> {
 
     static final ServiceKey<Command> KEY = ServiceKey.create(Command.class, "swell-demo-driver");
+
+    private static final ServiceKey<Work> FIXED_ACTORS = ServiceKey.create(Work.class, "swell-demo-fixed");
+
+    private static final Duration REPLY_LIMIT = Duration.ofMinutes(1);
 
     /** That of Akka's scheduler. */
     private static final Duration TICK = Duration.ofMillis(10);
@@ -39,68 +47,108 @@ final class DemoDriver extends AbstractBehavior<DemoDriver.Command> {
 
     private record SendDue(long beganNanos) implements Command {}
 
-    private record Ended(OutcomeCounts call) implements Command {}
+    private record Ended(OutcomeCounts call, LateCounts ofSwell, LateCounts ofGroup) implements Command {}
 
     /**
      * The progress of a driver.
      *
-     * @param done whether all of the load has been sent; requests may still be open
+     * @param done whether all of the load has been sent, and the group router has answered; requests to Swell may still be open
      */
-    record Progress(OutcomeCounts counts, int handles, boolean done) implements DemoMessage {}
+    record Progress(OutcomeCounts counts, LateCounts ofSwell, LateCounts ofGroup, int handles, boolean done)
+            implements DemoMessage {
+
+        static final Progress NONE = new Progress(OutcomeCounts.ZERO, LateCounts.ZERO, LateCounts.ZERO, 0, true);
+
+        Progress plus(Progress other) {
+            return new Progress(
+                    counts.plus(other.counts),
+                    ofSwell.plus(other.ofSwell),
+                    ofGroup.plus(other.ofGroup),
+                    handles + other.handles,
+                    done && other.done);
+        }
+    }
 
     private final TimerScheduler<Command> timers;
-    private final List<OpenLoopLoad> loads = new ArrayList<>();
+    private final OpenLoopLoad load;
     private OutcomeCounts counts = OutcomeCounts.ZERO;
+    private LateCounts ofSwell = LateCounts.ZERO;
+    private LateCounts ofGroup = LateCounts.ZERO;
+    private long sentToGroup;
 
     /**
      * @param part which share of the workload it sends, from 0
-     * @param handles of this process, distributed over the deployments; at least one each
+     * @param handles or routers of this process
      */
-    static Behavior<Command> create(Swell swell, DemoWorkload workload, int part, int handles) {
-        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            DemoDriver driver = new DemoDriver(context, timers);
-            int deployments = workload.loads().size();
-            for (int i = 0; i < deployments; i++) {
-                driver.add(
-                        swell,
-                        workload.loads().get(i),
-                        part,
-                        Math.max(1, (handles - i + deployments - 1) / deployments));
-            }
-            context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));
-            return driver;
-        }));
+    static Behavior<Command> create(DemoWorkload workload, int part, int handles) {
+        return Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new DemoDriver(context, timers, workload, part, handles)));
     }
 
-    private DemoDriver(ActorContext<Command> context, TimerScheduler<Command> timers) {
+    private DemoDriver(
+            ActorContext<Command> context,
+            TimerScheduler<Command> timers,
+            DemoWorkload workload,
+            int part,
+            int handles) {
         super(context);
         this.timers = timers;
+        Swell swell = Swell.get(context.getSystem());
+        String deployment = workload.deployment().name();
+        Supplier<Consumer<WorkRequest>> callers =
+                workload.isWave() ? routers(swell, deployment) : handles(swell, deployment);
+        this.load = new OpenLoopLoad(
+                workload.schedule(),
+                part,
+                Stream.generate(callers).limit(handles).toList());
+        context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));
     }
 
-    private void add(Swell swell, DeploymentLoad load, int part, int count) {
-        String deployment = load.deployment().name();
-        ActorRef<StatusReply<?>> outcomes =
-                getContext().spawnAnonymous(counter(getContext().getSelf()));
-        List<Consumer<WorkRequest>> callers = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            callers.add(getContext().spawn(caller(swell, deployment, outcomes), deployment + "-caller-" + i)::tell);
+    /** A JVM has one group router, since round robin is most even that way. */
+    private Supplier<Consumer<WorkRequest>> routers(Swell swell, String deployment) {
+        for (int i = 0; i < Wave.FIXED_ACTORS / DemoNode.PROCESSES; i++) {
+            ActorRef<Work> fixed = getContext().spawnAnonymous(DemoActor.worker(), DispatcherSelector.blocking());
+            getContext().getSystem().receptionist().tell(Receptionist.register(FIXED_ACTORS, fixed));
         }
-        loads.add(new OpenLoopLoad(load, part, callers));
+        ActorRef<Work> group =
+                getContext().spawnAnonymous(Routers.group(FIXED_ACTORS).withRoundRobinRouting());
+        return () -> {
+            ActorRef<Work> router = getContext().spawnAnonymous(swell.router(deployment, Work.class));
+            return request -> {
+                sentToGroup++;
+                ask(group, request, (outcome, late) -> new Ended(OutcomeCounts.ZERO, LateCounts.ZERO, late));
+                ask(router, request, (outcome, late) -> new Ended(outcome, late, LateCounts.ZERO));
+            };
+        };
     }
 
-    private static Behavior<WorkRequest> caller(Swell swell, String deployment, ActorRef<StatusReply<?>> replyTo) {
-        return Behaviors.setup(context -> {
-            var handle = context.spawn(swell.handleBehavior(deployment, WorkRequest.class, WorkDone.class), "handle");
-            return Behaviors.receiveMessage(request -> {
-                handle.tell(new ActorHandle.Call<>(request, replyTo));
-                return Behaviors.same();
-            });
-        });
+    private void ask(ActorRef<Work> router, WorkRequest request, BiFunction<OutcomeCounts, LateCounts, Command> ended) {
+        long lateNanos = System.nanoTime() + 1_000 * request.serviceMicros() + Wave.LATE.toNanos();
+        getContext()
+                .ask(
+                        WorkDone.class,
+                        router,
+                        REPLY_LIMIT,
+                        replyTo -> new Work(request, replyTo),
+                        (done, failure) -> ended.apply(
+                                OutcomeCounts.ended(failure),
+                                new LateCounts(1, System.nanoTime() - lateNanos > 0 ? 1 : 0)));
+    }
+
+    private Supplier<Consumer<WorkRequest>> handles(Swell swell, String deployment) {
+        ActorRef<StatusReply<?>> replyTo =
+                getContext().spawnAnonymous(counter(getContext().getSelf()));
+        return () -> {
+            var handle =
+                    getContext().spawnAnonymous(swell.handleBehavior(deployment, WorkRequest.class, WorkDone.class));
+            return request -> handle.tell(new ActorHandle.Call<>(request, replyTo));
+        };
     }
 
     private static Behavior<StatusReply<?>> counter(ActorRef<Command> driver) {
         return Behaviors.receiveMessage(reply -> {
-            driver.tell(new Ended(OutcomeCounts.ended(reply.isError() ? reply.getError() : null)));
+            driver.tell(new Ended(
+                    OutcomeCounts.ended(reply.isError() ? reply.getError() : null), LateCounts.ZERO, LateCounts.ZERO));
             return Behaviors.same();
         });
     }
@@ -110,7 +158,7 @@ final class DemoDriver extends AbstractBehavior<DemoDriver.Command> {
         return newReceiveBuilder()
                 .onMessage(Begin.class, begin -> onBegin())
                 .onMessage(SendDue.class, this::onSendDue)
-                .onMessage(Ended.class, ended -> count(ended.call()))
+                .onMessage(Ended.class, this::onEnded)
                 .onMessage(GetProgress.class, this::onGetProgress)
                 .build();
     }
@@ -122,21 +170,20 @@ final class DemoDriver extends AbstractBehavior<DemoDriver.Command> {
 
     private Behavior<Command> onSendDue(SendDue due) {
         double seconds = (System.nanoTime() - due.beganNanos()) / 1e9;
-        int sent = 0;
-        for (OpenLoopLoad load : loads) {
-            sent += load.sendUntil(seconds);
-        }
-        return count(OutcomeCounts.sent(sent));
+        counts = counts.plus(OutcomeCounts.sent(load.sendUntil(seconds)));
+        return this;
     }
 
-    private Behavior<Command> count(OutcomeCounts more) {
-        counts = counts.plus(more);
+    private Behavior<Command> onEnded(Ended ended) {
+        counts = counts.plus(ended.call());
+        ofSwell = ofSwell.plus(ended.ofSwell());
+        ofGroup = ofGroup.plus(ended.ofGroup());
         return this;
     }
 
     private Behavior<Command> onGetProgress(GetProgress ask) {
-        int handles = loads.stream().mapToInt(OpenLoopLoad::callers).sum();
-        ask.replyTo().tell(new Progress(counts, handles, loads.stream().allMatch(OpenLoopLoad::isSent)));
+        boolean done = load.isSent() && ofGroup.ended() == sentToGroup;
+        ask.replyTo().tell(new Progress(counts, ofSwell, ofGroup, load.callers(), done));
         return this;
     }
 }

@@ -28,7 +28,7 @@ final class DemoNode {
         return options.trace()
                 .map(trace ->
                         DemoWorkload.replay(trace, options.columns(), options.speed(), options.seconds(), SEED, said))
-                .orElseGet(() -> DemoWorkload.builtIn(options.seconds(), SEED));
+                .orElseGet(() -> DemoWorkload.wave(options.seconds(), SEED));
     }
 
     /**
@@ -57,10 +57,11 @@ final class DemoNode {
         ActorSystem<Void> system = NodeMain.start(NodeMain.withDefaults(
                 ConfigFactory.parseMap(own).withFallback(ConfigFactory.parseResources(workload.configuration()))));
 
+        if (workload.isWave()) {
+            AddedNode.withActor(Swell.node(system)).start();
+        }
         system.systemActorOf(
-                DemoDriver.create(Swell.get(system), workload, part, options.handlesPerProcess()),
-                "swell-demo-driver",
-                Props.empty());
+                DemoDriver.create(workload, part, options.handlesPerProcess()), "swell-demo-driver", Props.empty());
         return system;
     }
 }

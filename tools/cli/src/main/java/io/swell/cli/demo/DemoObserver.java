@@ -31,6 +31,8 @@ public final class DemoObserver {
     private MessageCounts earlierTerms = NONE;
     private int processes;
     private @Nullable PoolStatus pool;
+    private double countedSeconds;
+    private double replicaSeconds;
 
     /** Messages are counted from the first status. */
     public void observe(ClusterStatus status) {
@@ -54,12 +56,25 @@ public final class DemoObserver {
         NodeLines.poolOf(status).ifPresent(now -> {
             int before = pool == null ? 0 : pool.count();
             if (now.count() != before) {
-                String reason = now.count() > before ? "more replicas are wanted than fit" : "was empty";
+                String reason = now.count() > before ? "more actors are needed than fit" : "the added node is empty";
                 int first = DemoNode.PROCESSES;
                 events.add(new ScaleEvent("nodes", atMillis, first + before, first + now.count(), reason));
             }
             pool = now;
         });
+    }
+
+    /** Counts the replicas of this status for the time since the previous one, up to so many seconds after the beginning. */
+    void countReplicas(ClusterStatus status, double seconds) {
+        replicaSeconds += (seconds - countedSeconds)
+                * status.deployments().stream()
+                        .mapToInt(each -> each.starting() + each.running() + each.draining())
+                        .sum();
+        countedSeconds = seconds;
+    }
+
+    double replicaSeconds() {
+        return replicaSeconds;
     }
 
     /** What the pool's nodes have cost; empty without a pool. */

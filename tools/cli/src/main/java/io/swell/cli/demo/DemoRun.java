@@ -75,13 +75,7 @@ final class DemoRun {
             throw new DemoFailure("a process of the demo is gone: " + asked.size() + " of " + DemoNode.PROCESSES
                     + " drivers are left");
         }
-        Progress sum = new Progress(OutcomeCounts.ZERO, 0, true);
-        for (CompletableFuture<Progress> answer : asked) {
-            Progress one = await(answer, "a driver");
-            sum = new Progress(
-                    sum.counts().plus(one.counts()), sum.handles() + one.handles(), sum.done() && one.done());
-        }
-        return sum;
+        return asked.stream().map(answer -> await(answer, "a driver")).reduce(Progress.NONE, Progress::plus);
     }
 
     /** Repeats a check until it succeeds. */

@@ -19,6 +19,7 @@ import java.util.List;
  * @param urgentReports reports that were sent before the interval was over
  * @param perHandleMessages number of messages with one per handle and interval
  * @param deployments in order of name
+ * @param routers the group router and Swell; empty for a trace
  */
 @JsonPropertyOrder({
     "seconds",
@@ -29,7 +30,8 @@ import java.util.List;
     "heartbeats",
     "urgentReports",
     "perHandleMessages",
-    "deployments"
+    "deployments",
+    "routers"
 })
 public record DemoSummary(
         double seconds,
@@ -40,13 +42,15 @@ public record DemoSummary(
         long heartbeats,
         long urgentReports,
         long perHandleMessages,
-        List<DeploymentSummary> deployments) {
+        List<DeploymentSummary> deployments,
+        List<RouterSummary> routers) {
 
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     public DemoSummary {
         deployments = List.copyOf(deployments);
+        routers = List.copyOf(routers);
     }
 
     /**
@@ -57,6 +61,14 @@ public record DemoSummary(
      */
     public record DeploymentSummary(
             String name, int scaleUps, int scaleDowns, int minRunning, int maxRunning, List<String> hosts) {}
+
+    /**
+     * The results of one kind of router.
+     *
+     * @param late messages, by the sender's clock
+     * @param actorSeconds also of actors that start or drain
+     */
+    public record RouterSummary(String name, long messages, long late, long actorSeconds) {}
 
     /** The summary as a JSON object. */
     public String toJson() {

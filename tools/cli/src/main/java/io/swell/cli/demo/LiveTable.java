@@ -88,7 +88,7 @@ final class LiveTable implements DemoDisplay {
         int done = (int) (BAR * seconds / Math.max(1, total));
         return String.format(
                 Locale.ROOT,
-                "swell demo  [%s%s] %d of %d s, %d s left  %d processes, %d handles",
+                "swell demo  [%s%s] %d of %d s, %d s left  %d JVMs, %d senders",
                 "#".repeat(done),
                 "-".repeat(BAR - done),
                 seconds,

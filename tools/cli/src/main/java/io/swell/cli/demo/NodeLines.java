@@ -25,7 +25,7 @@ final class NodeLines {
     }
 
     private static List<String> table(PoolStatus pool) {
-        TextTable table = new TextTable("added node", "where", "state", ">replicas", "why");
+        TextTable table = new TextTable("added node", "where", "state", ">actors", "why");
         for (NodeStatus node : pool.nodes()) {
             table.row(node.id(), node.address().replaceFirst(".*:", ":"), node.state(), node.replicas(), node.why());
         }
@@ -36,25 +36,13 @@ final class NodeLines {
         return lines;
     }
 
-    /** A line for each node, for output that is not redrawn. */
-    static List<String> plain(ClusterStatus status) {
-        return poolOf(status).stream()
-                .flatMap(pool -> pool.nodes().stream())
-                .map(node -> "    node " + node.id() + ": " + node.state()
-                        + (node.replicas() == 0
-                                ? ""
-                                : ", " + node.replicas() + (node.replicas() == 1 ? " replica" : " replicas")))
-                .toList();
-    }
-
     static String cost(Usage usage) {
         return usage.peakNodes() == 0
                 ? "none added"
                 : String.format(
                         Locale.ROOT,
-                        "at most %d added, for %.0f node-seconds; %.0f if kept all the time",
+                        "Swell added %d, for %.0f node-seconds",
                         usage.peakNodes(),
-                        usage.paid().nodeSeconds(),
-                        usage.peakNodes() * usage.seconds());
+                        usage.paid().nodeSeconds());
     }
 }

@@ -38,7 +38,11 @@ final class ObservedDeployment {
         for (DecisionStatus decision : unseen(status.decisions())) {
             latest = decision;
             if (decision.after() != decision.before()) {
-                String cause = decision.explanation().map(Explanation::cause).orElse(decision.sentence());
+                // A list of past events needs no time that was left.
+                String cause = decision.explanation()
+                        .map(Explanation::summary)
+                        .orElse(decision.sentence())
+                        .replaceFirst(" for another \\d+ s,", "");
                 events.add(
                         new ScaleEvent(deployment.name(), decision.at(), decision.before(), decision.after(), cause));
             }

@@ -1,13 +1,12 @@
 package io.swell.cli.demo;
 
-import io.swell.cli.demo.DemoWorkload.DeploymentLoad;
 import io.swell.node.demo.WorkRequest;
 import io.swell.simulator.Trace;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One process's share of the requests to one deployment. Open-loop: requests are sent at their scheduled times, whether or not earlier
+ * One process's share of the requests. Open-loop: requests are sent at their scheduled times, whether or not earlier
  * ones have been answered, as independent callers do.
  */
 final class OpenLoopLoad {
@@ -20,8 +19,8 @@ final class OpenLoopLoad {
      * @param part which share of the load this is, from 0
      * @param callers take the requests in turn
      */
-    OpenLoopLoad(DeploymentLoad load, int part, List<Consumer<WorkRequest>> callers) {
-        this.schedule = load.schedule();
+    OpenLoopLoad(Trace schedule, int part, List<Consumer<WorkRequest>> callers) {
+        this.schedule = schedule;
         this.callers = callers;
         this.next = part;
     }

@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints short lines: scale events as they happen, and from time to time the state of each deployment. */
+/** Prints short lines: scale events as they happen, and from time to time the progress. */
 final class PlainDisplay implements DemoDisplay {
 
-    private static final long INTERVAL_MICROS = 5_000_000;
+    private static final long INTERVAL_MICROS = 10_000_000;
 
     private final PrintStream out;
     private int eventsPrinted;
@@ -33,14 +33,8 @@ final class PlainDisplay implements DemoDisplay {
         eventsPrinted = events.size();
         if (view.elapsedMicros() >= nextMicros) {
             nextMicros = view.elapsedMicros() - view.elapsedMicros() % INTERVAL_MICROS + INTERVAL_MICROS;
-            out.println(progress(view));
-            List<DeploymentStatus> deployments = view.status().deployments();
-            int longest = deployments.stream()
-                    .mapToInt(each -> each.deployment().name().length())
-                    .max()
-                    .orElse(1);
-            deployments.forEach(each -> SummaryText.wrapped(line(each, longest)).forEach(out::println));
-            NodeLines.plain(view.status()).forEach(out::println);
+            view.status().deployments().forEach(each -> SummaryText.wrapped(progress(view) + "; " + line(each))
+                    .forEach(out::println));
         }
         out.flush();
     }
@@ -63,22 +57,17 @@ final class PlainDisplay implements DemoDisplay {
         addIfAny(parts, counts.rejected(), "rejected");
         addIfAny(parts, counts.expired(), "expired");
         addIfAny(parts, counts.failed(), "failed");
-        return view.elapsedSeconds() + " of " + view.totalSeconds() + " s: " + String.join(", ", parts);
+        return String.format(Locale.ROOT, "%+6.1f s  ", view.elapsedMicros() / 1e6) + String.join(", ", parts);
     }
 
     /** Reasons are printed only with scale events. */
-    private static String line(DeploymentStatus status, int nameWidth) {
+    private static String line(DeploymentStatus status) {
         List<String> parts = new ArrayList<>();
-        parts.add(status.running() + (status.running() == 1 ? " replica" : " replicas"));
+        parts.add(status.running() + " running");
         addIfAny(parts, status.starting(), "starting");
         addIfAny(parts, status.draining(), "draining");
         addIfAny(parts, status.pending(), "pending");
-        List<String> requests = new ArrayList<>();
-        requests.add(status.ongoing() + (status.ongoing() == 1 ? " request" : " requests"));
-        addIfAny(requests, status.queued(), "waiting");
-        String name = status.deployment().name();
-        return "    " + name + " ".repeat(nameWidth - name.length() + 2) + String.join(", ", parts) + "; "
-                + String.join(", ", requests)
+        return String.join(", ", parts)
                 + (status.health() == Availability.DEPLOYED ? "" : "; " + StatusTable.reason(status));
     }
 

@@ -18,10 +18,24 @@ final class SummaryText {
 
     /** The lines to print at the end. */
     static List<String> lines(DemoSummary summary) {
-        List<String> lines = new ArrayList<>();
-        lines.add("Requests  " + requests(summary.requests()));
-        lines.addAll(wrapped("Messages  " + messages(summary)));
+        List<String> lines = new ArrayList<>(summary.routers().isEmpty() ? deployments(summary) : routers(summary));
         lines.add("");
+        lines.add("Messages  " + requests(summary.requests()));
+        lines.addAll(wrapped("Reports   " + reports(summary)));
+        return lines;
+    }
+
+    private static List<String> routers(DemoSummary summary) {
+        TextTable table = new TextTable("", ">waited over " + Wave.LATE.toMillis() + " ms", ">actor-seconds");
+        summary.routers()
+                .forEach(each -> table.row(
+                        each.name(),
+                        format("%,d (%.1f %%)", each.late(), 100.0 * each.late() / Math.max(1, each.messages())),
+                        format("%,d", each.actorSeconds())));
+        return table.lines();
+    }
+
+    private static List<String> deployments(DemoSummary summary) {
         TextTable table = new TextTable("deployment", ">ups", ">downs", ">fewest", ">most", "ran on");
         summary.deployments()
                 .forEach(each -> table.row(
@@ -31,8 +45,7 @@ final class SummaryText {
                         each.minRunning(),
                         each.maxRunning(),
                         StatusTable.where(each.hosts())));
-        lines.addAll(table.lines());
-        return lines;
+        return table.lines();
     }
 
     /** @param startMillis wall time at which the load began, milliseconds since 1970 */
@@ -85,16 +98,10 @@ final class SummaryText {
         return lines;
     }
 
-    private static String messages(DemoSummary summary) {
+    private static String reports(DemoSummary summary) {
         return format(
-                "%,d reached the controller in %.1f s from %d processes (%,d heartbeats, %,d urgent);"
-                        + " one per handle and interval would have been %,d",
-                summary.controllerMessages(),
-                summary.seconds(),
-                summary.processes(),
-                summary.heartbeats(),
-                summary.urgentReports(),
-                summary.perHandleMessages());
+                "Each JVM combines its senders' load, so the controller got %,d reports. One a second from each of the %,d senders would be %,d.",
+                summary.controllerMessages(), summary.handles(), summary.perHandleMessages());
     }
 
     private static String format(String format, Object... values) {

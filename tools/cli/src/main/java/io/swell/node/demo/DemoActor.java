@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 /** The demo's plain actor. It takes one message at a time, and blocks for as long as the request says, as one that calls a database does. */
 public final class DemoActor implements RequestHandlerFactory {
 
-    record Work(WorkRequest request, ActorRef<WorkDone> replyTo) {}
+    public record Work(WorkRequest request, ActorRef<WorkDone> replyTo) implements DemoMessage {}
 
-    static Behavior<Work> worker() {
+    public static Behavior<Work> worker() {
         return Behaviors.receiveMessage(work -> {
             TimeUnit.MICROSECONDS.sleep(work.request().serviceMicros());
             work.replyTo().tell(new WorkDone(work.request().serviceMicros()));

@@ -77,7 +77,7 @@ class DemoDisplayTest {
         assertThat(String.join("\n", LiveTable.lines(view(23.9, Statuses.of(CHECKOUT, REPORTS), EVENT))))
                 .isEqualTo(
                         """
-                        swell demo  [#######-------------] 23 of 60 s, 37 s left  2 processes, 60 handles
+                        swell demo  [#######-------------] 23 of 60 s, 37 s left  2 JVMs, 60 senders
                         1,234 sent = 1,200 completed + 0 rejected + 0 expired + 0 failed + 34 open
 
                         deployment  ongoing  queued  desired  target  running  where          last reason
@@ -138,16 +138,16 @@ class DemoDisplayTest {
         assertThat(written())
                 .isEqualTo(
                         """
-                        0 of 60 s: 1,234 sent, 1,200 completed
-                            checkout  3 replicas, 1 starting, 2 draining; 12 requests, 4 waiting
-                            broken    0 replicas, 1 pending; 0 requests; UNHEALTHY: no such class
+                          +0.3 s  1,234 sent, 1,200 completed; 3 running, 1 starting, 2 draining
+                          +0.3 s  1,234 sent, 1,200 completed; 0 running, 1 pending; UNHEALTHY: no such
+                                  class
                         """);
-        plain.show(view(4.9, Statuses.of(CHECKOUT), EVENT));
+        plain.show(view(9.9, Statuses.of(CHECKOUT), EVENT));
         assertThat(written()).isEqualTo(" +21.0 s  checkout 2 → 4  12 ongoing want 4.0\n");
-        plain.show(view(4.95, Statuses.of(CHECKOUT), EVENT));
+        plain.show(view(9.95, Statuses.of(CHECKOUT), EVENT));
         assertThat(written()).isEmpty();
-        plain.show(view(5.1, Statuses.of(CHECKOUT), EVENT));
-        assertThat(written()).startsWith("5 of 60 s: ");
+        plain.show(view(10.1, Statuses.of(CHECKOUT), EVENT));
+        assertThat(written()).startsWith(" +10.1 s  1,234 sent");
 
         plain.close();
         plain.show(view(30, Statuses.of(CHECKOUT)));

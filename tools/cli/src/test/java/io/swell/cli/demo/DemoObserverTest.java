@@ -71,6 +71,14 @@ class DemoObserverTest {
     }
 
     @Test
+    void addsUpTheTimeOfAllReplicas() {
+        observer.countReplicas(Statuses.of(running("a", 2, ONE)), 0.5);
+        observer.countReplicas(Statuses.of(running("a", 5, ONE)), 2.5);
+
+        assertThat(observer.replicaSeconds()).isEqualTo(11);
+    }
+
+    @Test
     void collectsAllHostsAndDeploymentsInOrder() {
         observer.observe(Statuses.of(
                 running("b", 1, List.of("127.0.0.1:25522", "127.0.0.1:25521")), running("a", 0, List.of())));

@@ -18,7 +18,8 @@ class DemoSummaryTest {
             12,
             7,
             3615,
-            List.of(new DeploymentSummary("checkout", 2, 3, 1, 4, List.of("127.0.0.1:25521", "127.0.0.1:25522"))));
+            List.of(new DeploymentSummary("checkout", 2, 3, 1, 4, List.of("127.0.0.1:25521", "127.0.0.1:25522"))),
+            List.of());
 
     @Test
     void writesExactlyTheDocumentedJson() {
@@ -45,7 +46,8 @@ class DemoSummaryTest {
                             "minRunning" : 1,
                             "maxRunning" : 4,
                             "hosts" : [ "127.0.0.1:25521", "127.0.0.1:25522" ]
-                          } ]
+                          } ],
+                          "routers" : [ ]
                         }""");
     }
 
@@ -58,12 +60,12 @@ class DemoSummaryTest {
                         + String.join("\n", SummaryText.events(List.of(up, down), 1_000_000)))
                 .isEqualTo(
                         """
-                        Requests  3,456 sent = 3,450 completed + 4 rejected + 2 expired + 0 failed
-                        Messages  183 reached the controller in 60.3 s from 3 processes (12 heartbeats,
-                                  7 urgent); one per handle and interval would have been 3,615
-
                         deployment  ups  downs  fewest  most  ran on
                         checkout      2      3       1     4  :25521 :25522
+
+                        Messages  3,456 sent = 3,450 completed + 4 rejected + 2 expired + 0 failed
+                        Reports   Each JVM combines its senders' load, so the controller got 183
+                                  reports. One a second from each of the 60 senders would be 3,615.
 
                         Scale events
                          +12.3 s  checkout 1 → 3  8.1 ongoing want 2.7

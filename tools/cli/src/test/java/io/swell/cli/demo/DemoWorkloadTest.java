@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigObject;
-import io.swell.cli.demo.DemoWorkload.DeploymentLoad;
-import io.swell.node.demo.DemoActor;
 import io.swell.shared.id.DeploymentId;
 import io.swell.simulator.Trace;
 import java.io.IOException;
@@ -19,130 +16,29 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class DemoWorkloadTest {
 
-    private static final Config CONFIG =
-            ConfigFactory.parseResources("demo.conf").getConfig("swell.deployments");
-
-    /** Real clusters start, report and decide later than the sketch. */
-    private static final double MARGIN_SECONDS = 1;
-
-    private static ScalingSketch.Limits limits(DeploymentLoad load) {
-        Config config = CONFIG.getConfig(load.deployment().name()).getConfig("autoscaling");
-        return new ScalingSketch.Limits(
-                load.deployment(),
-                config.getInt("min-replicas"),
-                config.getInt("max-replicas"),
-                config.getDouble("target-ongoing-requests"),
-                seconds(config, "look-back-period"),
-                seconds(config, "upscale-delay"),
-                seconds(config, "downscale-delay"),
-                seconds(
-                        config,
-                        config.hasPath("downscale-to-zero-delay") ? "downscale-to-zero-delay" : "downscale-delay"));
-    }
-
-    private static double seconds(Config config, String key) {
-        return config.getDuration(key).toMillis() / 1000.0 + (key.endsWith("delay") ? MARGIN_SECONDS : 0);
-    }
-
-    @ParameterizedTest(name = "in {0} s")
-    @ValueSource(ints = {30, 60, 120, 300})
-    void everyDeploymentWithDelaysScalesUpAndDownWithAnySeed(int seconds) {
-        for (long seed = 1; seed <= 50; seed++) {
-            for (DeploymentLoad load :
-                    DemoWorkload.builtIn(seconds, seed).loads().subList(1, 3)) {
-                ScalingSketch sketch = new ScalingSketch(load.schedule(), seconds, limits(load));
-                String what = load.deployment() + " in " + seconds + " s of seed " + seed + ": " + sketch.targets();
-                assertThat(sketch.scaleUps()).as(what).isPositive();
-                assertThat(sketch.scaleDowns()).as(what).isPositive();
-            }
-        }
-    }
-
-    @ParameterizedTest(name = "in {0} s")
-    @ValueSource(ints = {30, 60, 120, 300})
-    void theDeploymentReportsScalesToZeroAndBackWithAnySeed(int seconds) {
-        for (long seed = 1; seed <= 50; seed++) {
-            DeploymentLoad reports = DemoWorkload.builtIn(seconds, seed).loads().get(2);
-            ScalingSketch sketch = new ScalingSketch(reports.schedule(), seconds, limits(reports));
-            assertThat(sketch.scaledToZeroAndBack())
-                    .as("seed %d: %s", seed, sketch.targets())
-                    .isTrue();
-        }
-    }
-
-    @Test
-    void theConfigurationHasExactlyTheDeploymentsWithLoad() {
-        assertThat(DemoWorkload.builtIn(60, 1).loads())
-                .extracting(load -> load.deployment().name())
-                .containsExactly("thumbnails", "checkout", "reports")
-                .allSatisfy(name -> assertThat(CONFIG.hasPath(name)).isTrue());
-        assertThat(CONFIG.root()).hasSize(3);
-    }
-
-    @Test
-    void oneDeploymentIsAPlainActorWithTheSettingsOfTheReadme() throws IOException {
-        String block = Files.readString(Path.of("../../README.md"))
-                .split("```hocon\n", -1)[1]
-                .split("```", -1)[0];
-        ConfigObject readme = ConfigFactory.parseString(block).getObject("swell.deployments");
-
-        assertThat(CONFIG.getString("thumbnails.handler")).isEqualTo(DemoActor.class.getName());
-        assertThat(CONFIG.getString("thumbnails.max-ongoing-requests"))
-                .as("handles call it, which have no window")
-                .isEqualTo("auto");
-        assertThat(readme.values())
-                .containsExactly(
-                        CONFIG.getObject("thumbnails").withoutKey("handler").withoutKey("max-ongoing-requests"));
-    }
-
-    @Test
-    void allReplicasFitOnlyWithTheNodesOfThePool() {
-        Config all = ConfigFactory.parseResources("demo.conf").getConfig("swell");
-        double cpu = CONFIG.root().keySet().stream()
-                .map(name -> CONFIG.getConfig(name).withFallback(all.getConfig("deployment-defaults")))
-                .mapToDouble(each -> each.getInt("autoscaling.max-replicas") * each.getDouble("resources.cpu"))
-                .sum();
-
-        double first = 3 * all.getDouble("replica-host.resources.cpu");
-        double added = all.getInt("node-pools.extra.max-nodes") * all.getDouble("node-pools.extra.resources.cpu");
-        assertThat(cpu).isGreaterThan(first).isLessThanOrEqualTo(first + added);
-    }
-
     @Test
     void theSeedDeterminesAllRequests() {
-        assertThat(fingerprint(7)).isEqualTo(fingerprint(7)).isNotEqualTo(fingerprint(8));
+        assertThat(arrivals(60, 7)).isEqualTo(arrivals(60, 7)).isNotEqualTo(arrivals(60, 8));
     }
 
-    private static List<Double> fingerprint(long seed) {
-        return DemoWorkload.builtIn(60, seed).loads().stream()
-                .flatMap(load -> IntStream.range(0, load.schedule().size())
-                        .mapToObj(i -> load.schedule().arrival(i) * 1_000_000
-                                + load.schedule().service(i)))
-                .toList();
+    private static List<Double> arrivals(int seconds, long seed) {
+        Trace schedule = DemoWorkload.wave(seconds, seed).schedule();
+        return IntStream.range(0, schedule.size()).mapToObj(schedule::arrival).toList();
     }
 
     @Test
-    void theDrawnLoadMatchesItsShape() {
-        var sample = new DemoWorkload.Sample("x", LoadShape.wave(1, 5, 1), 5, 0.05, 0.15);
+    void theWaveIsWhatItsIntroductionSays() {
+        Trace schedule = DemoWorkload.wave(4_000, 1).schedule();
+        List<Double> arrivals = arrivals(4_000, 1);
 
-        Trace schedule = sample.draw(2_000, new java.util.SplittableRandom(1));
-
-        assertThat(schedule.work() / 2_000).as("mean ongoing").isCloseTo(3, within(0.1));
-    }
-
-    @Test
-    void serviceTimesAreBetween50And400Milliseconds() {
-        for (DeploymentLoad load : DemoWorkload.builtIn(60, 1).loads()) {
-            for (int i = 0; i < load.schedule().size(); i++) {
-                assertThat(load.schedule().service(i)).isBetween(0.05, 0.4);
-                assertThat(load.schedule().arrival(i)).isBetween(0.0, 60.0);
-            }
-        }
+        assertThat(Wave.introduction().get(0))
+                .contains("from 2 to 30 messages a second", "0.2 s, but one in 20 takes 0.8 s");
+        assertThat(arrivals).filteredOn(at -> at >= 1_250 && at < 1_350).hasSizeBetween(2_800, 3_200);
+        assertThat(arrivals).filteredOn(at -> at >= 3_000).hasSizeBetween(1_850, 2_150);
+        assertThat(schedule.work() / schedule.size()).isCloseTo(0.23, within(0.005));
     }
 
     /** The first process reads the trace, which may be a pipe, and writes it to a file for the others. */
@@ -152,7 +48,7 @@ class DemoWorkloadTest {
         Trace first = replay(trace, 3);
         Path table = folder.resolve("members.csv");
 
-        new DeploymentLoad(new DeploymentId("replay"), first).write(table);
+        new DemoWorkload("", new DeploymentId("replay"), first).write(table);
 
         Trace other = replay(table, 1);
         assertThat(other.size()).isEqualTo(500);
@@ -163,10 +59,7 @@ class DemoWorkloadTest {
     }
 
     private static Trace replay(Path trace, double speed) {
-        return DemoWorkload.replay(trace, Map.of(), speed, 60, 1, warning -> {})
-                .loads()
-                .get(0)
-                .schedule();
+        return DemoWorkload.replay(trace, Map.of(), speed, 60, 1, warning -> {}).schedule();
     }
 
     @Test
@@ -177,13 +70,13 @@ class DemoWorkloadTest {
         DemoWorkload workload = DemoWorkload.replay(trace, Map.of("service_ms", "took"), 5, 60, 1, said::add);
 
         assertThat(said).containsExactly(trace + ": 3 requests in 300 s; one request a line");
-        assertThat(workload.loads().get(0).schedule().size())
+        assertThat(workload.schedule().size())
                 .as("requests within the time that is replayed")
                 .isEqualTo(2);
-        assertThat(workload.loads().get(0).schedule().service(1)).isEqualTo(0.4);
-        assertThat(workload.loads().get(0).schedule().arrival(1)).isEqualTo(2.0);
+        assertThat(workload.schedule().service(1)).isEqualTo(0.4);
+        assertThat(workload.schedule().arrival(1)).isEqualTo(2.0);
         Config config = ConfigFactory.parseResources(workload.configuration());
         assertThat(config.getConfig("swell.deployments").root().keySet())
-                .containsExactly(workload.loads().get(0).deployment().name());
+                .containsExactly(workload.deployment().name());
     }
 }
