@@ -98,8 +98,8 @@
     <!-- Whether properties play all their seeds, and the slowest tests all their cases. -->
     <tests.release>false</tests.release>
     <test.list>${maven.multiModuleProjectDirectory}/.mvn/tests/${tests}.txt</test.list>
-    <!-- Many tests wait for timers of a cluster. With more forks, clusters on a small machine starve each other. -->
-    <forkCount>2</forkCount>
+    <!-- Each fork loads and compiles Akka anew, so only the modules that others wait for have two. -->
+    <forkCount>1</forkCount>
     <!-- Tests end before the optimizing compiler pays off, and it would take processors from them. A small metaspace costs full collections. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=192m</argLine>
   </properties>

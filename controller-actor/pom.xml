@@ -10,6 +10,7 @@
   <name>Swell controller-actor</name>
   <properties>
     <module.name>io.swell.controller</module.name>
+    <forkCount>2</forkCount>
   </properties>
   <dependencies>
     <dependency>

@@ -10,6 +10,7 @@
   <name>Swell shared</name>
   <properties>
     <module.name>io.swell.shared</module.name>
+    <forkCount>2</forkCount>
   </properties>
   <dependencies>
     <!-- The rest of the Jackson that Akka names, for programs with an actor system of their own or with JSON for Scala. -->

@@ -12,6 +12,7 @@
   <description>Swell inside an Akka ActorSystem: what a service depends on.</description>
   <properties>
     <module.name>io.swell</module.name>
+    <forkCount>2</forkCount>
   </properties>
   <dependencies>
     <!-- The rest of the Jackson that Akka names, for programs with an actor system of their own or with JSON for Scala. -->

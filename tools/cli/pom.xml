@@ -11,6 +11,7 @@
   <name>Swell node</name>
   <properties>
     <module.name>io.swell.node</module.name>
+    <forkCount>2</forkCount>
     <pekko.version>${pekko-node.version}</pekko.version>
     <pekko-bom.version>${pekko-node.version}</pekko-bom.version>
     <pekko-http.version>${pekko-node-http.version}</pekko-http.version>

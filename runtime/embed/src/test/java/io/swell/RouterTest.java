@@ -41,6 +41,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Routers whose actors run on another node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -335,6 +336,7 @@ class RouterTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "tests.release", matches = "true", disabledReason = "it waits for two shutdowns")
     void theBacklogOfANodeThatStopsStaysLoadAndSurvivesTheNextStop() {
         block(router(swell, "full"));
         List<Bound> sent = IntStream.range(0, 1_500)

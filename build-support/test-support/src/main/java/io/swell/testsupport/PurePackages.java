@@ -2,8 +2,10 @@ package io.swell.testsupport;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -28,6 +30,18 @@ public final class PurePackages {
             OffsetDateTime.class.getName(),
             ZonedDateTime.class.getName());
 
+    /** An import takes seconds, and more if it follows each dependency into Akka. The rules need only the names of those. */
+    private static final class Imported {
+        static final JavaClasses ALL = ArchConfiguration.withThreadLocalScope(configuration -> {
+            configuration.setResolveMissingDependenciesFromClassPath(false);
+            return new ClassFileImporter()
+                    .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                    .importPackages("io.swell");
+        });
+
+        private Imported() {}
+    }
+
     private PurePackages() {}
 
     /**
@@ -36,9 +50,7 @@ public final class PurePackages {
      * @throws AssertionError if there are none: a rule about nothing always holds
      */
     public static JavaClasses classesOf(String packageName) {
-        JavaClasses classes = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages(packageName);
+        JavaClasses classes = Imported.ALL.that(JavaClass.Predicates.resideInAPackage(packageName + ".."));
         if (classes.isEmpty()) {
             throw new AssertionError("no classes found in " + packageName);
         }
