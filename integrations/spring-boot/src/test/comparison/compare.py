@@ -248,14 +248,34 @@ def require_working(plain, setup):
     assert setup.choice != "cbor" or "Cbor" in plain["converters of the server"]
 
 
+# Patterns of the facts that may differ. Each needs a row in docs/integrate/spring-differences.md with the same "when".
+DIFFERENCES = {
+    "always": [
+        "bean swell*", "bean io.swell.*", "condition io.swell.*",
+    ],
+    "general starter": [
+        "*.netty.NettyAutoConfiguration", "*.netty.NettyProperties", "bean nettyAutoConfiguration*", "findable module Optionals",
+    ],
+    "Swell is on": [
+        "meter swell.*", "health component swell*", "*applicationAvailability", "bean httpHandler", "header connection *",
+        "header keep-alive *",
+    ],
+    "general starter, no Jackson 2": [
+        "findable module JavaTimeModule", "findable module ParameterNamesModule",
+    ],
+    "general starter, only Gson": [
+        "*.autoconfigure.jackson.*", "* jacksonObjectMapper*", "bean json*Module*", "bean parameterNamesModule",
+        "bean standardJackson*", "converters of *", "request of own Rest*",
+    ],
+}
+
+
 def allowed(setup, is_on):
-    """The patterns in the last column of the manual's table, from the rows that apply."""
     general = not setup.is_web
     applies = {"always": True, "Swell is on": is_on, "general starter": general,
                "general starter, no Jackson 2": general and (setup.boot == "4" or setup.choice == "gson"),
                "general starter, only Gson": general and setup.choice == "gson"}
-    rows = re.findall(r"^\|.*\| (.*) \| (`.*) \|$", (ROOT / "docs/integrate/spring-differences.md").read_text(), re.M)
-    return [pattern for when, patterns in rows if applies[when] for pattern in re.findall("`(.*?)`", patterns)]
+    return [pattern for when, patterns in DIFFERENCES.items() if applies[when] for pattern in patterns]
 
 
 def compare(title, plain, other, patterns):
