@@ -1,5 +1,6 @@
 package io.swell.cli;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.testsupport.ForkedJvm;
@@ -11,14 +12,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A quick check of the README's actor, with other ports. {@code .ci/readme} runs all its examples from installed artifacts. */
 class ReadmeTest {
 
     @Test
-    void theActorGetsItsReplyThroughARouter(@TempDir Path folder) throws IOException, InterruptedException {
+    void theActorScales(@TempDir Path folder) throws IOException, InterruptedException {
         Path program = Files.writeString(folder.resolve("Hello.java"), found("```java\n(.*?)```"));
         Files.writeString(folder.resolve("application.conf"), found("```hocon\n(.*?)```"));
 
@@ -26,10 +30,29 @@ class ReadmeTest {
                 .classPath(folder + File.pathSeparator + ForkedJvmCommand.testsClassPath())
                 .jvmFlags("-Dakka.remote.artery.canonical.port=0", "-Dswell.management.port=0")
                 .start("hello")) {
-            String promised = found("\n(Words: .*?)\n");
-
-            assertThat(node.awaitLine("Words:", Duration.ofMinutes(2))).isEqualTo(promised);
+            assertThat(node.awaitLine("workers scaled 1", Duration.ofMinutes(2)))
+                    .containsPattern("the load needs \\d+ actors");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-", "+"})
+    void eachSideOfTheDiffCompilesWithThatActor(String side, @TempDir Path folder) throws IOException {
+        String lines = found("```diff\n(.*?)```")
+                .lines()
+                .filter(line -> line.startsWith(side))
+                .map(line -> line.substring(1))
+                .collect(joining("\n"));
+        String method = "static void start(ActorSystem<?> system, ActorContext<?> context, ServiceKey<Job> KEY) {"
+                + lines + "}";
+        String program = "import akka.actor.typed.javadsl.*; import akka.actor.typed.receptionist.*;"
+                + found("```java\n(.*?)}\n```") + method + "}";
+        Path file = Files.writeString(folder.resolve("Hello.java"), program);
+
+        assertThat(lines).hasLineCount(2);
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-proc:none", "-cp", ForkedJvmCommand.testsClassPath(), file.toString()))
+                .isZero();
     }
 
     private static String found(String pattern) throws IOException {
