@@ -34,7 +34,7 @@ public final class TenantNode {
     private static final AtomicInteger STARTS = new AtomicInteger();
     private static final AtomicInteger FORCED_COLLECTIONS = new AtomicInteger();
 
-    /** The README's actor. */
+    /** An actor that answers at once. */
     public static final class Words implements RequestHandlerFactory {
         private record Count(String text, ActorRef<Integer> replyTo) {}
 
