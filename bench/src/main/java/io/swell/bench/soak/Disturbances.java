@@ -37,6 +37,9 @@ final class Disturbances {
     /** Shorter than {@code remove-after.silent-controller}. */
     private static final Duration CONTROLLER_PAUSE = Duration.ofSeconds(15);
 
+    /** Longer than {@code abandoned-request-timeout}, so the actor is replaced meanwhile. */
+    private static final Duration HANG = Duration.ofSeconds(90);
+
     private static final Duration CUT_AFTER_FAIL_OVER = Duration.ofSeconds(30);
     private static final Duration SPIKE = Duration.ofMinutes(1);
     private static final double SPIKE_PER_CPU = 1.5;
@@ -49,6 +52,7 @@ final class Disturbances {
     private final Journal journal;
     private final Database database;
     private final WebBalancer web;
+    private final RoutedActors actors;
     private int canaries;
 
     Disturbances(SoakCluster cluster, SoakLoad load, Journal journal, Database database, WebBalancer web) {
@@ -57,6 +61,14 @@ final class Disturbances {
         this.cluster = cluster;
         this.load = load;
         this.journal = journal;
+        this.actors = new RoutedActors(cluster.swell);
+    }
+
+    void troubleActors() {
+        Soak.log("sending messages to a hung actor, one that throws, and a quick one");
+        actors.hang(HANG);
+        actors.throwInABurst();
+        actors.sendQuickBursts(100);
     }
 
     void killController() throws IOException {

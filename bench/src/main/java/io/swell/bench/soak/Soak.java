@@ -53,6 +53,7 @@ public final class Soak implements Bench {
 
     private static final List<Map.Entry<String, Turn>> TURNS = List.of(
             Map.entry("canary", Disturbances::canary),
+            Map.entry("actors", Disturbances::troubleActors),
             Map.entry("kill", Disturbances::killNode),
             Map.entry("stall", Disturbances::stall),
             Map.entry("connections", Disturbances::leakConnections),

@@ -45,6 +45,8 @@ final class SoakCluster implements AutoCloseable {
             first-link { %1$s }
             second-link { %1$s, resources.pooled = 0.1 }
             one-way { %1$s, resources.pooled = 0.1 }
+            troubled { %1$s }
+            quick { %1$s }
             """
                     .formatted(SERVICE + ", resources.cpu = 0.05, autoscaling.max-replicas = 3");
 

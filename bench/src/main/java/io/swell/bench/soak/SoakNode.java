@@ -222,6 +222,7 @@ public class SoakNode {
         return node -> {
             SoakChain.register(node, journal);
             SoakReceiver.register(node, journal);
+            RoutedActors.register(node);
         };
     }
 

@@ -13,6 +13,7 @@ import io.swell.bench.soak.Journal.Note;
 import io.swell.bench.soak.MessageAudit.Fate;
 import io.swell.handle.DeploymentHandle;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ class SoakActorsTest {
         NodeBuilder builder = node(seed, "controller, replica, handle");
         SoakChain.register(builder, journal);
         SoakReceiver.register(builder, journal);
+        RoutedActors.register(builder);
         try (Swell server = builder.start();
                 Swell caller = node(0, "handle").start()) {
             DeploymentHandle<Long, Long> chain = caller.handle(SoakChain.FIRST, Long.class, Long.class);
@@ -50,6 +52,11 @@ class SoakActorsTest {
             assertThat(journal.read(Event.NESTED_CALL))
                     .extracting(Note::subject)
                     .containsExactly("20");
+
+            RoutedActors routed = new RoutedActors(caller);
+            routed.throwInABurst();
+            routed.hang(Duration.ofSeconds(30));
+            routed.sendQuickBursts(3);
 
             SoakSender sender = new SoakSender(caller, journal);
             sender.send();
