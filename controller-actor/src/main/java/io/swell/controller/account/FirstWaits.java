@@ -19,14 +19,16 @@ public final class FirstWaits {
     /** Takes in the totals. The deployment {@code isReady} if a replica runs, or none is meant to. */
     public void watch(Totals now, long allRejected, long allLate, boolean isReady) {
         long nowMicros = now.atMicros();
+        long allEnded = now.answers() + now.failures() + allRejected;
         firstMicros = Math.min(firstMicros, nowMicros);
         readyMicros = Math.min(readyMicros, isReady ? nowMicros : NEVER);
         if (readyMicros > firstMicros && nowMicros - REPORT_MICROS <= readyMicros) {
-            early = now.arrivals();
+            // What has waited since before the controller began is no arrival for it.
+            early = Math.max(now.arrivals(), allEnded + now.queued() + now.working());
         }
         if (ended < early) {
             late = Math.min(early, allLate);
-            ended = now.answers() + now.failures() + allRejected;
+            ended = allEnded;
         }
     }
 
