@@ -240,7 +240,7 @@ public final class ReplicaState {
         long afterReply =
                 visit.hasEnded && visit.until == Until.RESPONSE ? Math.max(0, nowNanos - visit.endedNanos) : 0;
         afterRepliesNanos += afterReply;
-        if (!collapses.isSuspect(nowNanos)) {
+        if (!hasCollapsed(nowNanos)) {
             ownTurn.add((double) nanos);
             habits.turnTook(nanos, nowNanos);
             pace.turnTook(nanos, !isOpen, afterReply);
@@ -330,7 +330,12 @@ public final class ReplicaState {
         } else if (replies.silence.isSuspect(nowNanos)) {
             return "its actor has stopped replying";
         }
-        return collapses.isSuspect(nowNanos) ? "its actor ends messages far quicker than usual, without a reply" : "";
+        return hasCollapsed(nowNanos) ? "its actor ends messages far quicker than usual, without a reply" : "";
+    }
+
+    /** While a cache or the code is cold, all turns are slow, so the first run of quick ones looks unlikely. */
+    private boolean hasCollapsed(long nowNanos) {
+        return collapses.isSuspect(nowNanos) && !collapses.hasBecomeUsual();
     }
 
     /** What the controller should know. */

@@ -1,5 +1,7 @@
 package io.swell.replica.pace;
 
+import org.jspecify.annotations.Nullable;
+
 /** The bad outcomes in a row of one actor. They make it suspect once chance does not explain them. Times are in nanoseconds. */
 final class Streak {
 
@@ -33,6 +35,8 @@ final class Streak {
 
     private final double leastShare;
     private double chance = 1;
+    private long length;
+    private @Nullable Odds odds;
     private long firstNanos;
     private long latestNanos;
 
@@ -46,6 +50,8 @@ final class Streak {
         if (isBad) {
             firstNanos = chance == 1 ? nowNanos : firstNanos;
             latestNanos = nowNanos;
+            length = chance == 1 ? 1 : length + 1;
+            odds = usual;
         }
         if (!isBad || chance > UNLIKELY) {
             chance = isBad ? chance * Math.max(leastShare, usual.share()) : 1;
@@ -59,6 +65,11 @@ final class Streak {
 
     boolean isSuspect(long nowNanos) {
         return chance <= UNLIKELY && nowNanos - latestNanos < MEMORY_NANOS;
+    }
+
+    /** Whether the odds that others have shown since then explain the streak. */
+    boolean hasBecomeUsual() {
+        return odds != null && Math.pow(odds.share(), (double) length) > UNLIKELY;
     }
 
     /** The time from its first to its latest outcome; 0 while chance explains them. */

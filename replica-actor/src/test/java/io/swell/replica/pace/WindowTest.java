@@ -129,6 +129,22 @@ final class WindowTest {
     }
 
     @Test
+    void aCacheThatWasColdIsClearedByItsSiblingsHits() {
+        work(20, 50);
+        work(15, 0);
+        ReplicaState first = state;
+        assertThat(first.state(now)).isEqualTo(SUSPECT);
+
+        state = replica(Limit.WINDOW);
+        for (int i = 0; i < 20; i++) {
+            work(1, 50);
+            work(4, 0);
+        }
+
+        assertThat(first.state(now)).isEqualTo(SERVING);
+    }
+
+    @Test
     void anActorThatOnlyFailsTakesNoMoreThanASoundOne() {
         work(100, 50);
         int failed = 0;
