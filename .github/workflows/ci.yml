@@ -20,7 +20,7 @@ jobs:
       matrix:
         stage: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '["landing"]'
-          || '["lint", "unit", "processes", "api", "pekko", "java25", "install", "tutorial", "benches"]') }}
+          || '["lint", "unit", "processes", "api", "pekko", "java25", "install", "stories", "tutorial", "benches"]') }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     container:
