@@ -38,6 +38,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -218,6 +219,7 @@ class RouterTest {
                 } else {
                     open.forEach(echo ->
                             List.of(" 1", " 2").forEach(it -> echo.replyTo().tell(echo.text() + it)));
+                    open.clear();
                 }
                 return Behaviors.same();
             });
@@ -263,12 +265,10 @@ class RouterTest {
         ActorRef<Command> router = router(swell, "later");
         TestProbe<String> probe = TestProbe.create(swell.system());
 
-        router.tell(new Echo("reply", probe.getRef()));
-        awaitStatus("later", it -> it.running() == 1 && it.ongoing() == 1 && it.queued() == 0);
-        router.tell(new ReplyTwice());
-
-        assertThat(probe.receiveSeveralMessages(2, PATIENCE)).containsExactly("reply 1", "reply 2");
-        awaitStatus("later", it -> it.ongoing() == 0);
+        assertCountsUntilReleased("later", () -> router.tell(new Echo("reply", probe.getRef())), () -> {
+            router.tell(new ReplyTwice());
+            assertThat(probe.receiveSeveralMessages(2, PATIENCE)).containsExactly("reply 1", "reply 2");
+        });
     }
 
     @Test
@@ -283,13 +283,33 @@ class RouterTest {
     @Test
     void aClassicActorsMessageCountsUntilItsReplyToTheSender() {
         var router = Adapter.toClassic(spawn(swell, swell.router("classic-later", Integer.class)));
+        TestProbe<Integer> sender = TestProbe.create(swell.system());
 
-        var reply = Patterns.ask(router, 41, PATIENCE);
-        awaitStatus("classic-later", it -> it.running() == 1 && it.ongoing() == 1 && it.queued() == 0);
-        router.tell(0, akka.actor.ActorRef.noSender());
+        assertCountsUntilReleased("classic-later", () -> router.tell(41, Adapter.toClassic(sender.getRef())), () -> {
+            router.tell(0, akka.actor.ActorRef.noSender());
+            sender.expectMessage(PATIENCE, 42);
+        });
+    }
 
-        assertThat(reply).succeedsWithin(PATIENCE).isEqualTo(42);
-        awaitStatus("classic-later", it -> it.ongoing() == 0);
+    /**
+     * A first open reply counts for only a second, which can fall between two reports. Each round that misses it makes a longer wait usual.
+     */
+    private void assertCountsUntilReleased(String deployment, Runnable send, Runnable release) {
+        await().atMost(PATIENCE)
+                .ignoreException(ConditionTimeoutException.class)
+                .until(() -> {
+                    send.run();
+                    try {
+                        await().atMost(Duration.ofSeconds(3))
+                                .ignoreExceptions()
+                                .until(() -> hasStatus(
+                                        deployment, it -> it.running() == 1 && it.ongoing() == 1 && it.queued() == 0));
+                    } finally {
+                        release.run();
+                    }
+                    return true;
+                });
+        awaitStatus(deployment, it -> it.ongoing() == 0);
     }
 
     @Test
