@@ -11,12 +11,10 @@ import io.swell.bench.nodes.SharedPool;
 import io.swell.bench.quality.Bottlenecks;
 import io.swell.bench.quality.DecisionQuality;
 import io.swell.bench.quality.DrawnLoads;
-import io.swell.bench.quality.SimulationSpeed;
 import io.swell.bench.queues.WorkerFaults;
 import io.swell.bench.queues.WorkerSpeed;
 import io.swell.bench.reports.FanIn;
 import io.swell.bench.reports.Fleet;
-import io.swell.bench.reports.Reaction;
 import io.swell.bench.routers.RouterBench;
 import io.swell.bench.services.HttpCalls;
 import io.swell.bench.services.ValueFormats;
@@ -117,9 +115,6 @@ public final class BenchMain {
     private static Map<String, Bench> benches() {
         Map<String, Bench> benches = new LinkedHashMap<>();
         benches.put("fan-in", new FanIn());
-        benches.put("idle", new Idle());
-        benches.put("footprint", new Footprint());
-        benches.put("reaction", new Reaction());
         benches.put("fleet", new Fleet());
         benches.put("tenants", new Tenants());
         benches.put("calls", new Calls());
@@ -142,15 +137,12 @@ public final class BenchMain {
         benches.put("quiet-fleet", new QuietFleet());
         benches.put("shared-pool", new SharedPool());
         benches.put("soak", new Soak());
-        benches.put("jmh", new Steps());
         benches.put("decision-quality", new DecisionQuality());
         benches.put("drawn-loads", new DrawnLoads());
         benches.put("bottlenecks", new Bottlenecks());
         benches.put("kinds-of-code", new KindsOfCode());
         benches.put("first-hour", new FirstHour());
         benches.put("cost", new Costs());
-        benches.put("node-planning", new NodePlanning());
-        benches.put("simulation-speed", new SimulationSpeed());
         return benches;
     }
 

@@ -13,13 +13,13 @@ class CallTest {
 
     @Test
     void acceptsTheNameAndTheFilesInAnyOrder() {
-        assertThat(Call.of(List.of("--markdown", "c.md", "idle", "--quick", "--json", "c.json")))
-                .contains(new Call("idle", true, Map.of("--json", "c.json", "--markdown", "c.md")));
+        assertThat(Call.of(List.of("--markdown", "c.md", "fleet", "--quick", "--json", "c.json")))
+                .contains(new Call("fleet", true, Map.of("--json", "c.json", "--markdown", "c.md")));
     }
 
     @Test
     void runsInFullUnlessQuickIsGiven() {
-        assertThat(Call.of(List.of("idle"))).contains(new Call("idle", false, Map.of()));
+        assertThat(Call.of(List.of("fleet"))).contains(new Call("fleet", false, Map.of()));
     }
 
     @ParameterizedTest

@@ -3,7 +3,6 @@ package io.swell.bench.controller;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
-import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
@@ -16,7 +15,6 @@ import io.swell.bench.naive.NaiveSink;
 import io.swell.bench.sender.FleetPlan;
 import io.swell.controller.EmulatedMembers;
 import io.swell.controller.LocalController;
-import io.swell.controller.history.HistoryActor;
 import io.swell.controller.status.ClusterMetrics;
 import io.swell.node.NodeMain;
 import io.swell.shared.id.ProcessId;
@@ -32,7 +30,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
@@ -69,7 +66,6 @@ public final class ControllerMain {
                 Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]), Path.of(arguments[2]));
         new ChildCommands()
                 .on("admit", main::admit)
-                .on("forgetHistory", ignored -> main.forgetHistory())
                 .on("gone", arguments1 -> main.each(arguments1, main::gone))
                 .on("unreachable", arguments1 -> main.each(arguments1, main::unreachable))
                 .on("status", ignored -> main.status())
@@ -87,7 +83,6 @@ public final class ControllerMain {
                 })
                 .on("peakHeap", ignored -> Map.of("heapBytes", main.peakHeap.take()))
                 .on("ages", ignored -> ages())
-                .on("arrivals", ignored -> Map.of("nanosByDeployment", TimedReports.take()))
                 .serve();
     }
 
@@ -216,11 +211,5 @@ public final class ControllerMain {
                 "ongoing", taken.ongoing(),
                 "ageMillisP50", taken.ageNanos().getValueAtPercentile(50) / 1e6,
                 "ageMillisP99", taken.ageNanos().getValueAtPercentile(99) / 1e6);
-    }
-
-    /** Empties the history beside the controller, as if all deployments were removed. New changes fill it again. */
-    private Map<String, ?> forgetHistory() {
-        system.eventStream().tell(new EventStream.Publish<>(new HistoryActor.DeploymentsChanged(Set.of())));
-        return Map.of();
     }
 }

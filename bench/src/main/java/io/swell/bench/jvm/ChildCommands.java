@@ -23,9 +23,7 @@ import java.util.stream.Stream;
  * ready      does nothing; the answer shows that the child has started
  * mark       CPU time of the JVM, and its clock
  * threads    CPU time by thread name
- * threadCpu  CPU time of the threads with a given name, and the clock
  * gc         live heap after garbage collections
- * histogram  live heap by class
  * </pre>
  */
 public final class ChildCommands {
@@ -40,9 +38,7 @@ public final class ChildCommands {
         on("ready", arguments -> Map.of());
         on("mark", arguments -> mark());
         on("threads", arguments -> cpu.nanosByName());
-        on("threadCpu", arguments -> threadCpu(arguments.get("named").asText()));
         on("gc", arguments -> Map.of("heapBytes", liveHeap(3)));
-        on("histogram", arguments -> HeapHistogram.ofThisJvm());
     }
 
     public ChildCommands on(String name, Function<JsonNode, Map<String, ?>> command) {
@@ -76,11 +72,6 @@ public final class ChildCommands {
         mark.put("compilingNanos", used.compilingNanos());
         mark.put("nanoTime", System.nanoTime());
         return mark;
-    }
-
-    /** CPU time of the threads whose name contains {@code named}, and the time at which it was read. */
-    private static Map<String, Object> threadCpu(String named) {
-        return Map.of("cpuNanos", CpuClock.nanosOfThreads(named), "nanoTime", System.nanoTime());
     }
 
     private Map<String, ?> answer(String line) {

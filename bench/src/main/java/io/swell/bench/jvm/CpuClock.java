@@ -3,8 +3,6 @@ package io.swell.bench.jvm;
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
-import java.lang.management.ThreadMXBean;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,26 +66,6 @@ final class CpuClock {
         Map<String, Long> byName = new TreeMap<>();
         nanosByThread.forEach((thread, nanos) -> byName.merge(names.getOrDefault(thread, "?"), nanos, Long::sum));
         return byName;
-    }
-
-    /**
-     * CPU time of the Java threads whose name contains {@code part}, to the nanosecond. It is read from the JVM, since
-     * the kernel keeps only the first 15 characters of a name.
-     *
-     * @throws BenchFailure if there is no such thread
-     */
-    static long nanosOfThreads(String part) {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        long nanos = 0;
-        int found = 0;
-        for (ThreadInfo thread : threads.getThreadInfo(threads.getAllThreadIds())) {
-            if (thread != null && thread.getThreadName().contains(part)) {
-                nanos += Math.max(0, threads.getThreadCpuTime(thread.getThreadId()));
-                found++;
-            }
-        }
-        BenchFailure.unless(found > 0, "no thread has a name that contains " + part);
-        return nanos;
     }
 
     private void readAll() {

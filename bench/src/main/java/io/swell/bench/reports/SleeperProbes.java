@@ -1,6 +1,9 @@
 package io.swell.bench.reports;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.swell.bench.Rig;
+import io.swell.bench.jvm.BenchFailure;
+import io.swell.bench.jvm.BenchNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +43,7 @@ final class SleeperProbes {
 
     /** Sends all reports. */
     void send() {
-        WakeTimes.forget(rig);
+        rig.controller.ask("scalings"); // discards earlier ones
         for (int i = 0; i < count; i++) {
             sentNanos.add(rig.sender
                     .ask("probe", Map.of("process", process, "first", first, "number", i))
@@ -52,21 +55,18 @@ final class SleeperProbes {
 
     /** Times from the sending of each report to its decision, in nanoseconds. Fails if a decision is missing. */
     List<Long> nanosToDecision() {
-        return WakeTimes.between(sentNanos, new WakeTimes(rig, first, count).decidedNanos());
+        Rig.sleep(Duration.ofSeconds(1));
+        JsonNode decided = rig.controller.ask("scalings").get("nanosByDeployment");
+        List<Long> nanos = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            String name = BenchNode.deployment(first + i).name();
+            BenchFailure.unless(decided.has(name), "no decision followed the report for " + name);
+            long took = decided.get(name).asLong() - sentNanos.get(i);
+            BenchFailure.unless(took >= 0, "the clocks of the JVMs disagree");
+            nanos.add(took);
+        }
+        return nanos;
     }
-
-    /**
-     * Times to each decision, from the report's arrival in the controller's process and from its sending. The
-     * controller must be configured with {@link io.swell.shared.protocol.TimedReports}.
-     */
-    Ways nanosByWay() {
-        WakeTimes times = new WakeTimes(rig, first, count);
-        List<Long> decided = times.decidedNanos();
-        return new Ways(WakeTimes.between(times.arrivedNanos(), decided), WakeTimes.between(sentNanos, decided));
-    }
-
-    /** Times in nanoseconds, one for each report. */
-    record Ways(List<Long> sinceArrival, List<Long> sinceSending) {}
 
     /** Removes the process from the controller. */
     void end() {

@@ -7,10 +7,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.swell.shared.config.MetricsPusherSettings;
-import io.swell.shared.id.DeploymentId;
-import io.swell.shared.id.HandleId;
 import io.swell.shared.id.ProcessId;
-import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.ControllerCommand.SayGoodbye;
@@ -63,9 +60,6 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
      */
     record Report(Way way, double changing, int from, int to, boolean urgent) implements PusherCommand.Local {}
 
-    /** Adds a handle with one request, which stays queued until the process ends. The next report contains it. */
-    record Request(DeploymentId deployment) implements PusherCommand.Local {}
-
     /** Requests the present load and the last report of the process. */
     record Look(CompletableFuture<Looks> answer) implements PusherCommand.Local {}
 
@@ -115,7 +109,6 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
     private boolean isUnsent;
 
     private long lastSequence;
-    private int moreHandles;
 
     static Behavior<PusherCommand> create(
             ProcessId process,
@@ -154,7 +147,6 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
                 .onMessage(Halt.class, halt -> onHalt())
                 .onMessage(Due.class, due -> onDue())
                 .onMessage(Report.class, this::onReport)
-                .onMessage(Request.class, this::onRequest)
                 .onMessage(ReportAcknowledged.class, this::onReportAcknowledged)
                 .onMessage(SnapshotNeeded.class, this::onSnapshotNeeded)
                 .onMessage(Routed.class, this::onRouted)
@@ -215,15 +207,6 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
         } else {
             last = naive.report(report.way(), report.from(), report.to(), nowNanos);
         }
-        return this;
-    }
-
-    private Behavior<PusherCommand> onRequest(Request request) {
-        long nowNanos = System.nanoTime();
-        LoadMeter meter = new LoadMeter(nowNanos);
-        meter.queued(nowNanos);
-        moreHandles++;
-        pusher.register(new HandleId(request.deployment(), handles.count() + moreHandles), meter);
         return this;
     }
 

@@ -102,7 +102,6 @@ public final class SenderMain {
                 .on("leave", ignored -> sender.leave())
                 .on("drop", sender::drop)
                 .on("probe", sender::probe)
-                .on("request", sender::request)
                 .on("drain", sender.drainage::start)
                 .on("undrain", ignored -> sender.drainage.stop())
                 .serve();
@@ -248,18 +247,6 @@ public final class SenderMain {
         dropped.forEach(process -> process.tell(EmulatedProcess.Halt.INSTANCE));
         dropped.clear();
         hosts.subList(Math.min(keep, hosts.size()), hosts.size()).clear();
-        return Map.of();
-    }
-
-    /**
-     * Queues a request in one process, for a deployment that no report has named yet. The next report of the process
-     * contains it.
-     */
-    private Map<String, ?> request(JsonNode arguments) {
-        processes
-                .get(arguments.get("index").asInt())
-                .tell(new EmulatedProcess.Request(
-                        BenchNode.deployment(arguments.get("deployment").asInt())));
         return Map.of();
     }
 

@@ -6,8 +6,6 @@ import akka.serialization.SerializerWithStringManifest;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import java.io.NotSerializableException;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
-import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
@@ -21,25 +19,12 @@ public final class TimedReports extends SerializerWithStringManifest implements 
     public static final String CONFIGURATION =
             "akka.actor.serializers.swell-report = \"" + TimedReports.class.getName() + "\"\n";
 
-    private static final Map<String, Long> ARRIVED = new HashMap<>();
     private static final Recorder AGES = new Recorder(3);
 
     private final PushMetricsSerializer shipped;
 
     public TimedReports(ExtendedActorSystem system) {
         this.shipped = new PushMetricsSerializer(system);
-    }
-
-    /**
-     * Returns for each deployment when the first report arrived that names it and no other, since the last call.
-     * Monotonic time in nanoseconds.
-     */
-    public static Map<String, Long> take() {
-        synchronized (ARRIVED) {
-            Map<String, Long> taken = Map.copyOf(ARRIVED);
-            ARRIVED.clear();
-            return taken;
-        }
     }
 
     /**
@@ -55,18 +40,9 @@ public final class TimedReports extends SerializerWithStringManifest implements 
         long nowNanos = System.nanoTime();
         Object read = shipped.fromBinary(buffer, manifest);
         if (read instanceof PushMetrics push) {
-            note(push.report(), nowNanos);
+            AGES.recordValue(Math.max(0, nowNanos / 1_000 - push.report().processMicros()));
         }
         return read;
-    }
-
-    private static void note(MetricsReport report, long nowNanos) {
-        AGES.recordValue(Math.max(0, nowNanos / 1_000 - report.processMicros()));
-        if (report.names().length == 1) {
-            synchronized (ARRIVED) {
-                ARRIVED.putIfAbsent(report.names()[0], nowNanos);
-            }
-        }
     }
 
     @Override
