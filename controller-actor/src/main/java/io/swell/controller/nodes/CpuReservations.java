@@ -2,7 +2,6 @@ package io.swell.controller.nodes;
 
 import io.swell.controller.account.ChainLoad;
 import io.swell.controller.decision.Autoscaler;
-import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.deployments.Reservation;
@@ -316,7 +315,7 @@ final class CpuReservations {
         use.slots = slots;
         if ((isSteady || use.measuredCalls == 0) && calls.calls() > 0 && running > 0) {
             double described = isSteady ? running : Math.min(running, calls.calls());
-            use.measuredCpu += weight * (use.latestCpu - use.measuredCpu);
+            use.measuredCpu += weight * ((reservesAhead(config) ? use.latestCpu : calls.cpu()) - use.measuredCpu);
             use.measuredCalls += weight * (unhindered * chainOf(config).own(described) - use.measuredCalls);
             use.measuredRate += weight * (latest.rate() - use.measuredRate);
         }
@@ -339,7 +338,11 @@ final class CpuReservations {
     private double demand(DeploymentConfig config, Use use, double measured, int replicas) {
         double ongoing =
                 chainOf(config).demand(measured) + chainOf(config).held().concurrency();
-        if (ongoing == 0 || isStalled(config) || (replicas <= 1 && fleet.running(config.id()) == 0)) {
+        boolean awaitsMeasurement = use.measuredCalls == 0 && !reservesAhead(config);
+        if (ongoing == 0
+                || awaitsMeasurement
+                || isStalled(config)
+                || (replicas <= 1 && fleet.running(config.id()) == 0)) {
             return 0;
         }
         double bySlots = cpuOfCall(config, use)
@@ -405,16 +408,19 @@ final class CpuReservations {
         return Math.max(idleStep, STEPS * Math.log(Math.max(0, Math.min(1, share))) / Math.log(2));
     }
 
-    /**
-     * An override or a schedule provides nodes for load that has not come yet. But a node runs far more actors than it has CPUs, so without a
-     * pool that would only keep them from starting. A server may use its whole node.
-     */
+    /** An override or a schedule provides nodes for load that has not come yet. A server may use its whole node. */
     private boolean shares(DeploymentConfig config) {
-        DeploymentScaler scaler = autoscaler.of(config.id());
         return config.autoscaling().overlays().shareWhenQuiet()
                 && Packing.cpu(config.resources()) > 0
                 && !config.resources().amounts().containsKey(ResourceAmounts.SERVER)
-                && (!scaler.expectsLoad(observedMicros)
-                        || (!hasPools && scaler.account().calls().haveWindows()));
+                && !(autoscaler.of(config.id()).expectsLoad(observedMicros) && reservesAhead(config));
+    }
+
+    /**
+     * Whether it reserves CPU that its calls have not been seen to use, so that a node comes in time. A node runs far more actors than it has
+     * CPUs, so without a pool that would only keep them from starting.
+     */
+    private boolean reservesAhead(DeploymentConfig config) {
+        return hasPools || !autoscaler.of(config.id()).account().calls().haveWindows();
     }
 }

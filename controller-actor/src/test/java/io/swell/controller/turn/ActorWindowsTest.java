@@ -40,6 +40,34 @@ final class ActorWindowsTest {
                 .contains("under 0.01 ms");
     }
 
+    @Test
+    void actorsThatWaitStartAtOnceInAJvmThatIsBusyWithItsStart() {
+        PlayedActors tax = new PlayedActors(README);
+        tax.rate = 30;
+        tax.use = new ActorUse(Kind.LONG_TURNS, 1, 0.15, true);
+        tax.offeredCpu = 2;
+        tax.otherCpu = 1.5;
+
+        for (int second = 1; second <= 15; second++) {
+            assertThat(tax.play(1).running()).as("at %d s", second).hasSize(tax.target());
+        }
+        assertThat(tax.target()).isGreaterThan(4);
+    }
+
+    @Test
+    void actorsThatComputeStillNeedAnotherNode() {
+        PlayedActors tax = new PlayedActors(README);
+        tax.use = new ActorUse(Kind.LONG_TURNS, 1, 0.15, true);
+        tax.offeredCpu = 2;
+        tax.rate = 2;
+        tax.cpu = 0.3;
+        tax.play(10).rate = 30;
+        tax.cpu = 2;
+
+        assertThat(tax.play(20).running()).hasSizeLessThan(tax.target());
+        assertThat(tax.status().pending()).isPositive();
+    }
+
     @ParameterizedTest
     @MethodSource("settings")
     void theRoundTripBuysNoReplica(String settings) {

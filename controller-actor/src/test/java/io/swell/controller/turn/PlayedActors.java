@@ -96,6 +96,10 @@ final class PlayedActors implements Effects {
     double mostQueued = Double.POSITIVE_INFINITY;
 
     double cpu;
+
+    /** Of the JVM, beside that of the actors. */
+    double otherCpu;
+
     double offeredCpu = 100;
     /** The share of the messages that fail. */
     double failing;
@@ -201,7 +205,7 @@ final class PlayedActors implements Effects {
                         new MetricsReport(NODE, second, 0, 0, 1, 0, Term.NONE, 0, false, 0, names, PackedLoad.of(load)),
                         micros());
         HostUse.Share share = new HostUse.Share(ID, Math.max(1, takers), cpu, false, 0, open, 0, 0).withActor(use);
-        fleet.hostUsed(NODE, new HostUse(100, cpu, false, 0, 0, open == 0 ? List.of() : List.of(share)));
+        fleet.hostUsed(NODE, new HostUse(100, cpu + otherCpu, false, 0, 0, open == 0 ? List.of() : List.of(share)));
     }
 
     List<Actor> running() {
