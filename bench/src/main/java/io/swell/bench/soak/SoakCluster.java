@@ -103,6 +103,8 @@ final class SoakCluster implements AutoCloseable {
                 "-D" + SoakNode.DATABASE + "=" + databaseUrl,
                 "-D" + SoakNode.ROUNDS + "=" + SoakNode.roundsToBurn(),
                 "-Dserver.address=127.0.0.1",
+                // Tomcat would keep the buffers of up to 200 stalled requests, 75 KB each, which looks like a leak.
+                "-Dserver.tomcat.processor-cache=10",
                 "-Dspring.rabbitmq.addresses=127.0.0.1:" + brokerPort);
         this.swell = Swell.node(ActorSystem.create(
                         Behaviors.empty(), NodeMain.SYSTEM_NAME, BenchNode.config(seed, seed, "handle", SETTINGS)))
