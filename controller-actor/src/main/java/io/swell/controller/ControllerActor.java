@@ -290,8 +290,11 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         crashes.settle(nowMicros);
         history.write(nowMicros);
         slotAdvice.write(nowMicros);
-        shortages.write(nowMicros);
-        health.write(state.specs()::inOrder, nowMicros);
+        // Replicas that fit nowhere are no fault while the cluster stops.
+        if (!nodes.isLastAndEnds()) {
+            shortages.write(nowMicros);
+            health.write(state.specs()::inOrder, nowMicros);
+        }
         arm(nowMicros);
     }
 

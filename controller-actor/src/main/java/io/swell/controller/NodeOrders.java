@@ -126,7 +126,8 @@ final class NodeOrders {
         }
     }
 
-    private boolean isLastAndEnds() {
+    /** Whether this node shuts down, and no other can take over the controller. */
+    boolean isLastAndEnds() {
         return CoordinatedShutdown.get(system).getShutdownReason().isPresent()
                 && ControllerHosts.inOrder(system).stream()
                         .allMatch(member -> member.equals(Cluster.get(system).selfMember())
