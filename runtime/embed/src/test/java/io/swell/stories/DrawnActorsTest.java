@@ -66,7 +66,7 @@ class DrawnActorsTest {
             for (Outcome outcome : Stage.play(some, Duration.ofSeconds(5))) {
                 if (!outcome.faults().stream().allMatch(fault -> isKnown(outcome, fault))) {
                     failed.add(outcome.story().number());
-                    System.out.println("failed " + outcome);
+                    System.out.println(outcome.timeline() + "failed " + outcome);
                 } else if (!outcome.faults().isEmpty()) {
                     System.out.println("known " + outcome);
                 }
