@@ -40,7 +40,8 @@ final class Calls implements Bench {
         ENTITY("ask of a sharded entity"),
         SPAWNED("call of a spawned handle"),
         GROUP("message of a group router"),
-        ROUTER("message of Swell's router");
+        ROUTER("message of Swell's router"),
+        LIMITED("message of Swell's router with written slots");
 
         final String title;
 
@@ -52,7 +53,7 @@ final class Calls implements Bench {
     /** Version 0.8 has no router. */
     private static final List<Way> OF_BOTH_VERSIONS = List.of(Way.SWELL, Way.SERVICE, Way.SPAWNED);
 
-    private static final List<Way> OF_ACTORS = List.of(Way.SPAWNED, Way.GROUP, Way.ROUTER);
+    private static final List<Way> OF_ACTORS = List.of(Way.SPAWNED, Way.GROUP, Way.ROUTER, Way.LIMITED);
 
     /** Calls of one kind, measured in each round. */
     private record Kind(

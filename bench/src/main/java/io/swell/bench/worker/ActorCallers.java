@@ -38,8 +38,10 @@ final class ActorCallers {
     static final String OF_ROUTERS =
             """
             swell.deployments {
-              caller-routee { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }
-              peer-routee { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }
+              caller-routee { replicas = 1, resources.cpu = null }
+              peer-routee { replicas = 1, resources.cpu = null }
+              caller-limited { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }
+              peer-limited { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }
             }
             """;
 
@@ -103,12 +105,15 @@ final class ActorCallers {
     void startRouters(String node, ActorRef<Ask> echo) {
         Swell swell = Swell.get(system);
         system.receptionist().tell(Receptionist.register(ServiceKey.create(Ask.class, node), echo));
-        swell.registerHandler(
-                node + "-routee", replica -> new RouteeHandler<>(Ask.class, Routee.of(CallNode.echo()), system));
+        for (String deployment : List.of(node + "-routee", node + "-limited")) {
+            swell.registerHandler(
+                    deployment, replica -> new RouteeHandler<>(Ask.class, Routee.of(CallNode.echo()), system));
+        }
         BiFunction<Long, ActorRef<Object>, Ask> ask = (number, self) -> new Ask(number, self.narrow());
         for (String called : List.of("caller", "peer")) {
             add("group " + called, Routers.group(ServiceKey.create(Ask.class, called)), ask);
             add("router " + called, swell.router(called + "-routee", Ask.class), ask);
+            add("limited " + called, swell.router(called + "-limited", Ask.class), ask);
         }
     }
 
