@@ -118,9 +118,8 @@ public final class ReplicaLoad {
         use(window.with(pace));
     }
 
-    /** Within the process, a trip is only a wait for threads, which more messages would not shorten. */
     void paced(ReplicaPace pace, long tripNanos) {
-        use(window.with(pace, traffic == null ? 0 : tripNanos));
+        use(window.with(pace, tripNanos));
     }
 
     private void use(Window newer) {

@@ -7,7 +7,7 @@ import io.swell.shared.protocol.runs.ReplicaPace;
  * How many messages a process may have open at one actor: those that it works on, and enough to keep it busy until an answer has brought
  * the next. Any more could not go to another replica that becomes free.
  *
- * @param tripNanos the usual round trip; 0 within the process
+ * @param tripNanos the usual round trip. Within the process it is a wait for threads, which takes milliseconds on busy CPUs
  * @param size 0 if the slots of the routes apply
  */
 record Window(ReplicaPace pace, long tripNanos, int size) {

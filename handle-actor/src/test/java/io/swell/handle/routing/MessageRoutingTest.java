@@ -48,6 +48,16 @@ class MessageRoutingTest {
     }
 
     @Test
+    void anActorInTheSameProcessKeepsUpWhileItsAnswersWaitForThreads() {
+        Story story = new Story(serving(25 * MILLI));
+        story.tripNanos = 8 * MILLI;
+
+        story.play(1_000, 1, 30 * MILLI);
+
+        assertThat(story.waits).hasSize(1_000).allMatch(wait -> wait < 25 * MILLI);
+    }
+
+    @Test
     void aBurstFillsTheWindowAtOnceInRunsOfHalfAMillisecond() {
         Story story = new Story(serving(MILLI / 20));
         story.send(1_000);
@@ -227,6 +237,7 @@ class MessageRoutingTest {
         final RoutedMessage.Source router = Loads.router(failed);
         final MessageRouting routing;
         final int[] got;
+        long tripNanos;
         private final PriorityQueue<Event> agenda = new PriorityQueue<>(Comparator.comparingLong(Event::nanos));
         private final List<ReplicaLoad> replicas;
         private final long[] busyUntil;
@@ -282,7 +293,7 @@ class MessageRoutingTest {
             waits.add(waitedNanos);
             busyUntil[actor] = Math.max(now, busyUntil[actor]) + size * pace.turnNanos();
             RunReceipt receipt = new RunReceipt(pace, busyUntil[actor] - now, size, List.of());
-            agenda.add(new Event(busyUntil[actor], () -> complete(run.id(), receipt, now)));
+            agenda.add(new Event(busyUntil[actor] + tripNanos, () -> complete(run.id(), receipt, now)));
             return super.execute(run, waitedNanos, nextWaitedNanos);
         }
     }
