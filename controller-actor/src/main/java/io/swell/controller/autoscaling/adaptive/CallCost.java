@@ -49,6 +49,7 @@ final class CallCost {
     private double meanArrivals;
     private double meanEnded;
     private double lastingBusy;
+    private boolean hasActorTime;
 
     /** @param lacksEnds whether some running calls are not seen to end. The time per ended call is then too high, so the known cost is kept */
     void observe(Interval interval, double window, boolean lacksEnds) {
@@ -78,11 +79,16 @@ final class CallCost {
     /**
      * Hosts have found that a call keeps its actor busy for so long. If that is more than its known cost but within its usual time, calls
      * are no slower: the replicas are smaller than they seemed. No stall looks like that, so nothing is gained by waiting.
+     *
+     * <p>Their first finding is compared with no usual time. The calls before it seemed to cost nothing, and beside the queue of a start, the
+     * time of so few is mostly an error of the means.
      */
     void fitActor(double actorSeconds, Interval interval) {
         double cost = Math.min(actorSeconds, interval.replicas() * interval.seconds() / Math.max(1, interval.ended()));
         double margin = interval.pace() == Pace.HELD_UP ? 1 : 1.5; // nothing else is learned then
-        if (!interval.isStalled() && cost > margin * usual.cost() && actorSeconds < 1.25 * callSeconds()) {
+        boolean isCredible = (isCold() && !hasActorTime) || actorSeconds < 1.25 * callSeconds();
+        hasActorTime |= actorSeconds > 0;
+        if (!interval.isStalled() && cost > margin * usual.cost() && isCredible) {
             usual = usual.withCost(cost);
             latest = latest.withCost(cost);
         }
