@@ -80,8 +80,8 @@ final class CallCost {
      * Hosts have found that a call keeps its actor busy for so long. If that is more than its known cost but within its usual time, calls
      * are no slower: the replicas are smaller than they seemed. No stall looks like that, so nothing is gained by waiting.
      *
-     * <p>Their first finding is compared with no usual time. The calls before it seemed to cost nothing, and beside the queue of a start, the
-     * time of so few is mostly an error of the means.
+     * <p>At a cold start, their first measurement is taken without that check. The calls before it were counted as free, and the usual time
+     * is not known yet: it comes from the ongoing calls less the queued ones, which is mostly noise while the queue grows.
      */
     void fitActor(double actorSeconds, Interval interval) {
         double cost = Math.min(actorSeconds, interval.replicas() * interval.seconds() / Math.max(1, interval.ended()));
