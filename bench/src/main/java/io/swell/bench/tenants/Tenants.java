@@ -177,10 +177,9 @@ public final class Tenants implements Bench {
      * Few deployments stay, so that their growing history hides no leak. The first round also fills caches of a fixed size, such as Akka's
      * of actor refs, so the slope of the second is judged.
      */
-    private void turnOver(int tenants) {
+    private void turnOver(int round) {
         try (TenantCluster cluster = new TenantCluster()) {
             cluster.start(20, List.of());
-            int round = tenants / 2;
             long heapAtStart = cluster.each("heap", "bytes").sum();
             visitAndRest(cluster, round);
             long heap = cluster.each("heap", "bytes").sum();
