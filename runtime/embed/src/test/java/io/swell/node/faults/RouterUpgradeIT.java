@@ -53,14 +53,13 @@ class RouterUpgradeIT {
                         .as(node.tail())
                         .isEqualTo("result: lost 0, doubled 0, overtaken 0, actors 2");
             }
-            ForkedJvm present = controllersClassPath.equals(ForkedJvmCommand.testsClassPath()) ? first : second;
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(present.output().all())
-                            .anyMatch(line -> line.contains("which a caller with Swell 0.9 needs"))
-                            .filteredOn(line -> line.startsWith("broadcast:"))
-                            .hasSize(2)
-                            .doesNotHaveDuplicates());
             for (ForkedJvm node : List.of(first, second)) {
+                await().atMost(PATIENCE)
+                        .untilAsserted(() -> assertThat(node.output().all())
+                                .contains("reply without a serializer")
+                                .filteredOn(line -> line.startsWith("broadcast:"))
+                                .hasSize(2)
+                                .doesNotHaveDuplicates());
                 assertThat(node.output().all())
                         .filteredOn(line -> line.contains("Failed to deserialize"))
                         .isEmpty();
@@ -136,8 +135,9 @@ class RouterUpgradeIT {
         private void send(Swell swell, String deployment) throws InterruptedException {
             ActorRef<Count> router =
                     swell.system().systemActorOf(swell.router(deployment, Count.class), "router", Props.empty());
-            ActorRef<String> replyTo =
-                    swell.system().systemActorOf(Behaviors.receiveMessage(this::onReply), "replies", Props.empty());
+            ActorRef<String> replyTo = swell.system()
+                    .systemActorOf(Behaviors.receiveMessage(this::onReply), "replies", Props.empty())
+                    .narrow();
             for (int number = 0; number < BURST + STEADY + BURST; number++) {
                 router.tell(new Count(number, number == BURST + STEADY + BURST / 2, replyTo));
                 if (number == BURST) {
@@ -164,8 +164,12 @@ class RouterUpgradeIT {
             }
         }
 
-        private synchronized Behavior<String> onReply(String reply) {
-            String[] words = reply.split(" ", 2);
+        private synchronized Behavior<Object> onReply(Object reply) {
+            if (reply instanceof WithoutSerializer) {
+                System.out.println("reply without a serializer");
+                return Behaviors.same();
+            }
+            String[] words = ((String) reply).split(" ", 2);
             int number = Integer.parseInt(words[0]);
             if (latestByActor.merge(words[1], number, Math::max) > number) {
                 overtaken++;
