@@ -1,6 +1,5 @@
 package io.swell.replica.running;
 
-import akka.Done;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.payload.CheckedValue;
 import io.swell.shared.protocol.payload.PayloadFormat;
@@ -9,22 +8,21 @@ import io.swell.shared.protocol.payload.UnreadableRequest;
 import io.swell.shared.protocol.runs.MessageRun;
 import io.swell.shared.protocol.service.StreamCall;
 import io.swell.shared.text.Failures;
-import io.swell.shared.transport.PayloadChannel;
-import java.io.NotSerializableException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects arguments and results that work within one JVM but could not be sent to another node. A few calls of each method are copied
- * as for another process; the method and its caller still get the objects themselves. So are a few elements of its streams. Used by
- * the replica's thread.
+ * Detects messages, arguments and results that work within one JVM but could not be sent to another node. A router's messages are judged
+ * by their classes alone: their sender does not wait, and may share their parts with other threads. A few calls of each method are
+ * {@linkplain io.swell.shared.codec.Inspection inspected}, and so are a few elements of its streams. Used by the replica's thread.
  */
 final class LocalChecks {
 
@@ -80,16 +78,15 @@ final class LocalChecks {
     private record Check(Schedule schedule, List<CheckedValue> arguments) {}
 
     private final PayloadFormat format;
-    private final PayloadChannel channel;
     private final BiConsumer<String, String> found;
     private final Map<String, Schedule> byMethod = new HashMap<>();
     private final Map<String, Schedule> elementsByMethod = new HashMap<>();
+    private final Set<Class<?>> judged = new HashSet<>();
     private final IdentityHashMap<Execute, Check> running = new IdentityHashMap<>();
 
     /** Reports a method with its finding at most once for its calls and once for its elements, on any thread. */
-    LocalChecks(PayloadFormat format, PayloadChannel channel, BiConsumer<String, String> found) {
+    LocalChecks(PayloadFormat format, BiConsumer<String, String> found) {
         this.format = format;
-        this.channel = channel;
         this.found = found;
     }
 
@@ -100,22 +97,38 @@ final class LocalChecks {
             return false;
         }
         Schedule schedule = byMethod.computeIfAbsent(execute.method(), Schedule::new);
-        if (schedule.begins(nowNanos)) {
-            running.put(execute, new Check(schedule, copy(oneOf(request), "the request", schedule)));
-            schedule.spent(nowNanos);
-            return true;
+        if (!schedule.begins(nowNanos)) {
+            return false;
         }
-        return false;
+        if (request instanceof MessageRun run) {
+            judgeAll(run, schedule);
+        } else if (execute.routed().isPresent()) {
+            judge(request.getClass(), schedule);
+        } else {
+            running.put(execute, new Check(schedule, inspect(request, "the request", schedule)));
+        }
+        schedule.spent(nowNanos);
+        return true;
     }
 
-    /** Of a run, any message stands for all. */
-    private static Object oneOf(Object request) {
+    private void judgeAll(MessageRun run, Schedule schedule) {
         try {
-            return request instanceof MessageRun run
-                    ? run.message(ThreadLocalRandom.current().nextInt(run.size()))
-                    : request;
+            for (int i = 0; i < run.size(); i++) {
+                judge(run.message(i).getClass(), schedule);
+            }
         } catch (UnreadableRequest failsAnyway) {
-            return Done.done();
+            // Its delivery reports that.
+        }
+    }
+
+    private void judge(Class<?> message, Schedule schedule) {
+        try {
+            if (judged.add(message)) {
+                format.problemOfMessages(message, "the message " + message.getName())
+                        .ifPresent(why -> report(schedule, why));
+            }
+        } catch (RuntimeException | LinkageError e) {
+            report(schedule, Failures.message(e));
         }
     }
 
@@ -134,7 +147,7 @@ final class LocalChecks {
                         argument.name() + " changes during the call, which a caller on another node would not see;"
                                 + " return the changed value"));
         if (response != null) {
-            copy(response, "the response", check.schedule);
+            inspect(response, "the response", check.schedule);
         }
         check.schedule.spent(sinceNanos);
     }
@@ -148,23 +161,18 @@ final class LocalChecks {
         return element -> {
             long nowNanos = System.nanoTime();
             if (schedule.begins(nowNanos)) {
-                copy(new StreamCall.Part(List.of(element), false), "an element", schedule);
+                inspect(new StreamCall.Part(List.of(element), false), "an element", schedule);
                 schedule.spent(nowNanos);
             }
         };
     }
 
-    private List<CheckedValue> copy(Object message, String name, Schedule schedule) {
+    private List<CheckedValue> inspect(Object message, String name, Schedule schedule) {
         try {
             List<CheckedValue> values = CheckedValue.allIn(message, name, format);
-            if (!values.isEmpty()) {
-                channel.whyTooLarge(
-                                "message with " + values.get(0).name(),
-                                values.stream().mapToInt(CheckedValue::bytes).sum())
-                        .ifPresent(why -> report(schedule, why));
-            }
+            values.forEach(value -> value.problem().ifPresent(why -> report(schedule, why)));
             return values;
-        } catch (NotSerializableException | RuntimeException | LinkageError e) {
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
             report(schedule, Failures.message(e));
             return List.of();
         }

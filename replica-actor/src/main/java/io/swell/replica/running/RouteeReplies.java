@@ -5,7 +5,6 @@ import akka.actor.DeadLetter;
 import akka.actor.typed.ActorSystem;
 import akka.remote.RemoteActorRef;
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.protocol.payload.CheckedValue;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.text.Failures;
 import io.swell.shared.transport.EncodedReply;
@@ -21,25 +20,20 @@ import scala.Some;
 
 /**
  * Sends the replies of one actor. Behind a pool they never left their JVM, so they may lack an Akka serializer. Those travel by their
- * fields, and a few local ones are copied to find out early whether they could. Thread-safe.
+ * fields, and the class of a local one is judged to find out early whether it could. Thread-safe.
  */
 final class RouteeReplies {
 
     /** What is known of one class of replies. A race only repeats or skips a check. */
     private static final class ReplyClass {
-        final String name;
+        final Class<?> type;
         final boolean isLeftToAkka;
-        int localReplies;
+        boolean isJudged;
         boolean hasFinding;
 
-        ReplyClass(String name, boolean isLeftToAkka) {
-            this.name = name;
+        ReplyClass(Class<?> type, boolean isLeftToAkka) {
+            this.type = type;
             this.isLeftToAkka = isLeftToAkka;
-        }
-
-        /** True for the first, second, fourth, eighth and so on. */
-        boolean isCheckDue() {
-            return !isLeftToAkka && !hasFinding && Integer.bitCount(++localReplies) == 1;
         }
     }
 
@@ -74,7 +68,7 @@ final class RouteeReplies {
         Object content = EncodedReply.Wrapper.of(reply).open(reply);
         ReplyClass type = classOf(content);
         if (!(recipient instanceof RemoteActorRef)) {
-            Throwable finding = type.isCheckDue() && couldBeRemote(recipient) ? check(content, type) : null;
+            Throwable finding = !type.isLeftToAkka && !type.isJudged && couldBeRemote(recipient) ? judge(type) : null;
             recipient.tell(reply, sender);
             return finding;
         }
@@ -106,8 +100,7 @@ final class RouteeReplies {
         ReplyClass known = classes.get(content.getClass());
         return known != null
                 ? known
-                : classes.computeIfAbsent(
-                        content.getClass(), it -> new ReplyClass(it.getName(), format.hasAkkaSerializer(it)));
+                : classes.computeIfAbsent(content.getClass(), it -> new ReplyClass(it, format.hasAkkaSerializer(it)));
     }
 
     private @Nullable Throwable sendEncoded(Object reply, ReplyClass type, ActorRef recipient, ActorRef sender) {
@@ -123,18 +116,18 @@ final class RouteeReplies {
         } catch (NotSerializableException | RuntimeException | LinkageError e) {
             ActorRef deadLetters = system.classicSystem().deadLetters();
             deadLetters.tell(new DeadLetter(reply, sender == null ? deadLetters : sender, recipient), sender);
-            return report(type, e);
+            return report(type, Failures.message(e));
         }
     }
 
-    private @Nullable Throwable check(Object content, ReplyClass type) {
+    private @Nullable Throwable judge(ReplyClass type) {
+        type.isJudged = true;
         try {
-            for (CheckedValue value : CheckedValue.allIn(content, "reply", format)) {
-                requireFitting(value.bytes());
-            }
-            return null;
-        } catch (NotSerializableException | RuntimeException | LinkageError e) {
-            return report(type, e);
+            return format.problemOfMessages(type.type, "reply")
+                    .map(why -> report(type, why))
+                    .orElse(null);
+        } catch (RuntimeException | LinkageError e) {
+            return report(type, Failures.message(e));
         }
     }
 
@@ -145,11 +138,11 @@ final class RouteeReplies {
         }
     }
 
-    private Throwable report(ReplyClass type, Throwable cause) {
-        String finding = "the reply " + type.name + " cannot go to another node: " + Failures.message(cause);
+    private Throwable report(ReplyClass type, String why) {
+        String finding = "the reply " + type.type.getName() + " cannot go to another node: " + why;
         if (!type.hasFinding) {
             type.hasFinding = true;
-            found.accept(type.name, finding);
+            found.accept(type.type.getName(), finding);
         }
         return new NotSerializableException(finding);
     }

@@ -22,7 +22,6 @@ import io.swell.shared.protocol.service.StreamCall.Opened;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.Interceptors;
 import io.swell.shared.transport.OutgoingStream;
-import io.swell.shared.transport.PayloadChannel;
 import io.swell.shared.transport.StreamReader;
 import io.swell.shared.transport.StreamSender;
 import java.time.Duration;
@@ -156,7 +155,6 @@ final class ServedCalls implements Work {
                 perCall -> host.accept(new ReplicaNews.Blocked(replica, handler.className(), perCall)));
         this.localChecks = new LocalChecks(
                 PayloadFormat.get(site.system()),
-                PayloadChannel.get(site.system()),
                 (method, finding) -> host.accept(new ReplicaNews.OnlyLocal(replica, method, finding)));
         this.graph = CallGraph.of(site.system());
         this.interceptors = Interceptors.get(site.system()).of(RequestInterceptor.class);

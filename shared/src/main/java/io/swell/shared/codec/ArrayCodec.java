@@ -21,6 +21,11 @@ record ArrayCodec(Class<?> type, TypeCodec elements) implements Codec {
     }
 
     @Override
+    public void inspect(Object value, ValueWriter out) throws IOException {
+        write(value, out);
+    }
+
+    @Override
     public Object read(ValueReader in) throws IOException {
         in.expect(Token.LIST, type);
         CollectionCodec.skipSetting(in);

@@ -13,6 +13,11 @@ interface Codec {
     /** Throws a {@link ValueRefusal} if the value would not arrive whole. */
     void write(Object value, ValueWriter out) throws IOException;
 
+    /** Writes what an {@link Inspection} may read of the value. */
+    default void inspect(Object value, ValueWriter out) throws IOException {
+        out.passOver(value);
+    }
+
     /** Begins at the value's first token, and ends at its last. */
     Object read(ValueReader in) throws IOException;
 
@@ -41,6 +46,11 @@ interface Codec {
         @Override
         public void write(Object value, ValueWriter out) {
             throw refusal();
+        }
+
+        @Override
+        public void inspect(Object value, ValueWriter out) throws IOException {
+            write(value, out);
         }
 
         @Override

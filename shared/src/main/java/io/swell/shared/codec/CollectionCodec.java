@@ -86,6 +86,22 @@ final class CollectionCodec implements Codec {
         out.leave();
     }
 
+    @Override
+    public void inspect(Object value, ValueWriter out) throws IOException {
+        HibernateProxies.requireLoaded(value);
+        if (!Inspection.isPlainCollection(value)) {
+            out.passOver(value);
+            return;
+        }
+        out.enter(value, ValueWriter.Created.AS_CONTAINER);
+        if (kind.setting() == CollectionSetting.COMPARATOR) {
+            writeSetting(settingOf(value), out);
+        }
+        writeEntries(value, out);
+        out.wire().endList();
+        out.leave();
+    }
+
     private void writeSetting(@Nullable Object given, ValueWriter out) {
         if (given instanceof Comparator && given.getClass().isHidden()) {
             throw new ValueRefusal(

@@ -67,6 +67,15 @@ public record Conversion(
             }
 
             @Override
+            public void inspect(Object value, ValueWriter out) throws IOException {
+                if (Inspection.mayConvert(value)) {
+                    write(value, out);
+                } else {
+                    out.passOver(value);
+                }
+            }
+
+            @Override
             public Object read(ValueReader in) throws IOException {
                 int mark = in.fillings();
                 Object arrived = ofForm.read(in);

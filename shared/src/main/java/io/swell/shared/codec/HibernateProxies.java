@@ -1,5 +1,6 @@
 package io.swell.shared.codec;
 
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Optional;
@@ -53,6 +54,11 @@ record HibernateProxies(TypeCodec declared) implements Codec {
         } catch (ReflectiveOperationException e) {
             throw ValueRefusal.because(e, "written");
         }
+    }
+
+    @Override
+    public void inspect(Object value, ValueWriter out) throws IOException {
+        write(value, out);
     }
 
     @Override

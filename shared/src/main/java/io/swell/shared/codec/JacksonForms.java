@@ -193,6 +193,11 @@ public final class JacksonForms {
             }
 
             @Override
+            public void inspect(Object value, ValueWriter out) throws IOException {
+                chosen().inspect(value, out);
+            }
+
+            @Override
             public Object read(ValueReader in) throws IOException {
                 return chosen().read(in);
             }

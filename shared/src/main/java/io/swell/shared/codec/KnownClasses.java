@@ -98,6 +98,10 @@ public final class KnownClasses {
         return declared.contains(type);
     }
 
+    boolean hasDeclaredBelow(Class<?> type) {
+        return declared.stream().anyMatch(it -> type.isAssignableFrom(it) && !Modifier.isAbstract(it.getModifiers()));
+    }
+
     /** Makes the classes known that a type names: in its arguments, its fields, and as its listed subclasses. */
     void declare(JavaType type) {
         type.getBindings().getTypeParameters().forEach(this::declare);

@@ -188,6 +188,15 @@ final class ObjectCodec implements Codec {
     }
 
     @Override
+    public void inspect(Object value, ValueWriter out) throws IOException {
+        if (elements == null) {
+            write(value, out);
+        } else {
+            out.passOver(value);
+        }
+    }
+
+    @Override
     public Object read(ValueReader in) throws IOException {
         int earlier = in.wire().reference();
         if (earlier != ValueInput.NONE) {

@@ -56,6 +56,11 @@ final class RecordCodec implements Codec {
     }
 
     @Override
+    public void inspect(Object value, ValueWriter out) throws IOException {
+        write(value, out);
+    }
+
+    @Override
     public Object read(ValueReader in) throws IOException {
         in.expect(Token.FIELDS, type);
         int mark = in.fillings();

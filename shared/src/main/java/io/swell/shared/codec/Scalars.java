@@ -56,6 +56,16 @@ final class Scalars {
         }
 
         @Override
+        public void inspect(Object value, ValueWriter out) throws IOException {
+            if (Inspection.isShort(value)) {
+                write(value, out);
+            } else {
+                out.wire()
+                        .writeWhole(Inspection.lengthOf(value)); // a conversion may have made it, so it has no identity
+            }
+        }
+
+        @Override
         public Object read(ValueReader in) throws IOException {
             ValueInput wire = in.wire();
             Token token = wire.token();

@@ -220,7 +220,9 @@ final class SentField {
                 out.wire().omitField();
                 return;
             }
-            if (chosen == Way.BY_JACKSON && value != null) {
+            if (chosen == Way.BY_JACKSON && value != null && out.isInspecting()) {
+                out.passOver(value);
+            } else if (chosen == Way.BY_JACKSON && value != null) {
                 out.beginKind(ofJackson);
                 out.wire().writeBytes(byJackson().write(of));
                 out.endKind(ofJackson);

@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -108,12 +109,31 @@ public final class TypeCodec {
 
     /** The parts of the type of which no value can be sent, each as a sentence that begins with the name. */
     public List<String> problems(String name) {
-        return TypeProblems.of(this, name, codecs, false);
+        return TypeProblems.of(this, name, codecs, any -> false);
     }
 
     /** The same without abstract types, whose subclasses a program may still accept when it runs. */
     public List<String> problemsOfClasses(String name) {
-        return TypeProblems.of(this, name, codecs, true);
+        return TypeProblems.of(this, name, codecs, any -> true);
+    }
+
+    /** Why a process with the same code would get no object of this class in this place, as a sentence that begins with the name. */
+    public Optional<String> problemOf(Class<?> actual, String name) {
+        try {
+            Variant variant = variantOf(actual);
+            if (!variant.isDeclared) {
+                codecs.classes().sending(variant.sent, true);
+            }
+            return TypeProblems.of(variant.codec, name, codecs, codecs.classes()::hasDeclaredBelow).stream()
+                    .findFirst();
+        } catch (ValueRefusal e) {
+            return Optional.of(e.describe(name));
+        }
+    }
+
+    /** Looks at a value that stays in this process. */
+    public Inspection inspect(@Nullable Object value) {
+        return Inspection.of(value, this, codecs);
     }
 
     JavaType type() {
@@ -132,20 +152,26 @@ public final class TypeCodec {
             }
             Variant variant = variantOf(value.getClass());
             if (variant.kind == null) {
-                if (variant.codec instanceof Scalars.Item item) { // a direct call
-                    item.write(value, out);
-                } else {
-                    variant.codec.write(value, out);
-                }
+                writeContent(value, variant.codec, out);
                 return;
             } else if (!variant.isDeclared) {
                 codecs.classes().sending(variant.sent, out.onlyDeclared());
             }
             out.beginKind(variant.kind);
-            variant.codec.write(value, out);
+            writeContent(value, variant.codec, out);
             out.endKind(variant.kind);
         } catch (IOException | RuntimeException e) {
             throw ValueRefusal.because(e, "written");
+        }
+    }
+
+    private static void writeContent(Object value, Codec codec, ValueWriter out) throws IOException {
+        if (out.isInspecting()) {
+            codec.inspect(value, out);
+        } else if (codec instanceof Scalars.Item item) { // a direct call
+            item.write(value, out);
+        } else {
+            codec.write(value, out);
         }
     }
 

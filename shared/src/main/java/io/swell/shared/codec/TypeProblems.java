@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Finds all reasons why values of a declared type could not be sent, before any value exists. */
 final class TypeProblems {
@@ -13,25 +14,32 @@ final class TypeProblems {
     private static final int DEEPEST = 64;
 
     private final ValueCodecs codecs;
-    private final boolean skipsAbstractTypes;
+
+    /** Whether an abstract type may have subclasses besides those that every process knows. */
+    private final Predicate<Class<?>> mayHaveSubclasses;
+
     private final Set<TypeCodec> seen = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
 
-    private TypeProblems(ValueCodecs codecs, boolean skipsAbstractTypes) {
+    private TypeProblems(ValueCodecs codecs, Predicate<Class<?>> mayHaveSubclasses) {
         this.codecs = codecs;
-        this.skipsAbstractTypes = skipsAbstractTypes;
+        this.mayHaveSubclasses = mayHaveSubclasses;
     }
 
-    static List<String> of(TypeCodec type, String name, ValueCodecs codecs, boolean skipsAbstractTypes) {
-        TypeProblems walk = new TypeProblems(codecs, skipsAbstractTypes);
+    static List<String> of(TypeCodec type, String name, ValueCodecs codecs, Predicate<Class<?>> mayHaveSubclasses) {
+        TypeProblems walk = new TypeProblems(codecs, mayHaveSubclasses);
         walk.visit(type, name, 0);
         return walk.problems;
     }
 
+    static List<String> of(Codec codec, String name, ValueCodecs codecs, Predicate<Class<?>> mayHaveSubclasses) {
+        TypeProblems walk = new TypeProblems(codecs, mayHaveSubclasses);
+        walk.visit(codec, name, 0);
+        return walk.problems;
+    }
+
     static boolean hasNone(Codec codec, ValueCodecs codecs) {
-        TypeProblems walk = new TypeProblems(codecs, false);
-        walk.visit(codec, "", 0);
-        return walk.problems.isEmpty();
+        return of(codec, "", codecs, any -> false).isEmpty();
     }
 
     private void visit(TypeCodec declared, String path, int depth) {
@@ -45,7 +53,7 @@ final class TypeProblems {
         boolean onlySubtypes = codec instanceof Codec.Refusing && type.isAbstract() && !type.isArrayType();
         if (onlySubtypes && codecs.hasOwnFormBelow(raw)) {
             type.getBindings().getTypeParameters().forEach(it -> visit(codecs.of(it), path + "[]", depth + 1));
-        } else if (!onlySubtypes || (subtypes.isEmpty() && !skipsAbstractTypes && !hasFoundSubclasses(raw))) {
+        } else if (!onlySubtypes || (subtypes.isEmpty() && !mayHaveSubclasses.test(raw) && !hasFoundSubclasses(raw))) {
             visit(codec, path, depth);
         }
         // Others may never be sent in this place, and are refused if they are.

@@ -32,6 +32,7 @@ final class ValueWriter {
     private record Open(Object value, Created created, int depth, @Nullable Open outer) {}
 
     private final ValueCodecs codecs;
+    private final boolean isInspecting;
     private ValueOutput wire;
     private boolean onlyDeclared;
     private boolean isTrial;
@@ -41,9 +42,32 @@ final class ValueWriter {
     private final List<Object> numberedInTrial = new ArrayList<>();
 
     ValueWriter(ValueCodecs codecs, boolean onlyDeclared) {
+        this(codecs, onlyDeclared, false);
+    }
+
+    private ValueWriter(ValueCodecs codecs, boolean onlyDeclared, boolean isInspecting) {
         this.codecs = codecs;
-        this.wire = codecs.newOutput();
+        this.isInspecting = isInspecting;
+        this.wire = newOutput();
         this.onlyDeclared = onlyDeclared;
+    }
+
+    /** For an {@link Inspection}, whose bytes nobody reads. */
+    static ValueWriter inspecting(ValueCodecs codecs) {
+        return new ValueWriter(codecs, true, true);
+    }
+
+    private ValueOutput newOutput() {
+        return isInspecting ? new ValueOutput(Inspection.MOST_BYTES) : codecs.newOutput();
+    }
+
+    boolean isInspecting() {
+        return isInspecting;
+    }
+
+    /** Notes which object it is, without reading it. */
+    void passOver(Object value) throws IOException {
+        wire.writeWhole(System.identityHashCode(value));
     }
 
     ValueOutput wire() {
@@ -142,7 +166,7 @@ final class ValueWriter {
         int hadNames = names;
         boolean wasOnlyDeclared = onlyDeclared;
         try {
-            wire = codecs.newOutput();
+            wire = newOutput();
             isTrial = true;
             onlyDeclared = true;
             codec.write(value, this);

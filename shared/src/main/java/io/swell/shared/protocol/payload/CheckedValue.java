@@ -1,35 +1,30 @@
 package io.swell.shared.protocol.payload;
 
-import io.swell.shared.protocol.payload.Payload.Encoded;
-import io.swell.shared.protocol.payload.PayloadFormat.Receiver;
-import java.io.NotSerializableException;
+import io.swell.shared.codec.Inspection;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A value of a call within this process that has also been serialized, as a test of whether another process could receive it. */
+/** A value of a call within this process, with an {@link Inspection} of whether another process could receive it. */
 public final class CheckedValue {
 
     private final @Nullable Object value;
     private final DeclaredType type;
-    private final Encoded before;
+    private final Inspection before;
 
-    private CheckedValue(@Nullable Object value, DeclaredType type) throws NotSerializableException {
+    private CheckedValue(@Nullable Object value, DeclaredType type) {
         this.value = value;
         this.type = type;
-        this.before = type.encode(value, Receiver.SAME_CODE);
-        type.decode(before);
+        this.before = type.inspect(value);
     }
 
     /**
-     * Copies the users' values in a request or response.
+     * Inspects the users' values in a request or response.
      *
      * @param name of the message, if it is a value itself
-     * @throws NotSerializableException if another process would not get them whole
      */
-    public static List<CheckedValue> allIn(Object message, String name, PayloadFormat format)
-            throws NotSerializableException {
+    public static List<CheckedValue> allIn(Object message, String name, PayloadFormat format) {
         if (!(message instanceof TypedValue.Holder holder)) {
             return format.isOwn(message)
                     ? List.of()
@@ -49,17 +44,13 @@ public final class CheckedValue {
         return type.name();
     }
 
-    public int bytes() {
-        return before.bytes().length;
+    /** Why another process would not get it whole. What an Akka serializer can write is up to that. */
+    public Optional<String> problem() {
+        return value != null && type.isBound(value) ? Optional.empty() : before.problem(name());
     }
 
-    /** Whether it is no longer as it was copied. */
+    /** Whether it is no longer as it was inspected. */
     public boolean hasChanged() {
-        try {
-            return !Arrays.equals(
-                    before.bytes(), type.encode(value, Receiver.SAME_CODE).bytes());
-        } catch (NotSerializableException e) {
-            return true;
-        }
+        return type.inspect(value).differsFrom(before);
     }
 }

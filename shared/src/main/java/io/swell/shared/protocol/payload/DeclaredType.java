@@ -1,6 +1,7 @@
 package io.swell.shared.protocol.payload;
 
 import com.fasterxml.jackson.databind.JavaType;
+import io.swell.shared.codec.Inspection;
 import io.swell.shared.codec.TypeCodec;
 import io.swell.shared.protocol.payload.Payload.Encoded;
 import io.swell.shared.protocol.payload.PayloadFormat.Receiver;
@@ -59,7 +60,11 @@ public final class DeclaredType {
         return asDeclared(format.attempt("write", name, () -> receiver.bytesOf(value, codec)));
     }
 
-    private boolean isBound(Object value) {
+    Inspection inspect(@Nullable Object value) {
+        return codec.inspect(value);
+    }
+
+    boolean isBound(Object value) {
         Class<?> actual = value.getClass();
         return !actual.getName().startsWith("java.")
                 && !actual.isArray()

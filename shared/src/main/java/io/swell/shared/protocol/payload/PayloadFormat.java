@@ -283,6 +283,11 @@ public final class PayloadFormat implements Extension {
                 : codecs.of(resolved).problems(name);
     }
 
+    /** Why a process with the same code would get no message of this class, as a sentence that begins with the name. */
+    public Optional<String> problemOfMessages(Class<?> type, String name) {
+        return isBound(type) ? Optional.empty() : ofObject.problemOf(type, name);
+    }
+
     /** Accepts messages with the types that this class has as parameters of the {@code generic} one. */
     public void declareParameters(Class<?> type, Class<?> generic) {
         JavaType parent = mapper.constructType(type).findSuperType(generic);
