@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Adapter;
 import akka.pattern.StatusReply;
 import io.swell.shared.protocol.payload.GenericTypes;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -22,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds where the replies to one class of message go: its field {@code replyTo}, or else all its references to actors. Only a record or a
- * case class is copied with watched ones, since only there does a copy equal its original. Thread-safe.
+ * Finds where the replies to one class of message go: its field {@code replyTo}, or else all its references to actors. It puts watched
+ * ones in their place where nobody can tell: in a message that nobody else has, or in a copy of a value. Thread-safe.
  */
 final class ReplyFields {
 
@@ -39,14 +38,15 @@ final class ReplyFields {
     private final int[] replyTos;
     private final AtomicBoolean owesAdvice;
 
-    /** Null if the class cannot be watched. */
-    private volatile @Nullable Constructor<?> constructor;
+    /** Null if the class has no references, or cannot be copied. */
+    private final @Nullable MessageCopier copier;
 
     private ReplyFields(Class<?> type) {
         this.fields = fieldsOf(type);
         this.refs = IntStream.range(0, fields.size())
                 .filter(i -> fields.get(i).getType() == ActorRef.class
                         || fields.get(i).getType() == akka.actor.ActorRef.class)
+                .filter(i -> !type.isHidden() && fields.get(i).trySetAccessible())
                 .toArray();
         int[] named = IntStream.of(refs)
                 .filter(i -> fields.get(i).getName().equals("replyTo"))
@@ -54,7 +54,7 @@ final class ReplyFields {
         this.replyTos = named.length > 0 ? named : refs;
         this.owesAdvice = new AtomicBoolean(refs.length > 0
                 || fields.stream().anyMatch(it -> it.getName().equals("replyTo") && it.getType() != String.class));
-        this.constructor = refs.length > 0 ? copierOf(type, fields) : null;
+        this.copier = refs.length > 0 ? MessageCopier.of(type, fields) : null;
     }
 
     static ReplyFields of(Object message) {
@@ -72,29 +72,49 @@ final class ReplyFields {
         }
     }
 
-    private static @Nullable Constructor<?> copierOf(Class<?> type, List<Field> fields) {
-        if (!(type.isRecord() || scala.Product.class.isAssignableFrom(type))
-                || !fields.stream().allMatch(it -> Modifier.isFinal(it.getModifiers()) && it.trySetAccessible())) {
-            return null;
+    /** Whether the message has a reference to which a reply may go. */
+    boolean hasReplyTo(Object message) throws IllegalAccessException {
+        for (int index : replyTos) {
+            if (WatchedReplyTo.canWatch(fields.get(index).get(message))) {
+                return true;
+            }
         }
-        try {
-            Constructor<?> canonical = type.getDeclaredConstructor(
-                    fields.stream().map(Field::getType).toArray(Class<?>[]::new));
-            return canonical.trySetAccessible() ? canonical : null;
-        } catch (NoSuchMethodException hasFurtherFields) {
-            return null;
-        }
+        return false;
     }
 
-    /** An equal message whose replies are noted; the message itself if it has no reference that can be watched. */
-    Object watch(Object message, RouteeReplies replies, Consumer<@Nullable Throwable> onReply) {
-        Constructor<?> copier = constructor;
-        try {
-            return copier == null || !hasReference(message) ? message : copy(message, copier, replies, onReply);
-        } catch (ReflectiveOperationException changesOrRefusesItsArguments) {
-            constructor = null;
+    /**
+     * The message with stand-ins for its references; null if that would show.
+     *
+     * @param isShared false if it has just been decoded
+     */
+    @Nullable
+    Object withStandIns(Object message, boolean isShared, RouteeReplies replies, Consumer<@Nullable Throwable> onReply)
+            throws IllegalAccessException {
+        if (!isShared && !(message instanceof Record)) {
+            for (int index : refs) {
+                Field field = fields.get(index);
+                field.set(message, standIn(index, field.get(message), replies, onReply));
+            }
             return message;
         }
+        if (copier == null || !(copier.isValue() || replies.hasAkkaSerializer(message.getClass()))) {
+            return null;
+        }
+        @Nullable Object[] values = copier.valuesOf(message);
+        for (int index : refs) {
+            values[index] = standIn(index, values[index], replies, onReply);
+        }
+        return copier.createExactly(values);
+    }
+
+    private @Nullable Object standIn(
+            int index, @Nullable Object ref, RouteeReplies replies, Consumer<@Nullable Throwable> onReply) {
+        if (ref == null || !WatchedReplyTo.canWatch(ref) || Arrays.binarySearch(replyTos, index) < 0) {
+            return WatchedReplyTo.unwatched(ref, replies);
+        }
+        return ref instanceof ActorRef<?> typed
+                ? WatchedReplyTo.of(typed, replies, onReply)
+                : WatchedReplyTo.of((akka.actor.ActorRef) ref, replies, onReply);
     }
 
     /** The fields of a message from JSON that are for replies, and have no reference. */
@@ -102,7 +122,7 @@ final class ReplyFields {
         List<Field> empty = new ArrayList<>();
         for (int index : replyTos) {
             Field field = fields.get(index);
-            if (field.trySetAccessible() && field.get(message) == null) {
+            if (field.get(message) == null) {
                 empty.add(field);
             }
         }
@@ -115,8 +135,7 @@ final class ReplyFields {
         for (Field field : emptyReplyTos(message)) {
             supplied.put(field, field.getType() == ActorRef.class ? replyTo : Adapter.toClassic(replyTo));
         }
-        Constructor<?> copier = message instanceof Record ? copierOf(message.getClass(), fields) : null;
-        if (copier == null) {
+        if (copier == null || !(message instanceof Record)) {
             for (Field field : supplied.keySet()) {
                 field.set(message, supplied.get(field));
             }
@@ -126,7 +145,7 @@ final class ReplyFields {
         for (int i = 0; i < values.length; i++) {
             values[i] = supplied.getOrDefault(fields.get(i), fields.get(i).get(message));
         }
-        return copier.newInstance(values);
+        return copier.create(values);
     }
 
     /** The declared type of the replies to this class, without a {@link StatusReply} around it; {@link Void} if it names no single one. */
@@ -143,53 +162,13 @@ final class ReplyFields {
         return argument instanceof Class || argument instanceof ParameterizedType ? argument : Void.class;
     }
 
-    /** For a message that cannot be copied, but has just been decoded, and so is not shared. */
-    void replaceReferences(Object decoded, RouteeReplies replies) throws IllegalAccessException {
-        for (int index : refs) {
-            Field field = fields.get(index);
-            if (!decoded.getClass().isRecord() && field.trySetAccessible()) {
-                field.set(decoded, WatchedReplyTo.unwatched(field.get(decoded), replies));
-            }
-        }
+    /** Whether it has a {@code replyTo} of a type that Swell does not know. */
+    boolean hasOtherReplyTo() {
+        return refs.length == 0;
     }
 
-    private boolean hasReference(Object message) throws IllegalAccessException {
-        for (int index : replyTos) {
-            if (WatchedReplyTo.canWatch(fields.get(index).get(message))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private Object copy(
-            Object message, Constructor<?> copier, RouteeReplies replies, Consumer<@Nullable Throwable> onReply)
-            throws ReflectiveOperationException {
-        Object[] values = new Object[fields.size()];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = fields.get(i).get(message);
-        }
-        for (int i : replyTos) {
-            if (WatchedReplyTo.canWatch(values[i])) {
-                values[i] = values[i] instanceof ActorRef<?> typed
-                        ? WatchedReplyTo.of(typed, replies, onReply)
-                        : WatchedReplyTo.of((akka.actor.ActorRef) values[i], replies, onReply);
-            }
-        }
-        for (int i : refs) {
-            values[i] = WatchedReplyTo.unwatched(values[i], replies);
-        }
-        Object copy = copier.newInstance(values);
-        for (int i = 0; i < values.length; i++) {
-            if (!Objects.equals(values[i], fields.get(i).get(copy))) {
-                throw new InstantiationException(fields.get(i).getName());
-            }
-        }
-        return copy;
-    }
-
-    /** True once, if the class has a reference that cannot be watched. */
+    /** True once, if the class has a reference. */
     boolean takeAdvice() {
-        return constructor == null && owesAdvice.get() && owesAdvice.getAndSet(false);
+        return owesAdvice.get() && owesAdvice.getAndSet(false);
     }
 }

@@ -90,18 +90,24 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
 
     @Override
     public CompletionStage<Done> handle(Object request, RequestContext context) {
+        boolean isShared = !(context instanceof ActiveRequest active
+                && active.execute().request().local() == null);
         if (request instanceof MessageRun run) {
             return actor.inbox()
                     .deliver(
                             context,
                             run.size(),
                             (i, onReply) -> letterOf(
-                                    run.message(i), routee.isClassic() ? run.sender(i) : null, onReply, context));
+                                    run.message(i),
+                                    isShared,
+                                    routee.isClassic() ? run.sender(i) : null,
+                                    onReply,
+                                    context));
         }
         ActorRef<Object> sender = routee.isClassic() && context instanceof ActiveRequest own
                 ? own.execute().routed().flatMap(Routed::sender).orElse(null)
                 : null;
-        return actor.inbox().deliver(context, 1, (i, onReply) -> letterOf(request, sender, onReply, context));
+        return actor.inbox().deliver(context, 1, (i, onReply) -> letterOf(request, isShared, sender, onReply, context));
     }
 
     /**
@@ -117,7 +123,7 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         ActorRef<Object> sender = routee.isClassic() ? replyTo : null;
         context.onAbandoned(() -> reply.completeExceptionally(ActorInbox.noReply()));
         return actor.inbox()
-                .deliver(context, 1, (i, onReply) -> letterOf(message, sender, onReply, context))
+                .deliver(context, 1, (i, onReply) -> letterOf(message, false, sender, onReply, context))
                 .whenComplete((done, failure) -> {
                     if (failure != null || !awaitsReply) {
                         reply.complete(Done.done());
@@ -131,6 +137,7 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     @SuppressWarnings("unchecked") // its class has been checked
     private Letter letterOf(
             Object sent,
+            boolean isShared,
             @Nullable ActorRef<Object> sender,
             Consumer<@Nullable Throwable> onReply,
             RequestContext context)
@@ -153,12 +160,9 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
                     Until.NAMED_REPLY);
         }
         ReplyFields fields = ReplyFields.of(sent);
-        Object watched = fields.watch(sent, way, onReply);
-        if (watched == sent
-                && context instanceof ActiveRequest own
-                && own.execute().request().local() == null) {
-            fields.replaceReferences(sent, way);
-        }
+        boolean hasReplyTo = fields.hasReplyTo(sent);
+        Object copy = hasReplyTo || !isShared ? fields.withStandIns(sent, isShared, way, onReply) : null;
+        Object watched = copy == null ? sent : copy;
         if (sender != null) {
             // Classic code gives every message a sender, so with a window only its replies show which ones are asks.
             boolean isNamed = routee.repliesToSender() && !actor.inbox().hasWindow();
@@ -167,10 +171,10 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
                     sent,
                     isNamed ? Until.NAMED_REPLY : Until.FOUND_REPLY);
         }
-        if (fields.takeAdvice()) {
+        if (((hasReplyTo && copy == null) || fields.hasOtherReplyTo()) && fields.takeAdvice()) {
             new ReplicaLog(context.replica().toString()).cannotWatch(sent.getClass());
         }
-        return new Letter(watched, sent, watched == sent ? Until.END_OF_TURN : Until.FOUND_REPLY);
+        return new Letter(watched, sent, hasReplyTo && copy != null ? Until.FOUND_REPLY : Until.END_OF_TURN);
     }
 
     private RouteeReplies repliesFor(RequestContext context) {

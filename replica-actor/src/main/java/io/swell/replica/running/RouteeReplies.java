@@ -83,6 +83,10 @@ final class RouteeReplies {
         return null;
     }
 
+    boolean hasAkkaSerializer(Class<?> type) {
+        return format.hasAkkaSerializer(type);
+    }
+
     /** The reply to a call in JSON is converted on this node. */
     private boolean couldBeRemote(ActorRef recipient) {
         return !(recipient instanceof ReplyRef)

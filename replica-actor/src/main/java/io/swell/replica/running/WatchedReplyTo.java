@@ -57,11 +57,11 @@ final class WatchedReplyTo extends ForwardingRef {
 
     static akka.actor.ActorRef of(
             akka.actor.ActorRef original, RouteeReplies replies, @Nullable Consumer<@Nullable Throwable> onReply) {
-        if (original instanceof WatchedReplyTo earlier) {
+        if (undisguised(original) instanceof WatchedReplyTo earlier) {
             earlier.note(null);
-            return new WatchedReplyTo(earlier.original, replies, onReply);
+            return new WatchedReplyTo(earlier.original, replies, onReply).disguised();
         }
-        return new WatchedReplyTo((InternalActorRef) original, replies, onReply);
+        return new WatchedReplyTo((InternalActorRef) original, replies, onReply).disguised();
     }
 
     @Override

@@ -33,6 +33,7 @@ import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.runs.MessageRun;
@@ -43,6 +44,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -61,6 +63,57 @@ final class RouteeReplicaTest {
     private record Stamped(String text, ActorRef<Object> replyTo) {
         Stamped {
             text += "!";
+        }
+    }
+
+    private record Digest(byte[] data, AtomicBoolean isOpen, ActorRef<Object> replyTo) {
+        Digest {
+            data = data.clone();
+            if (!isOpen.get()) {
+                throw new IllegalStateException("closed");
+            }
+        }
+    }
+
+    /** Compared by identity. */
+    private static class Ticket {
+        final ActorRef<Object> replyTo;
+
+        Ticket(ActorRef<Object> replyTo) {
+            this.replyTo = replyTo;
+        }
+    }
+
+    private static class EqualTicket extends Ticket {
+        final long issuedNanos = System.nanoTime();
+
+        EqualTicket(ActorRef<Object> replyTo) {
+            super(replyTo);
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof EqualTicket it && issuedNanos == it.issuedNanos && replyTo.equals(it.replyTo);
+        }
+
+        @Override
+        public int hashCode() {
+            return replyTo.hashCode();
+        }
+    }
+
+    private static final class FillableTicket extends EqualTicket {
+        int seat;
+
+        FillableTicket(ActorRef<Object> replyTo) {
+            super(replyTo);
+        }
+    }
+
+    /** Bound to Jackson. */
+    private static final class WireTicket extends Ticket implements WireMessage {
+        WireTicket(ActorRef<Object> replyTo) {
+            super(replyTo);
         }
     }
 
@@ -414,6 +467,52 @@ final class RouteeReplicaTest {
         caller.expectMessageClass(StatusReply.class);
         caller.stop();
         handled.expectTerminated(received.replyTo());
+    }
+
+    @Test
+    void aRecordIsStillWatchedAfterItsConstructorHasRefusedACopy() {
+        start(routee("bare"));
+        Digest closed = new Digest(new byte[] {1}, new AtomicBoolean(true), caller.getRef());
+        closed.isOpen().set(false);
+        send(closed);
+        assertThat(handled.receiveMessage()).isSameAs(closed);
+        receipt();
+
+        send(new Digest(new byte[] {2}, new AtomicBoolean(true), caller.getRef()));
+
+        assertReplyIsSeen(handled.expectMessageClass(Digest.class).replyTo());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPlainClassIsWatchedIfItHasEqualsOrASerializer(boolean hasEquals) {
+        start(routee("bare"));
+        Ticket sent = hasEquals ? new EqualTicket(caller.getRef()) : new WireTicket(caller.getRef());
+
+        send(sent);
+
+        Ticket received = handled.expectMessageClass(sent.getClass());
+        assertThat(received.equals(sent)).isEqualTo(hasEquals);
+        assertThat(sent.replyTo).isSameAs(caller.getRef());
+        assertReplyIsSeen(received.replyTo);
+    }
+
+    @Test
+    void aPlainClassWhoseCopyWouldShowKeepsItsIdentity() {
+        start(routee("bare"));
+        Ticket plain = new Ticket(caller.getRef());
+        FillableTicket fillable = new FillableTicket(caller.getRef());
+
+        send(plain, fillable);
+
+        assertThat(handled.receiveMessage()).isSameAs(plain);
+        handled.expectMessageClass(FillableTicket.class).seat = 12;
+        assertThat(fillable.seat).isEqualTo(12);
+    }
+
+    private void assertReplyIsSeen(ActorRef<Object> replyTo) {
+        replyTo.tell(StatusReply.error("sold out"));
+        assertThat(next(RequestFailed.class).message()).isEqualTo("sold out");
     }
 
     @Test

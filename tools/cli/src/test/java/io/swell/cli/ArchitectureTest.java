@@ -148,6 +148,7 @@ class ArchitectureTest {
                         "ChildActors",
                         "ChildMarkers",
                         "ClassicActor",
+                        "ForwardingCellRef",
                         "ForwardingRef",
                         "LoggedFailures",
                         "ReplyRef",
