@@ -1,38 +1,59 @@
 package io.swell.stories;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 
-/** What became of each message on one side of a story. Both nodes run in one JVM, so all times are by the sender's clock. */
+/**
+ * What became of each message and actor on one side of a story. Both nodes run in one JVM, so all times are by the sender's clock.
+ * Messages are numbered as they are sent, and a range of numbers is without its {@code to}.
+ */
 final class Ledger {
 
     /** The README's {@code slo.wait}. */
     static final double LATE_SECONDS = 0.5;
 
+    private static final double NEVER = Double.POSITIVE_INFINITY;
+
+    private record Life(double from, double to) {}
+
     private final double[] sentAt;
+    private final double[] doneAt;
     private final double[] work;
     private final BitSet received = new BitSet();
     private final BitSet begun = new BitSet();
-    private final BitSet done = new BitSet();
-    private final BitSet timely = new BitSet();
+    private final Map<Integer, CompletableFuture<Boolean>> awaited = new HashMap<>();
     private final Map<String, Integer> latestByActor = new HashMap<>();
     private final Set<String> actors = new HashSet<>();
-    private long startNanos;
+    private final Map<String, Double> aliveSince = new HashMap<>();
+    private final List<Life> ended = new ArrayList<>();
+    private long startNanos = System.nanoTime();
     private double lastDoneAt;
+    private int sent;
+    private int rejected;
     private int overtaken;
     private int doubled;
     private boolean isClosed;
 
     Ledger(int messages) {
         sentAt = new double[messages];
+        doneAt = new double[messages];
         work = new double[messages];
+        Arrays.fill(doneAt, NEVER);
     }
 
     synchronized void start() {
         startNanos = System.nanoTime();
+        aliveSince.replaceAll((actor, since) -> 0.0);
+        ended.clear();
     }
 
     /** What is not done by now stays lost. */
@@ -46,10 +67,25 @@ final class Ledger {
 
     synchronized void started(String actor) {
         actors.add(actor);
+        aliveSince.putIfAbsent(actor, now());
     }
 
-    synchronized void sent(int number) {
-        sentAt[number] = now();
+    synchronized void stopped(String actor) {
+        Double since = aliveSince.remove(actor);
+        if (since != null) {
+            ended.add(new Life(since, now()));
+        }
+    }
+
+    /** Returns the number of the message that is sent now. */
+    synchronized int send() {
+        sentAt[sent] = now();
+        return sent++;
+    }
+
+    /** Ask before the message can be done. */
+    synchronized CompletableFuture<Boolean> whenDone(int number) {
+        return awaited.computeIfAbsent(number, first -> new CompletableFuture<>());
     }
 
     /** Only the first time counts, since a message comes again from a stash. */
@@ -78,25 +114,64 @@ final class Ledger {
             return;
         }
         lastDoneAt = now();
-        done.set(number);
-        timely.set(number, lastDoneAt - sentAt[number] - work[number] <= LATE_SECONDS);
+        doneAt[number] = lastDoneAt;
+        CompletableFuture<Boolean> caller = awaited.remove(number);
+        if (caller != null) {
+            caller.complete(true);
+        }
+    }
+
+    /** An error has arrived as its reply. */
+    synchronized void reject(int number) {
+        rejected++;
+        done(number);
     }
 
     synchronized boolean isQuietFor(double seconds) {
         return lost() == 0 || now() - lastDoneAt > seconds;
     }
 
-    int lost() {
-        return lost(0, sentAt.length);
+    synchronized int sent() {
+        return sent;
     }
 
-    /** Of the numbers in this range, without {@code to}. */
+    synchronized double sentAt(int number) {
+        return sentAt[number];
+    }
+
+    synchronized int sentBefore(double time) {
+        return (int) Arrays.stream(sentAt, 0, sent).filter(at -> at < time).count();
+    }
+
+    synchronized int lost() {
+        return lost(0, sent);
+    }
+
     synchronized int lost(int from, int to) {
-        return to - from - done.get(from, to).cardinality();
+        return (int) Arrays.stream(doneAt, from, to).filter(at -> at == NEVER).count();
     }
 
-    synchronized int lateOrLost(int from, int to) {
-        return to - from - timely.get(from, to).cardinality();
+    /** @param allowed the longest wait of each message */
+    synchronized int lateOrLost(int from, int to, IntToDoubleFunction allowed) {
+        return (int) IntStream.range(from, to)
+                .filter(number -> waitOf(number) > allowed.applyAsDouble(number))
+                .count();
+    }
+
+    /** The waits of the messages that were open at some time in this span. That of a lost one is infinite. */
+    synchronized double[] waitsBetween(double from, double to) {
+        return IntStream.range(0, sentBefore(to))
+                .filter(number -> doneAt[number] > from)
+                .mapToDouble(this::waitOf)
+                .toArray();
+    }
+
+    private double waitOf(int number) {
+        return doneAt[number] - sentAt[number] - work[number];
+    }
+
+    synchronized int rejected() {
+        return rejected;
     }
 
     synchronized int overtaken() {
@@ -114,5 +189,14 @@ final class Ledger {
 
     synchronized int actorsUsed() {
         return latestByActor.size();
+    }
+
+    /** From the start, as the actors themselves have counted. */
+    synchronized double actorSeconds(double until) {
+        List<Life> all = new ArrayList<>(ended);
+        aliveSince.values().forEach(since -> all.add(new Life(since, NEVER)));
+        return all.stream()
+                .mapToDouble(life -> Math.max(0, Math.min(life.to(), until) - life.from()))
+                .sum();
     }
 }

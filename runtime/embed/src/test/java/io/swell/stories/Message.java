@@ -2,7 +2,7 @@ package io.swell.stories;
 
 import akka.actor.typed.ActorRef;
 
-/** What the actors of a story receive. A reply is the job's number. */
+/** What the actors of a story receive. A reply is the job's number, or an error with that number as its text. */
 interface Message {
 
     sealed interface Job extends Message {

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.stories.Story.Caller;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,15 +15,20 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
 
     enum Fault {
         LOST,
+        /** Over five points more than in the control have waited longer than the {@link IdealPool} allows, or are lost. */
         LATE,
+        /** More actor-seconds than the {@link IdealPool} allows. */
+        COSTLY,
         DOUBLED,
         OVERTAKEN,
         /** Swell's counts of completed and failed messages disagree with the sender. */
         MISCOUNTED_LOST,
         MISCOUNTED_LATE,
+        /** The controller has not answered for long, so that its health cannot be judged. */
+        SILENT,
         /** Healthy, although over a tenth have long been late or lost. */
         NO_ALARM,
-        /** Degraded after its start, in a story without trouble. */
+        /** Degraded before any trouble, although the goal was met by the sender's clock. */
         FALSE_ALARM,
         /** The metric or the sentence of the status contradicts its health. */
         DISAGREED
@@ -52,11 +58,23 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
     private static final double MORE_LOST = 0.02;
     private static final double MORE_LATE = 0.05;
 
-    /** Swell may scale for this long after the start or the trouble, before waits are judged. */
-    private static final double SETTLING_SECONDS = 20;
+    /** The default {@code slo.violations}. */
+    private static final double ALLOWED_LATE = 0.01;
+
+    /** Only the sender's clock sees a reply's trip, so a wait this near the goal may count as late or not. */
+    private static final double TRIP_SECONDS = 0.05;
+
+    /** How far the rule of health looks back. */
+    private static final double LOOK_BACK_SECONDS = 60;
+
+    /** Two requests for the status may time out in a row. */
+    private static final double SILENT_SECONDS = 15;
 
     /** Trouble must show after four such spans, since a story is shorter than a minute. */
     private static final double SPAN_SECONDS = 10;
+
+    /** In a span with few messages, fewer may be chance. */
+    private static final int FEWEST_SUFFERING = 3;
 
     /** Until a message has become late, and the controller has heard of it. */
     private static final double REPORT_SECONDS = 3;
@@ -65,8 +83,12 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
     private static final double METRIC_SECONDS = 15;
 
     static boolean losesMore(Side swell, Side control) {
-        return swell.ledger.lost() - control.ledger.lost()
-                > MORE_LOST * swell.story.load().messages();
+        return share(swell.ledger.lost(), swell) - share(control.ledger.lost(), control) > MORE_LOST;
+    }
+
+    /** Of what this side has sent, which differs if callers wait for their answers. */
+    private static double share(int messages, Side side) {
+        return (double) messages / Math.max(1, side.ledger.sent());
     }
 
     Story story() {
@@ -78,30 +100,30 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
     }
 
     boolean has(Fault fault) {
-        int all = story().load().messages();
+        int all = swell.ledger.sent();
         int lost = swell.ledger.lost();
+        int failed = lost + swell.ledger.rejected();
         return switch (fault) {
             case LOST -> losesMore(swell, control);
-            case LATE -> settledLateShare(swell) - settledLateShare(control) > MORE_LATE;
+            case LATE -> lateShare(swell) - lateShare(control) > MORE_LATE;
+            case COSTLY -> actorSeconds() > swell.ideal.allowedActorSeconds();
             case DOUBLED -> swell.ledger.doubled() > 0;
             case OVERTAKEN -> story().caller() == Caller.ROUTER && swell.ledger.overtaken() > 0;
             // A message that is still open is in neither count.
             case MISCOUNTED_LOST ->
-                Math.max(counted.completed() - (all - lost), counted.failed() - lost) > MORE_LOST * all;
-            // A lost message may count as late or not.
+                Math.max(counted.completed() - (all - failed), counted.failed() - failed) > MORE_LOST * all;
+            // A lost message may count as late or not, and so may one whose reply was held up.
             case MISCOUNTED_LATE ->
-                Math.max(late() - counted.late() - counted.unexplained(), counted.late() - late() - lost)
-                        > MORE_LATE * all;
+                Math.max(
+                                overGoal(0, all, TRIP_SECONDS) - lost - counted.late() - counted.unexplained(),
+                                counted.late() - overGoal(0, all, -TRIP_SECONDS))
+                        > Math.max(1, MORE_LATE * all);
+            case SILENT -> longestSilence() > SILENT_SECONDS;
             case NO_ALARM ->
                 statuses.stream()
                         .anyMatch(seen -> hasSuffered(seen.at() - REPORT_SECONDS)
                                 && seen.status().more().troubles().isEmpty());
-            // The status looks back for as long as Swell may scale.
-            case FALSE_ALARM ->
-                story().trouble() == Story.Trouble.NONE
-                        && statuses.stream()
-                                .anyMatch(seen -> seen.at() > 2 * SETTLING_SECONDS
-                                        && seen.status().degraded());
+            case FALSE_ALARM -> statuses.stream().anyMatch(seen -> seen.status().degraded() && wasWell(seen.at()));
             case DISAGREED -> statuses.stream().anyMatch(this::disagrees);
         };
     }
@@ -111,10 +133,30 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
         return at >= 4 * SPAN_SECONDS
                 && at <= story().load().seconds()
                 && IntStream.range(0, 4).allMatch(span -> {
-                    int from = swell.firstFrom(at - (span + 1) * SPAN_SECONDS);
-                    int to = swell.firstFrom(at - span * SPAN_SECONDS);
-                    return 10 * swell.ledger.lateOrLost(from, to) > to - from;
+                    int from = swell.ledger.sentBefore(at - (span + 1) * SPAN_SECONDS);
+                    int to = swell.ledger.sentBefore(at - span * SPAN_SECONDS);
+                    int suffering = overGoal(from, to, TRIP_SECONDS);
+                    return suffering >= FEWEST_SUFFERING && 10 * suffering > to - from;
                 });
+    }
+
+    private boolean wasWell(double at) {
+        double[] waits = swell.ledger.waitsBetween(at - LOOK_BACK_SECONDS - REPORT_SECONDS, at);
+        long late = Arrays.stream(waits)
+                .filter(wait -> wait > Ledger.LATE_SECONDS - TRIP_SECONDS)
+                .count();
+        return (story().trouble() == Story.Trouble.NONE || at < story().troubleAt())
+                && late <= ALLOWED_LATE * waits.length;
+    }
+
+    private double longestSilence() {
+        double longest = 0;
+        double latest = 0;
+        for (Seen seen : statuses) {
+            longest = Math.max(longest, seen.at() - latest);
+            latest = seen.at();
+        }
+        return Math.max(longest, story().load().seconds() - latest);
     }
 
     private boolean disagrees(Seen now) {
@@ -124,22 +166,36 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
                         .noneMatch(near -> near.status().degraded() == now.isDegradedByMetric());
     }
 
-    private int late() {
-        return swell.ledger.lateOrLost(0, story().load().messages()) - swell.ledger.lost();
+    /** Behind Swell, with the lost ones. */
+    private int overGoal(int from, int to, double margin) {
+        return swell.ledger.lateOrLost(from, to, number -> Ledger.LATE_SECONDS + margin);
     }
 
-    private double settledLateShare(Side side) {
-        int from = side.firstFrom(story().calmFrom() + SETTLING_SECONDS);
-        int to = story().load().messages();
-        return (double) side.ledger.lateOrLost(from, to) / Math.max(1, to - from);
+    private static int lateOrLost(Side side, int from, int to) {
+        return side.ledger.lateOrLost(from, to, side.ideal::allowedWait);
+    }
+
+    private static double lateShare(Side side) {
+        return share(lateOrLost(side, 0, side.ledger.sent()), side);
+    }
+
+    private double actorSeconds() {
+        return swell.ledger.actorSeconds(story().load().seconds());
+    }
+
+    String lateness() {
+        return "%.0f %% against %.0f %%".formatted(100 * lateShare(swell), 100 * lateShare(control));
     }
 
     /** About a line a second: what became of the messages sent since the line before, and the status. */
     String timeline() {
         StringBuilder lines = new StringBuilder();
-        int from = 0;
+        double before = 0;
         for (Seen seen : statuses) {
-            int to = swell.firstFrom(seen.at());
+            int from = swell.ledger.sentBefore(before);
+            int to = swell.ledger.sentBefore(seen.at());
+            int controlFrom = control.ledger.sentBefore(before);
+            int controlTo = control.ledger.sentBefore(seen.at());
             DeploymentStatus status = seen.status();
             lines.append(
                     "second %3.0f: sent %d, lost %d (control %d), late or lost %d (%d); queued %d, ongoing %d; replicas %d of %d, draining %d; %s | %s%n"
@@ -147,9 +203,9 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
                                     seen.at(),
                                     to - from,
                                     swell.ledger.lost(from, to),
-                                    control.ledger.lost(from, to),
-                                    swell.ledger.lateOrLost(from, to),
-                                    control.ledger.lateOrLost(from, to),
+                                    control.ledger.lost(controlFrom, controlTo),
+                                    lateOrLost(swell, from, to),
+                                    lateOrLost(control, controlFrom, controlTo),
                                     status.queued(),
                                     status.ongoing(),
                                     status.running(),
@@ -157,7 +213,7 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
                                     status.draining(),
                                     status.reason(),
                                     status.detail()));
-            from = to;
+            before = seen.at();
         }
         return lines.toString();
     }
@@ -168,19 +224,20 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
                 .map(seen -> seen.status().detail())
                 .filter(it -> !it.isEmpty())
                 .reduce("", (earlier, later) -> later);
-        return "%s %s lost %d (control %d) of %d; late when settled %.0f %% (%.0f %%), in all %d; %s; replicas started %d (routees %d); detail: %s"
+        return "%s %s lost %d of %d (control %d of %d); late %s; over the goal %d; %s; actor-seconds %.0f (allowed %d); actors started %d; detail: %s"
                 .formatted(
                         story(),
                         faults(),
                         swell.ledger.lost(),
+                        swell.ledger.sent(),
                         control.ledger.lost(),
-                        story().load().messages(),
-                        100 * settledLateShare(swell),
-                        100 * settledLateShare(control),
-                        late(),
+                        control.ledger.sent(),
+                        lateness(),
+                        overGoal(0, swell.ledger.sent(), 0) - swell.ledger.lost(),
                         counted,
+                        actorSeconds(),
+                        swell.ideal.allowedActorSeconds(),
                         swell.ledger.actorsStarted(),
-                        story().load().routees(),
                         lastDetail);
     }
 }

@@ -16,23 +16,24 @@ class OverloadedActorsTest {
         long seed = Long.getLong("stories.seed", 1);
         System.out.println("stories.seed=" + seed);
         List<Story> stories = Stream.iterate(0, number -> number + 1)
-                .map(number -> Story.draw(seed, number))
-                .filter(story -> story.kind().work() != Story.Work.FUTURE)
+                .map(number -> StoryDraw.of(seed, number))
+                .filter(story ->
+                        story.kind().work() != Story.Work.FUTURE && story.kind().mailbox() == Story.Mailbox.DEFAULT)
                 .limit(8)
                 .map(OverloadedActorsTest::overloaded)
                 .toList();
 
         assertThat(Stage.play(stories, Duration.ZERO)).allSatisfy(outcome -> {
             assertThat(outcome.hasSuffered(55)).isTrue();
-            assertThat(outcome.faults()).as(outcome.timeline()).doesNotContain(Fault.NO_ALARM, Fault.DISAGREED);
+            assertThat(outcome.faults())
+                    .as(outcome.timeline())
+                    .doesNotContain(Fault.SILENT, Fault.NO_ALARM, Fault.DISAGREED);
         });
     }
 
     /** Fills 30 actors, with short messages or with long ones. */
     private static Story overloaded(Story drawn) {
         int rate = drawn.number() % 2 == 0 ? 30 : 5;
-        Story.Load load = new Story.Load(60 * rate, 60, 30.0 / rate, Story.Sizes.EVEN, 4, 1);
-        return new Story(
-                drawn.number(), drawn.seed(), drawn.caller(), drawn.kind(), load, drawn.trouble(), drawn.troubleAt());
+        return drawn.with(new Story.Load(60 * rate, 60, 30.0 / rate, Story.Sizes.EVEN, 4, 1));
     }
 }

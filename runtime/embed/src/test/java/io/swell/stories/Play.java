@@ -14,6 +14,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Routers;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
+import akka.pattern.StatusReply;
 import akka.routing.RoundRobinGroup;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.swell.NodeBuilder;
@@ -26,7 +27,6 @@ import io.swell.stories.Message.Job;
 import io.swell.stories.Message.Note;
 import io.swell.stories.Message.Question;
 import io.swell.stories.Story.Api;
-import io.swell.stories.Story.Arrival;
 import io.swell.stories.Story.Caller;
 import io.swell.stories.Story.Replies;
 import io.swell.stories.Story.Trouble;
@@ -37,7 +37,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
@@ -51,17 +50,14 @@ final class Play {
     private static final double STALLED_SECONDS = 30;
 
     private final Story story;
-    private final List<Arrival> arrivals;
     private final Side swell;
     private final Side control;
     private final ServiceKey<Message> key;
-    private final List<IntConsumer> senders = new ArrayList<>();
+    private final List<Sender> senders = new ArrayList<>();
     private final List<Outcome.Seen> statuses = new ArrayList<>();
-    private final AtomicInteger sent = new AtomicInteger();
 
     Play(Story story) {
         this.story = story;
-        this.arrivals = story.arrivals();
         this.swell = new Side(story);
         this.control = new Side(story);
         this.key = ServiceKey.create(Message.class, story.deployment());
@@ -72,10 +68,10 @@ final class Play {
         return """
                 swell.deployments.%s {
                   max-ongoing-requests = auto
-                  autoscaling { min-replicas = %d, max-replicas = 10, slo.wait = 500ms }
+                  autoscaling { min-replicas = %d, max-replicas = %d, slo.wait = 500ms }
                 }
                 """
-                .formatted(story.deployment(), story.load().minReplicas());
+                .formatted(story.deployment(), story.load().minReplicas(), Story.MAX_REPLICAS);
     }
 
     void register(NodeBuilder node) {
@@ -99,17 +95,18 @@ final class Play {
     }
 
     /** The first node sends. */
-    void prepare(List<Swell> nodes) {
+    void prepare(List<Swell> nodes, ScheduledExecutorService clock) {
         Swell home = nodes.get(0);
         ActorSystem<?> system = home.system();
         String name = story.deployment();
         if (story.caller() == Caller.HANDLE) {
             var handle = home.handle(name, Integer.class, Integer.class);
-            senders.add(number -> handle.call(number).thenAccept(swell.ledger::done));
+            senders.add(new Sender(swell, number -> handle.call(number).thenAccept(swell.ledger::done), clock));
         } else {
-            senders.add(sender(swell, system.systemActorOf(home.router(name, Job.class), name, Props.empty()), system));
+            ActorRef<Job> router = system.systemActorOf(home.router(name, Job.class), name, Props.empty());
+            senders.add(new Sender(swell, telling(swell, router, system), clock));
         }
-        senders.add(sender(control, groupRouter(nodes).narrow(), system));
+        senders.add(new Sender(control, telling(control, groupRouter(nodes).narrow(), system), clock));
         if (story.trouble() == Trouble.DOWNSCALE) {
             await().atMost(Stage.PATIENCE).ignoreExceptions().untilAsserted(() -> home.orders()
                     .scale(name, firstReplicas(), Optional.empty())
@@ -124,7 +121,7 @@ final class Play {
             ActorSystem<?> node = nodes.get(i % nodes.size()).system();
             String name = story.deployment() + "-routee-" + i;
             ActorRef<Message> routee = isTyped()
-                    ? node.systemActorOf(TypedClerk.create(control), name, DispatcherSelector.blocking())
+                    ? node.systemActorOf(TypedClerk.routee(control), name, DispatcherSelector.blocking())
                     : spawnClassic(node, ClassicClerk.routee(control), name);
             node.receptionist().tell(Receptionist.register(key, routee));
             paths.add(routee.path().toStringWithAddress(node.address()));
@@ -141,14 +138,19 @@ final class Play {
         return Adapter.toTyped(((ExtendedActorSystem) node.classicSystem()).systemActorOf(props, name));
     }
 
-    private IntConsumer sender(Side side, ActorRef<Job> router, ActorSystem<?> home) {
-        Behavior<Integer> noting = Behaviors.receiveMessage(number -> {
-            side.ledger.done(number);
+    private IntConsumer telling(Side side, ActorRef<Job> router, ActorSystem<?> home) {
+        Behavior<Object> noting = Behaviors.receiveMessage(reply -> {
+            if (reply instanceof StatusReply<?> error) {
+                side.ledger.reject(Integer.parseInt(error.getError().getMessage()));
+            } else {
+                side.ledger.done((Integer) reply);
+            }
             return Behaviors.same();
         });
-        ActorRef<Integer> replyTo = home.systemActorOf(noting, router.path().name() + "-replies", Props.empty());
+        ActorRef<Integer> replyTo = home.systemActorOf(noting, router.path().name() + "-replies", Props.empty())
+                .narrow();
         return number -> {
-            if (!arrivals.get(number).isAnswered() && story.kind().replies() != Replies.SOME) {
+            if (!side.arrivals.get(number).isAnswered() && story.kind().replies() != Replies.SOME) {
                 router.tell(new Note(number));
             } else if (isTyped()) {
                 router.tell(new Ask(number, replyTo));
@@ -166,11 +168,8 @@ final class Play {
                         == story.load().routees();
     }
 
-    /** The clock must have a single thread, so that messages leave in the order of their numbers. */
     void start(ScheduledExecutorService clock, Swell home) {
-        swell.ledger.start();
-        control.ledger.start();
-        arrivals.forEach(arrival -> at(clock, arrival.at(), this::sendNext));
+        senders.forEach(Sender::start);
         if (story.trouble() == Trouble.DOWNSCALE) {
             Duration lasting = Duration.ofSeconds(
                     (long) Math.max(Story.TROUBLE_SECONDS, story.load().meanWork()));
@@ -183,13 +182,6 @@ final class Play {
         var unused = clock.schedule(step, (long) (time * 1e9), TimeUnit.NANOSECONDS);
     }
 
-    private void sendNext() {
-        int number = sent.getAndIncrement();
-        swell.ledger.sent(number);
-        control.ledger.sent(number);
-        senders.forEach(sender -> sender.accept(number));
-    }
-
     void note(List<DeploymentStatus> all, MeterRegistry meters) {
         boolean isDegraded =
                 meters.find("swell.deployment.degraded").tag("deployment", story.deployment()).gauges().stream()
@@ -199,14 +191,13 @@ final class Play {
 
     /** What is not done within {@code grace} of the time when all could have been is lost. */
     boolean isOver(Duration grace) {
-        double overtime = swell.ledger.now()
-                - arrivals.stream().mapToDouble(it -> it.at() + it.work()).max().orElseThrow();
+        double overtime = swell.ledger.now() - Math.max(swell.dueAt(), control.dueAt());
         boolean isSettled = swell.ledger.isQuietFor(QUIET_SECONDS)
                 && control.ledger.isQuietFor(QUIET_SECONDS)
                 && !Outcome.losesMore(swell, control);
         boolean isStalled = overtime > STALLED_SECONDS && swell.ledger.isQuietFor(STALLED_SECONDS);
         double limit = isSettled || isStalled ? QUIET_SECONDS : (double) grace.toSeconds();
-        return sent.get() == arrivals.size() && overtime > limit;
+        return senders.stream().allMatch(Sender::hasEnded) && overtime > limit;
     }
 
     Outcome outcome(MeterRegistry meters) {

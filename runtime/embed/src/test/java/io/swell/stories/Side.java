@@ -1,11 +1,13 @@
 package io.swell.stories;
 
 import akka.actor.typed.ActorSystem;
+import akka.pattern.StatusReply;
 import io.swell.stories.Message.Ask;
 import io.swell.stories.Message.Finished;
 import io.swell.stories.Message.Job;
 import io.swell.stories.Story.Arrival;
 import io.swell.stories.Story.Origin;
+import io.swell.stories.Story.Sizes;
 import io.swell.stories.Story.Trouble;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** The work and the trouble that the actors meet on one side of a story: behind Swell, or behind the group router. */
 final class Side {
@@ -21,10 +24,13 @@ final class Side {
     private static final double FOREVER = 3600;
 
     final Story story;
+    final List<Arrival> arrivals;
+    final IdealPool ideal;
     final Ledger ledger;
 
-    private final List<Arrival> arrivals;
+    /** The first with work that begins at the trouble's time or later, also in the middle of a batch. */
     private final int badMessage;
+
     private final CountDownLatch over = new CountDownLatch(1);
     private volatile String brokenActor = "";
 
@@ -32,12 +38,25 @@ final class Side {
         this.story = story;
         this.arrivals = story.arrivals();
         this.ledger = new Ledger(arrivals.size());
-        this.badMessage = firstFrom(story.troubleAt());
+        this.ideal = new IdealPool(story);
+        this.badMessage = IntStream.range(0, arrivals.size())
+                .filter(number -> ideal.beginsAt(number) >= story.troubleAt()
+                        && arrivals.get(number).work() > 0)
+                .findFirst()
+                .orElse(-1);
     }
 
-    /** The number of the first message that is due at this time or later. */
-    int firstFrom(double time) {
-        return (int) arrivals.stream().takeWhile(it -> it.at() < time).count();
+    /** When all messages sent so far would be done if none had to wait. */
+    double dueAt() {
+        return IntStream.range(0, ledger.sent())
+                .mapToDouble(
+                        number -> ledger.sentAt(number) + arrivals.get(number).work())
+                .reduce(story.load().seconds(), Math::max);
+    }
+
+    /** Such a job needs no future, child or partner. */
+    boolean isImmediate(Job job) {
+        return arrivals.get(job.number()).work() == 0;
     }
 
     /** Throws if the story says so, and returns false if the actor is to stop itself. */
@@ -69,6 +88,8 @@ final class Side {
     void finish(Job job, ActorSystem<?> node) {
         if (!(job instanceof Ask ask) || !arrivals.get(job.number()).isAnswered()) {
             ledger.done(job.number());
+        } else if (story.load().sizes() == Sizes.INVALID && isImmediate(job)) {
+            ask.replyTo().unsafeUpcast().tell(StatusReply.error(String.valueOf(ask.number())));
         } else if (story.kind().origin() == Origin.OTHER_NODE) {
             Stage.otherReplier(node).tell(ask, akka.actor.ActorRef.noSender());
         } else {

@@ -26,15 +26,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 
 /** Two real nodes in this JVM, on which stories play at the same time. Both run actors. */
 final class Stage implements AutoCloseable {
 
     static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** The stories begin one after another within this time, so that their first messages do not wait for a CPU. */
+    private static final Duration STARTS = Duration.ofSeconds(3);
 
     /** The actors only sleep, so a node has room and threads for all stories. No node crashes, and none needs to drain. */
     private static final String SETTINGS =
@@ -43,7 +48,7 @@ final class Stage implements AutoCloseable {
             akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s] }
             stage.other-replier = "akka://swell@127.0.0.1:%d/system/replier"
             akka.actor.serialization-bindings { "io.swell.stories.Message" = jackson-cbor }
-            akka.actor.default-blocking-io-dispatcher.thread-pool-executor { fixed-pool-size = 200, keep-alive-time = 1m }
+            akka.actor.default-blocking-io-dispatcher.thread-pool-executor { fixed-pool-size = 500, keep-alive-time = 1m }
             akka.remote.default-remote-dispatcher.fork-join-executor.parallelism-min = 3
             akka.remote.artery.advanced.outbound-message-queue-size = 30000
             akka.cluster.failure-detector.acceptable-heartbeat-pause = 60s
@@ -90,6 +95,18 @@ final class Stage implements AutoCloseable {
         }
     }
 
+    /** Call it before waits are judged. A cold JVM would make the first stories late, on both sides. */
+    static void warmUp() {
+        Story.Load brief = new Story.Load(160, 8, 0.1, Story.Sizes.EVEN, 4, 1);
+        try (Stage stage = new Stage(IntStream.range(0, 12)
+                .mapToObj(number -> StoryDraw.of(0, number).with(brief))
+                .toList())) {
+            stage.silenceLogs();
+            stage.startNodes(Duration.ZERO);
+            stage.run(Duration.ZERO);
+        }
+    }
+
     /** The troubles would print thousands of stack traces. */
     private void silenceLogs() {
         for (String name : List.of("akka", "io.swell")) {
@@ -111,6 +128,7 @@ final class Stage implements AutoCloseable {
             String roles = i == 0 ? "controller, handle, replica" : "replica";
             NodeBuilder node = Swell.node(ConfigFactory.parseString(
                     SETTINGS.formatted(bound.get(i), ports.get(i), ports.get(0), roles, ports.get(1 - i))
+                            + ClassicClerk.MAILBOXES
                             + deployments));
             plays.forEach(play -> play.register(node));
             nodes.add((i == 0 ? node.metrics(meters) : node).start());
@@ -127,10 +145,15 @@ final class Stage implements AutoCloseable {
 
     private List<Outcome> run(Duration grace) {
         Swell home = nodes.get(0);
-        plays.forEach(play -> play.prepare(nodes));
+        plays.forEach(play -> play.prepare(nodes, clock));
         await().atMost(PATIENCE)
                 .until(this::statuses, all -> plays.stream().allMatch(play -> play.isReady(all, home.system())));
-        plays.forEach(play -> play.start(clock, home));
+        List<Future<?>> starts = new ArrayList<>();
+        for (Play play : plays) {
+            long delay = STARTS.toMillis() * starts.size() / plays.size();
+            starts.add(clock.schedule(() -> play.start(clock, home), delay, TimeUnit.MILLISECONDS));
+        }
+        await().atMost(PATIENCE).until(() -> starts.stream().allMatch(Future::isDone));
         await().forever()
                 .dontCatchUncaughtExceptions()
                 .pollInterval(Duration.ofSeconds(1))

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /**
  * An ordinary actor, its load, and what goes wrong. Times are in seconds from the start, here and in the whole package.
@@ -35,7 +36,20 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
         FUTURE,
         /** One future at a time. */
         STASH,
-        CHILDREN
+        CHILDREN;
+
+        /** How many messages count as one busy actor. */
+        int atOnce() {
+            return this == CHILDREN ? Story.CHILDREN : 1;
+        }
+    }
+
+    enum Mailbox {
+        DEFAULT,
+        /** Results come before jobs. It knows only the actor's own messages. */
+        PRIORITY,
+        /** Drops what does not fit. */
+        BOUNDED
     }
 
     enum Replies {
@@ -56,8 +70,10 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
         EVEN,
         /** One message in 50 takes 20 times the mean. */
         UNEVEN,
-        /** Nine messages in ten take no time. */
-        CACHED
+        /** Nine messages in ten are answered at once, within the actor's turn. */
+        CACHED,
+        /** Half of the messages are rejected at once, with an error as their reply. */
+        INVALID
     }
 
     enum Trouble {
@@ -79,14 +95,22 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
         DOWNSCALE
     }
 
-    record Kind(Api api, Supervisor supervisor, Work work, Replies replies, Origin origin) {}
+    record Kind(Api api, Supervisor supervisor, Work work, Replies replies, Origin origin, Mailbox mailbox) {
+        Kind(Api api, Supervisor supervisor, Work work, Replies replies, Origin origin) {
+            this(api, supervisor, work, replies, origin, Mailbox.DEFAULT);
+        }
+    }
 
     /**
      * The messages, and how many actors take them.
      *
      * @param routees of the control
      */
-    record Load(int messages, double seconds, double meanWork, Sizes sizes, int routees, int minReplicas) {}
+    record Load(Shape shape, int messages, double seconds, double meanWork, Sizes sizes, int routees, int minReplicas) {
+        Load(int messages, double seconds, double meanWork, Sizes sizes, int routees, int minReplicas) {
+            this(new Shape.Steady(), messages, seconds, meanWork, sizes, routees, minReplicas);
+        }
+    }
 
     /** One message, which both sides get. */
     record Arrival(double at, double work, boolean isAnswered) {}
@@ -94,57 +118,26 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
     static final double TROUBLE_SECONDS = 5;
     static final Duration BACK_OFF = Duration.ofSeconds(3);
     static final int CHILDREN = 2;
+    static final int MAX_REPLICAS = 10;
 
-    /** Two points are 16 of them, and about 250 or more come late enough for their waits to be judged. */
-    private static final int MESSAGES = 800;
-
-    private static final double SECONDS = 50;
-
-    /** The same story for a seed and a number, whichever others are drawn. */
-    static Story draw(long seed, int number) {
-        SplittableRandom random = new SplittableRandom(new SplittableRandom(seed).nextLong() + number);
-        Kind kind = new Kind(
-                any(random, Api.values()),
-                any(random, Supervisor.values()),
-                any(random, Work.values()),
-                any(random, Replies.values()),
-                any(random, Origin.values()));
-        double busyActors = random.nextDouble(0.3, 4);
-        double meanWork = busyActors * (kind.work() == Work.CHILDREN ? CHILDREN : 1) * SECONDS / MESSAGES;
-        int routees = Math.max(4, (int) Math.ceil(2.5 * busyActors));
-        Load load = new Load(MESSAGES, SECONDS, meanWork, random.nextBoolean() ? Sizes.EVEN : Sizes.UNEVEN, routees, 1);
-        return new Story(
-                number,
-                random.nextLong(),
-                Caller.ROUTER,
-                kind,
-                load,
-                any(random, Trouble.values()),
-                random.nextInt(4, 10));
-    }
-
-    /** Its first fifth. */
-    Story shortened() {
-        Load part = new Load(
-                load.messages() / 5,
-                load.seconds() / 5,
-                load.meanWork(),
-                load.sizes(),
-                load.routees(),
-                load.minReplicas());
-        return new Story(number, seed, caller, kind, part, trouble, troubleAt);
-    }
-
-    private static <T> T any(SplittableRandom random, T[] choices) {
-        return choices[random.nextInt(choices.length)];
+    Story with(Load other) {
+        return new Story(number, seed, caller, kind, other, trouble, troubleAt);
     }
 
     List<Arrival> arrivals() {
         SplittableRandom random = new SplittableRandom(seed);
-        return random.split()
-                .doubles(load.messages(), 0, load.seconds())
-                .sorted()
-                .mapToObj(at -> new Arrival(at, load.meanWork() * size(random), isAnswered(random)))
+        SplittableRandom ofTimes = random.split();
+        double[] work = new double[load.messages()];
+        boolean[] isAnswered = new boolean[work.length];
+        for (int i = 0; i < work.length; i++) {
+            work[i] = load.meanWork() * size(random);
+            isAnswered[i] = isAnswered(random);
+        }
+        double[] times =
+                load.shape().times(ofTimes, work, load.seconds()).sorted().toArray();
+        return IntStream.range(0, work.length)
+                .filter(i -> times[i] < load.seconds())
+                .mapToObj(i -> new Arrival(times[i], work[i], isAnswered[i]))
                 .toList();
     }
 
@@ -153,6 +146,7 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
             case EVEN -> 1;
             case UNEVEN -> random.nextInt(50) == 0 ? 20 : 30.0 / 49;
             case CACHED -> random.nextInt(10) == 0 ? 10 : 0;
+            case INVALID -> random.nextBoolean() ? 2 : 0;
         };
     }
 
@@ -179,16 +173,20 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
 
     @Override
     public String toString() {
-        return "story %d: %s %s supervisor=%s work=%s %s %.0fms %.0f/s replies=%s from=%s trouble=%s@%.0fs"
+        return "story %d: %s %s supervisor=%s work=%s mailbox=%s %s %d messages in %.0fs, %s %.0fms min-replicas=%d replies=%s from=%s trouble=%s@%.0fs"
                 .formatted(
                         number,
                         kind.api(),
                         caller,
                         kind.supervisor(),
                         kind.work(),
+                        kind.mailbox(),
+                        load.shape(),
+                        load.messages(),
+                        load.seconds(),
                         load.sizes(),
                         load.meanWork() * 1000,
-                        load.messages() / load.seconds(),
+                        load.minReplicas(),
                         kind.replies(),
                         kind.origin(),
                         trouble,

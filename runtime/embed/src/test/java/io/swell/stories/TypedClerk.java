@@ -3,6 +3,8 @@ package io.swell.stories;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.PreRestart;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -39,6 +41,11 @@ final class TypedClerk extends AbstractBehavior<Message> {
         };
     }
 
+    /** For the control, which would otherwise lose an actor for good at its first failure. */
+    static Behavior<Message> routee(Side side) {
+        return Behaviors.supervise(create(side)).onFailure(Throwable.class, SupervisorStrategy.restart());
+    }
+
     private TypedClerk(ActorContext<Message> context, StashBuffer<Message> stash, Side side) {
         super(context);
         this.side = side;
@@ -63,7 +70,14 @@ final class TypedClerk extends AbstractBehavior<Message> {
         return newReceiveBuilder()
                 .onMessage(Job.class, this::onJob)
                 .onMessage(Finished.class, this::onFinished)
+                .onSignal(PreRestart.class, signal -> onEnd())
+                .onSignal(PostStop.class, signal -> onEnd())
                 .build();
+    }
+
+    private Behavior<Message> onEnd() {
+        side.ledger.stopped(name);
+        return this;
     }
 
     private Behavior<Message> onJob(Job job) throws InterruptedException {
@@ -74,6 +88,10 @@ final class TypedClerk extends AbstractBehavior<Message> {
         }
         if (!side.begin(name, job)) {
             return Behaviors.stopped();
+        }
+        if (side.isImmediate(job)) {
+            side.finish(job, getContext().getSystem());
+            return this;
         }
         Work work = side.story.kind().work();
         switch (work) {

@@ -1,0 +1,144 @@
+package io.swell.stories;
+
+import io.swell.stories.Story.Api;
+import io.swell.stories.Story.Caller;
+import io.swell.stories.Story.Kind;
+import io.swell.stories.Story.Load;
+import io.swell.stories.Story.Mailbox;
+import io.swell.stories.Story.Origin;
+import io.swell.stories.Story.Replies;
+import io.swell.stories.Story.Sizes;
+import io.swell.stories.Story.Supervisor;
+import io.swell.stories.Story.Trouble;
+import io.swell.stories.Story.Work;
+import java.util.SplittableRandom;
+
+/** Draws a story whose load {@link Story#MAX_REPLICAS} actors can serve. The control has that many all the time. */
+final class StoryDraw {
+
+    private static final double SECONDS = 45;
+
+    /** Of one story in 15. Swell's timeouts of a minute expire in it, and the actors of a surge must go. */
+    private static final double LONG_SECONDS = 90;
+
+    /** Longer work is always even, since 20 times as much would outlast the story. */
+    private static final double MOST_UNEVEN_WORK = 0.5;
+
+    /** So that the batches of all stories that share two nodes do not fill two CPUs. */
+    private static final int LARGEST_BATCH = 600;
+
+    private final SplittableRandom random;
+    private final Work work;
+    private final double seconds;
+
+    private StoryDraw(SplittableRandom random) {
+        this.random = random;
+        this.work = any(Work.values());
+        this.seconds = random.nextInt(15) == 0 ? LONG_SECONDS : SECONDS;
+    }
+
+    /** The same story for a seed and a number, whichever others are drawn. */
+    static Story of(long seed, int number) {
+        return new StoryDraw(new SplittableRandom(new SplittableRandom(seed).nextLong() + number)).story(number);
+    }
+
+    private Story story(int number) {
+        Load load =
+                switch (random.nextInt(7)) {
+                    case 0 -> step();
+                    case 1 -> batch();
+                    case 2 -> bursts();
+                    case 3 -> callers();
+                    case 4 -> seconds == LONG_SECONDS ? jobsOfOverAMinute() : longJobs();
+                    default -> steady();
+                };
+        Api api = any(Api.values());
+        // Only classic props choose a mailbox, and a classic stash needs its own.
+        boolean choosesMailbox = api == Api.CLASSIC && work != Work.STASH && random.nextInt(3) == 0;
+        Kind kind = new Kind(
+                api,
+                any(Supervisor.values()),
+                work,
+                load.shape() instanceof Shape.Callers ? Replies.ALL : any(Replies.values()),
+                any(Origin.values()),
+                choosesMailbox ? any(Mailbox.PRIORITY, Mailbox.BOUNDED) : Mailbox.DEFAULT);
+        return new Story(number, random.nextLong(), Caller.ROUTER, kind, load, trouble(load), random.nextInt(4, 10));
+    }
+
+    /** Over a third have none. Half the actors suffice only for a steady load, so an operator takes them from no other. */
+    private Trouble trouble(Load load) {
+        Trouble trouble = random.nextInt(4) == 0 ? Trouble.NONE : any(Trouble.values());
+        return trouble == Trouble.DOWNSCALE && !(load.shape() instanceof Shape.Steady) ? Trouble.NONE : trouble;
+    }
+
+    private Load steady() {
+        double rate = spread(4, 32);
+        return load(new Shape.Steady(), rate * seconds, random.nextDouble(0.3, 4) * work.atOnce() / rate);
+    }
+
+    private Load step() {
+        Shape.Step step = new Shape.Step(random.nextInt(5, (int) seconds - 15));
+        double rate = spread(10, 40);
+        return load(step, rate * step.secondsAtPeak(seconds), random.nextDouble(2, 7) * work.atOnce() / rate);
+    }
+
+    /** It takes all actors up to 10 s. Beside it comes a message a second. */
+    private Load batch() {
+        double meanWork = spread(0.05, 1);
+        int size = Math.min(LARGEST_BATCH, (int) (random.nextDouble(2, 10) * capacity() / meanWork));
+        return load(new Shape.Batch(size, start()), size + seconds, meanWork);
+    }
+
+    /** Each takes all actors up to 2 s. The last one comes at least 5 s before the end. */
+    private Load bursts() {
+        Shape.Bursts bursts = new Shape.Bursts(random.nextInt(10, 60), start(), random.nextInt(4, (int) seconds / 2));
+        int count = 1 + (int) ((seconds - 5 - bursts.at()) / bursts.every());
+        return load(bursts, count * bursts.size(), random.nextDouble(0.3, 2) * capacity() / bursts.size());
+    }
+
+    private Load callers() {
+        int count = random.nextInt(1, Story.MAX_REPLICAS + 1);
+        double rate = spread(6, 24);
+        return load(new Shape.Callers(count), rate * seconds, count / rate);
+    }
+
+    /** Some at once, and enough others to keep two actors busy. */
+    private Load longJobs() {
+        double meanWork = random.nextDouble(4, 10);
+        int size = random.nextInt(2, Story.MAX_REPLICAS - 1);
+        return load(new Shape.Batch(size, start()), size + 2 * seconds / meanWork, meanWork);
+    }
+
+    private Load jobsOfOverAMinute() {
+        int size = random.nextInt(2, Story.MAX_REPLICAS - 1);
+        return load(new Shape.Batch(size, start()), size, random.nextDouble(65, 80));
+    }
+
+    /** One deployment in eight starts without an actor. */
+    private Load load(Shape shape, double messages, double meanWork) {
+        Sizes sizes = meanWork > MOST_UNEVEN_WORK
+                ? Sizes.EVEN
+                : any(Sizes.EVEN, Sizes.EVEN, Sizes.UNEVEN, Sizes.UNEVEN, Sizes.CACHED, Sizes.INVALID);
+        int minReplicas = random.nextInt(8) == 0 ? 0 : 1;
+        return new Load(shape, (int) messages, seconds, meanWork, sizes, Story.MAX_REPLICAS, minReplicas);
+    }
+
+    /** Of a surge. One in three comes before Swell has seen any message. */
+    private double start() {
+        return random.nextInt(3) == 0 ? 0 : random.nextInt(1, 9);
+    }
+
+    private int capacity() {
+        return Story.MAX_REPLICAS * work.atOnce();
+    }
+
+    /** Each doubling is equally likely. */
+    private double spread(double least, double most) {
+        return least * Math.pow(most / least, random.nextDouble());
+    }
+
+    @SafeVarargs
+    private <T> T any(T... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+}
