@@ -133,3 +133,13 @@ case class Ticket(title: String, note: Option[String], tags: List[String], byDay
   val shout: String = title.toUpperCase
   override def toString = s"$shout $note $tags $byDay $tries"
 }
+
+object Till {
+  sealed trait Order
+  final case class Pay(cents: Int) extends Order
+  final case class Paid(change: Int)
+  case object Declined
+  object Receipts {
+    final case class Printed(number: Int)
+  }
+}

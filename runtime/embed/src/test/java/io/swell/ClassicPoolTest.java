@@ -23,6 +23,7 @@ import akka.routing.Broadcast;
 import akka.routing.ConsistentHashingRouter.ConsistentHashableEnvelope;
 import akka.routing.GetRoutees;
 import akka.testkit.javadsl.TestKit;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import io.swell.replica.Routee;
 import io.swell.replica.factory.ActorProtocol;
@@ -51,6 +52,21 @@ class ClassicPoolTest {
         final @Nullable Config settings = null;
     }
 
+    /** As a record it would be data, but for what it holds. */
+    record Connected(List<ObjectMapper> mappers) {}
+
+    static final class Jammed extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+        final int tray;
+
+        Jammed(int tray) {
+            super("tray " + tray);
+            this.tray = tray;
+        }
+    }
+
+    record Unprinted(int page, Throwable why) {}
+
     /** No record, so it cannot be copied. */
     static final class Fetch {
         final akka.actor.typed.ActorRef<Page> to;
@@ -75,6 +91,12 @@ class ClassicPoolTest {
                     .matchEquals("large", any -> reply(new Page(0, "x".repeat(1_000_000))))
                     .matchEquals("handle", any -> reply(new Handle(Thread.currentThread())))
                     .matchEquals("secret", any -> reply(new Secret()))
+                    .matchEquals("connected", any -> reply(new Connected(List.of())))
+                    .matchEquals("jam", any -> {
+                        reply(new Unprinted(3, new Jammed(1)));
+                        reply(new Status.Failure(new Jammed(2)));
+                        reply(StatusReply.error(new Jammed(3)));
+                    })
                     .matchEquals("slow", any -> {
                         Thread.sleep(50);
                         reply("done");
@@ -97,7 +119,7 @@ class ClassicPoolTest {
             List.of(PAGE, StatusReply.success(PAGE), new Status.Success(PAGE), Optional.of(PAGE), List.of(PAGE), 0.5);
 
     private final NearAndFar nodes = new NearAndFar(
-            "swell.deployments { pages {}, plain {}, far {}, near {}, secret {}, owned {}, commands {}, stopping {} }",
+            "swell.deployments { pages {}, jams {}, plain {}, far {}, near {}, secret {}, owned {}, commands {}, stopping {} }",
             it -> it,
             it -> it);
     private final ActorSystem far = nodes.far.system().classicSystem();
@@ -124,6 +146,20 @@ class ClassicPoolTest {
         probe.send(router, 10_000); // more than Akka's outbound queue holds
         IntStream.range(0, 10_000).forEach(number -> probe.expectMsg(PATIENCE, new Page(number, "")));
         probe.expectMsg(PATIENCE, "end");
+    }
+
+    @Test
+    void anExceptionInAReplyKeepsItsClassAndFields() {
+        TestKit probe = new TestKit(far);
+
+        probe.send(router(nodes.far, "jams", "a"), "jam");
+
+        assertThat(List.of(
+                        probe.expectMsgClass(PATIENCE, Unprinted.class).why(),
+                        probe.expectMsgClass(PATIENCE, Status.Failure.class).cause(),
+                        probe.expectMsgClass(PATIENCE, StatusReply.class).getError()))
+                .map(it -> ((Jammed) it).tray)
+                .containsExactly(1, 2, 3);
     }
 
     @Test
@@ -175,7 +211,7 @@ class ClassicPoolTest {
                     format);
 
             assertThat(format.codecs().classes().find(Page.class.getName())).isNotNull();
-            assertThat(List.of(Clerk.class, ClassicPoolTest.class, Secret.class))
+            assertThat(List.of(Clerk.class, ClassicPoolTest.class, Secret.class, Connected.class, ObjectMapper.class))
                     .allMatch(it -> format.codecs().classes().find(it.getName()) == null);
         } finally {
             TestKit.shutdownActorSystem(fresh);

@@ -9,8 +9,11 @@ import io.swell.shared.protocol.payload.PayloadFormat;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,9 +33,7 @@ public final class ActorProtocol {
         protected List<Class<?>> computeValue(Class<?> actor) {
             ActorProtocol search = new ActorProtocol(actor);
             search.visit(actor);
-            return search.named.stream()
-                    .filter(it -> search.isData(it, new HashSet<>()))
-                    .toList();
+            return search.named.stream().filter(search::mayBeData).toList();
         }
     };
 
@@ -40,9 +41,9 @@ public final class ActorProtocol {
         @Override
         protected List<Class<?>> computeValue(Class<?> messageType) {
             ActorProtocol search = new ActorProtocol(messageType);
-            return Stream.of(messageType.getNestMembers())
+            return nestOf(messageType)
                     .filter(KnownClasses::isOfApplication)
-                    .filter(it -> messageType.isAssignableFrom(it) || search.isData(it, new HashSet<>()))
+                    .filter(it -> messageType.isAssignableFrom(it) || search.mayBeData(it))
                     .toList();
         }
     };
@@ -58,21 +59,52 @@ public final class ActorProtocol {
     /** A protocol in Java is seldom sealed, but its messages are usually nested beside it. So are its replies. */
     public static void declare(Class<?> messageType, PayloadFormat format) {
         format.declare(messageType);
-        declareAll(BESIDE.get(messageType), format);
+        new ActorProtocol(messageType).declareAll(BESIDE.get(messageType), messageType::isAssignableFrom, format);
     }
 
     /** Also looks into a supervisor's props for those of its child. */
     public static void declare(Props props, PayloadFormat format) {
-        declareAll(BY_ACTOR.get(props.actorClass()), format);
+        new ActorProtocol(props.actorClass()).declareAll(BY_ACTOR.get(props.actorClass()), any -> false, format);
         for (Object argument : CollectionConverters.asJava(props.args())) {
             propsIn(argument).forEach(child -> declare(child, format));
         }
     }
 
-    private static void declareAll(List<Class<?>> found, PayloadFormat format) {
+    /** The classes within the same top-level class. Scala writes no nests, and may list members under the class or its companion. */
+    private static Stream<Class<?>> nestOf(Class<?> type) {
+        Set<Class<?>> nest = new LinkedHashSet<>(List.of(type.getNestMembers()));
+        if (KnownClasses.isOfApplication(type)) {
+            String top = Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass)
+                    .reduce((inner, outer) -> outer)
+                    .orElseThrow()
+                    .getName()
+                    .replaceFirst("\\$$", "");
+            Stream.of(top, top + "$")
+                    .flatMap(name -> ConstantPool.load(name, type.getClassLoader()))
+                    .flatMap(ActorProtocol::membersOf)
+                    .forEach(nest::add);
+        }
+        return nest.stream();
+    }
+
+    private static Stream<Class<?>> membersOf(Class<?> outer) {
+        try {
+            return Stream.of(outer.getDeclaredClasses()).flatMap(it -> Stream.concat(Stream.of(it), membersOf(it)));
+        } catch (LinkageError ofMissingLibrary) {
+            return Stream.empty();
+        }
+    }
+
+    /** Declaring a class also admits the types of its fields, so those must be data too. */
+    private void declareAll(List<Class<?>> found, Predicate<Class<?>> isMessage, PayloadFormat format) {
+        KnownClasses known = format.codecs().classes();
+        Predicate<Class<?>> isPart =
+                it -> mayBeData(it) || (Modifier.isAbstract(it.getModifiers()) && known.hasListedSubclasses(it));
         for (Class<?> type : found) {
             try {
-                format.declare(type);
+                if (isMessage.test(type) || format.codecs().addsOnly(type, isPart)) {
+                    format.declare(type);
+                }
             } catch (LinkageError | TypeNotPresentException ofMissingLibrary) {
                 // It need not be a message. If it is one, its first use fails with the reason.
             }
@@ -123,28 +155,21 @@ public final class ActorProtocol {
                 .forEach(this::visit);
     }
 
-    /** A record, enum or case class, or a class of the actor's makers whose fields are data too. */
-    private boolean isData(Class<?> type, Set<Class<?>> seen) {
-        if (type.isArray()) {
-            return isData(type.getComponentType(), seen);
-        }
+    /** Whether it is data if its fields are: a record, enum or case class, or a class of the actor's makers. */
+    private boolean mayBeData(Class<?> type) {
         if (Actor.class.isAssignableFrom(type)) {
             return false;
         }
         if (!KnownClasses.isOfApplication(type)
                 || type.isRecord()
                 || type.isEnum()
-                || scala.Product.class.isAssignableFrom(type)
-                || !seen.add(type)) {
+                || scala.Product.class.isAssignableFrom(type)) {
             return true;
         }
         try {
             return makersOf(type).equals(makersOf(actor))
                     && !type.isAnonymousClass()
-                    && (type.isInterface() || isData(type.getSuperclass(), seen))
-                    && Stream.of(type.getDeclaredFields())
-                            .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
-                            .allMatch(field -> isData(field.getType(), seen));
+                    && (type.isInterface() || mayBeData(type.getSuperclass()));
         } catch (LinkageError ofMissingLibrary) {
             return false;
         }

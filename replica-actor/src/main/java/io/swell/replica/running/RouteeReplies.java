@@ -75,6 +75,9 @@ final class RouteeReplies {
         if (!type.isLeftToAkka) {
             return sendEncoded(reply, type, recipient, sender);
         }
+        if (sendsWithCause(reply, recipient, sender)) {
+            return null;
+        }
         if (hasEncoded) {
             channel.replyBehind(reply, recipient, sender);
         } else {
@@ -112,16 +115,37 @@ final class RouteeReplies {
             if (!callersReadFields) {
                 throw new NotSerializableException("it has no Akka serializer, which a caller with Swell 0.9 needs");
             }
-            EncodedReply encoded = EncodedReply.of(reply, deployment, format);
-            requireFitting(encoded.content().bytes().length);
-            hasEncoded = true;
-            channel.reply(encoded, recipient, sender);
+            encodeAndSend(reply, recipient, sender);
             return null;
         } catch (NotSerializableException | RuntimeException | LinkageError e) {
             ActorRef deadLetters = system.classicSystem().deadLetters();
             deadLetters.tell(new DeadLetter(reply, sender == null ? deadLetters : sender, recipient), sender);
             return report(type, Failures.message(e));
         }
+    }
+
+    /** Of an exception without a serializer, Akka sends only the text. That must do for a node without Swell. */
+    private boolean sendsWithCause(Object reply, ActorRef recipient, ActorRef sender) {
+        Throwable cause = EncodedReply.causeOf(reply);
+        if (cause == null
+                || !callersReadFields
+                || hasAkkaSerializer(cause.getClass())
+                || !channel.isAtCaller(recipient)) {
+            return false;
+        }
+        try {
+            encodeAndSend(reply, recipient, sender);
+            return true;
+        } catch (NotSerializableException | RuntimeException | LinkageError leftToAkka) {
+            return false;
+        }
+    }
+
+    private void encodeAndSend(Object reply, ActorRef recipient, ActorRef sender) throws NotSerializableException {
+        EncodedReply encoded = EncodedReply.of(reply, deployment, format);
+        requireFitting(encoded.size());
+        hasEncoded = true;
+        channel.reply(encoded, recipient, sender);
     }
 
     private @Nullable Throwable judge(ReplyClass type) {

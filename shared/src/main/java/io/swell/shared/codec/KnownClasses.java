@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -104,23 +106,38 @@ public final class KnownClasses {
 
     /** Makes the classes known that a type names: in its arguments, its fields, and as its listed subclasses. */
     void declare(JavaType type) {
-        type.getBindings().getTypeParameters().forEach(this::declare);
+        walk(type, this::add);
+    }
+
+    /** Visits those classes. The visitor returns whether to go on into a class, and must end cycles. */
+    void walk(JavaType type, Predicate<Class<?>> visitor) {
+        Consumer<JavaType> part = it -> walk(it, visitor);
+        type.getBindings().getTypeParameters().forEach(part);
         Class<?> raw = type.getRawClass();
         if (type.isArrayType()) {
-            declare(type.getContentType());
-        } else if (add(raw) && !isOfJava(raw)) {
-            listedIn(raw).forEach(subclass -> declare(types.constructType(subclass)));
-            modules.forEach(module -> module.declaredWith(raw).forEach(this::add));
+            part.accept(type.getContentType());
+        } else if (visitor.test(raw) && !isOfJava(raw)) {
+            listedIn(raw).map(types::constructType).forEach(part);
+            modules.stream()
+                    .flatMap(module -> module.declaredWith(raw).stream())
+                    .forEach(it -> {
+                        var unused = visitor.test(it); // without its parts
+                    });
             Stream.concat(Stream.ofNullable(type.getSuperClass()), type.getInterfaces().stream())
-                    .forEach(parent -> parent.getBindings().getTypeParameters().forEach(this::declare));
+                    .forEach(parent -> parent.getBindings().getTypeParameters().forEach(part));
             if (isOfApplication(raw)) {
-                foundBelow(raw).forEach(subclass -> declare(types.constructType(subclass)));
+                foundBelow(raw).stream().map(types::constructType).forEach(part);
                 for (Field field : SentField.fieldsOf(raw)) {
-                    declare(SentField.typeOf(field, SentField.genericTypeOf(field), type, types));
-                    listedIn(field).forEach(subclass -> declare(types.constructType(subclass)));
+                    part.accept(SentField.typeOf(field, SentField.genericTypeOf(field), type, types));
+                    listedIn(field).map(types::constructType).forEach(part);
                 }
             }
         }
+    }
+
+    /** Whether it names its subclasses, as a sealed type does. */
+    public boolean hasListedSubclasses(Class<?> type) {
+        return listedIn(type).findAny().isPresent() || !foundBelow(type).isEmpty();
     }
 
     List<LibraryModule> modules() {

@@ -34,6 +34,7 @@ final class ObjectCodec implements Codec {
     private final SentFields fields;
     private final SerialHooks hooks;
     private final @Nullable CollectionCodec elements;
+    private final @Nullable NamedConstants constants;
 
     /** Creates the object before its fields are read; null if the creator must run. */
     private final @Nullable Constructor<?> empty;
@@ -51,6 +52,7 @@ final class ObjectCodec implements Codec {
         this.hooks = SerialHooks.of(type);
         this.fields = fields;
         this.elements = elements;
+        this.constants = elements == null ? NamedConstants.of(type) : null;
         this.empty = empty;
         this.creator = creator;
     }
@@ -137,8 +139,8 @@ final class ObjectCodec implements Codec {
 
     @Override
     public List<String> fieldNames() {
-        return Stream.concat(fields.names().stream(), Stream.ofNullable(elements == null ? null : SentFields.ELEMENTS))
-                .toList();
+        String last = constants != null ? NamedConstants.FIELD : elements != null ? SentFields.ELEMENTS : null;
+        return Stream.concat(fields.names().stream(), Stream.ofNullable(last)).toList();
     }
 
     @Override
@@ -153,6 +155,9 @@ final class ObjectCodec implements Codec {
             return;
         }
         fields.write(value, out);
+        if (constants != null && !out.isInspecting()) {
+            fields.writeConstant(constants.nameOf(value), out);
+        }
         if (elements != null) {
             requireSameSetting(value, elements);
             Kind kind = new Kind(elements.shape(), true, "", List.of());
@@ -216,7 +221,8 @@ final class ObjectCodec implements Codec {
             in.begin(number, object);
         }
         @Nullable Object[] sent = fields.newValues();
-        boolean hasElements = fields.read(in, sent);
+        List<String> constant = new ArrayList<>(0);
+        boolean hasElements = fields.read(in, sent, constant::add);
         @Nullable Object[] values = fields.withDefaults(sent);
         if (object == null) {
             in.fillFrom(mark);
@@ -229,18 +235,20 @@ final class ObjectCodec implements Codec {
         if (hasElements) {
             readElements(object, values, in);
         }
-        return complete(object, number, values, in, mark);
+        Object resolved = complete(object, values, in, mark);
+        if (constants != null && !constant.isEmpty()) {
+            resolved = constants.resolve(constant.get(0), resolved);
+        }
+        in.end(number, resolved);
+        return resolved;
     }
 
-    private Object complete(Object object, int number, @Nullable Object[] values, ValueReader in, int mark)
-            throws IOException {
+    private Object complete(Object object, @Nullable Object[] values, ValueReader in, int mark) throws IOException {
         if (hooks.restoresItself()) {
             in.fillFrom(mark);
             hooks.restore(object, () -> setFields(object, values));
         }
-        Object resolved = hooks.resolve(object);
-        in.end(number, resolved);
-        return resolved;
+        return hooks.resolve(object);
     }
 
     private void addInitialValues(@Nullable Object[] values, Creator initial) {

@@ -65,7 +65,7 @@ final class RecordCodec implements Codec {
         in.expect(Token.FIELDS, type);
         int mark = in.fillings();
         @Nullable Object[] values = fields.newValues();
-        if (fields.read(in, values)) {
+        if (fields.read(in, values, constant -> {})) {
             throw in.mismatch(type);
         }
         in.fillFrom(mark);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +29,14 @@ final class SentFields {
     /** Follows the fields if the class extends a collection of the JDK. */
     static final String ELEMENTS = "[]";
 
+    /** The place of {@link NamedConstants#FIELD}. */
+    private static final int CONSTANT = -2;
+
     /** The place of each field that a sender lists; -1 for those that this version of the class does not have. */
     private record Layout(Kind sent, int[] places) {}
 
     private final Class<?> type;
+    private final TypeCodec text;
     private final List<LibraryModule> modules;
     private volatile @Nullable List<LibraryModule.Defaults> defaults;
     private volatile @Nullable Layout latest;
@@ -40,6 +45,7 @@ final class SentFields {
 
     SentFields(JavaType type, ValueCodecs codecs) {
         this.type = type.getRawClass();
+        this.text = codecs.of(String.class);
         this.modules = codecs.classes().modules();
         for (Field field : SentField.fieldsOf(type.getRawClass())) {
             field.setAccessible(true);
@@ -78,6 +84,11 @@ final class SentFields {
         }
     }
 
+    /** Follows the fields; null for an object that is no constant. */
+    void writeConstant(@Nullable String name, ValueWriter out) {
+        text.write(name, out);
+    }
+
     /** An array for {@link #read}, in which all fields are {@link #ABSENT}. */
     @Nullable
     Object[] newValues() {
@@ -86,12 +97,20 @@ final class SentFields {
         return values;
     }
 
-    /** Reads an object's fields into their places. Returns whether {@link #ELEMENTS} follow. */
-    boolean read(ValueReader in, @Nullable Object[] values) throws IOException {
+    /**
+     * Reads an object's fields into their places. Returns whether {@link #ELEMENTS} follow.
+     *
+     * @param constant gets its name, if it is one of the sender's {@link NamedConstants}
+     */
+    boolean read(ValueReader in, @Nullable Object[] values, Consumer<String> constant) throws IOException {
         Kind sent = Objects.requireNonNull(in.wire().kind());
         int[] order = layoutOf(sent).places;
         for (int place : order) {
-            read(in, values, place);
+            if (place != CONSTANT) {
+                read(in, values, place);
+            } else if (in.next(text) instanceof String name) {
+                constant.accept(name);
+            }
         }
         return order.length < sent.fields().size();
     }
@@ -113,7 +132,7 @@ final class SentFields {
                     sent,
                     sent.fields().stream()
                             .takeWhile(name -> !name.equals(ELEMENTS))
-                            .mapToInt(this::placeOf)
+                            .mapToInt(name -> name.equals(NamedConstants.FIELD) ? CONSTANT : placeOf(name))
                             .toArray());
             latest = layout;
         }

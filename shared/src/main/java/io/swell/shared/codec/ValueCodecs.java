@@ -17,6 +17,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -137,6 +139,23 @@ public final class ValueCodecs implements ValueTypes {
         keepNamedCollections();
     }
 
+    /** Whether the test accepts each class that declaring this one would add, other than those with a form of their own. */
+    public boolean addsOnly(Class<?> type, Predicate<Class<?>> test) {
+        Set<Class<?>> seen = new HashSet<>();
+        Set<Class<?>> refused = new HashSet<>();
+        classes.walk(types.constructType(type), it -> {
+            if (!refused.isEmpty() || classes.isDeclared(it) || !seen.add(it) || converts(it)) {
+                return false;
+            }
+            boolean isAccepted = test.test(it);
+            if (!isAccepted && jackson.supportOf(it) != Support.BOTH_WAYS) {
+                refused.add(it);
+            }
+            return isAccepted;
+        });
+        return refused.isEmpty();
+    }
+
     private void keepNamedCollections() {
         if (replaced.removeIf(classes::isDeclared)) {
             byType.values().forEach(TypeCodec::forgetCodecs);
@@ -186,7 +205,8 @@ public final class ValueCodecs implements ValueTypes {
                         conversions.keySet(),
                         ofModules,
                         REFS,
-                        SINGLETONS)
+                        SINGLETONS,
+                        List.<Class<?>>of(Throwable.class))
                 .flatMap(it -> it.stream());
     }
 
@@ -204,6 +224,10 @@ public final class ValueCodecs implements ValueTypes {
             return actual;
         } else if (Enum.class.isAssignableFrom(actual) && actual != Enum.class) {
             return actual.isEnum() ? actual : actual.getSuperclass();
+        } else if (Throwable.class.isAssignableFrom(actual)
+                && jackson.supportOf(actual) == Support.NONE
+                && Creators.constant(actual).isEmpty()) {
+            return Throwable.class;
         }
         Class<?> collection = modules.stream()
                 .flatMap(it -> it.sentAs(actual).stream())
@@ -266,6 +290,8 @@ public final class ValueCodecs implements ValueTypes {
             return new CollectionCodec(collection, type.hasGenericTypes() ? type : declared, this);
         } else if (sent.isEnum()) {
             return Scalars.ofEnum(sent);
+        } else if (sent == Throwable.class) {
+            return new ExceptionCodec(declared.getRawClass(), this);
         } else if (sent.isArray()) {
             return new ArrayCodec(sent, of(type.getContentType()));
         } else if (sent == Class.class || Type.class.isAssignableFrom(sent)) {

@@ -36,6 +36,7 @@ final class ValueWriter {
     private ValueOutput wire;
     private boolean onlyDeclared;
     private boolean isTrial;
+    private boolean isInException;
     private int names;
     private @Nullable Open open;
     private @Nullable IdentityHashMap<Object, Integer> numbers;
@@ -57,8 +58,24 @@ final class ValueWriter {
         return new ValueWriter(codecs, true, true);
     }
 
+    /** For one field of an exception. */
+    static ValueWriter inException(ValueCodecs codecs) {
+        ValueWriter out = new ValueWriter(codecs, false);
+        out.isInException = true;
+        return out;
+    }
+
+    boolean isInException() {
+        return isInException;
+    }
+
     private ValueOutput newOutput() {
         return isInspecting ? new ValueOutput(Inspection.MOST_BYTES) : codecs.newOutput();
+    }
+
+    /** Whether it only tries out a value that may be left out. */
+    boolean isTrial() {
+        return isTrial;
     }
 
     boolean isInspecting() {

@@ -13,9 +13,15 @@ import org.jspecify.annotations.Nullable;
  * A reply of a router's actor that Akka could not serialize. {@link ReplySerializer} reads it as the reply itself, so it goes straight to
  * any actor or ask.
  *
+ * @param cause null unless the content is a failure, of whose exception Akka sends only the text; a node of 0.10 reads only that
  * @param recipient null unless it is too large for that, and goes to {@link LargeMessages}
  */
-public record EncodedReply(DeploymentId deployment, Wrapper wrapper, Encoded content, @Nullable ActorRef recipient) {
+public record EncodedReply(
+        DeploymentId deployment,
+        Wrapper wrapper,
+        Encoded content,
+        @Nullable Encoded cause,
+        @Nullable ActorRef recipient) {
 
     /** Akka's classes around a result. Messages contain these names. */
     public enum Wrapper {
@@ -53,10 +59,33 @@ public record EncodedReply(DeploymentId deployment, Wrapper wrapper, Encoded con
     public static EncodedReply of(Object reply, DeploymentId deployment, PayloadFormat format)
             throws NotSerializableException {
         Wrapper wrapper = Wrapper.of(reply);
-        return new EncodedReply(deployment, wrapper, format.encode(wrapper.open(reply)), null);
+        Throwable cause = causeOf(reply);
+        return new EncodedReply(
+                deployment,
+                wrapper,
+                format.encode(wrapper.open(reply)),
+                cause == null ? null : format.encode(cause),
+                null);
+    }
+
+    /** The exception in one of Akka's classes for a failure; null for any other reply, and for a mere text. */
+    public static @Nullable Throwable causeOf(Object reply) {
+        if (reply instanceof StatusReply<?> status && status.isError()) {
+            return status.getError() instanceof StatusReply.ErrorMessage ? null : status.getError();
+        }
+        return reply instanceof Status.Failure failure ? failure.cause() : null;
+    }
+
+    static Object withCause(Object failure, Throwable cause) {
+        return failure instanceof StatusReply ? StatusReply.error(cause) : new Status.Failure(cause);
+    }
+
+    /** Of what is encoded, in bytes. */
+    public int size() {
+        return content.bytes().length + (cause == null ? 0 : cause.bytes().length);
     }
 
     EncodedReply addressedTo(ActorRef actor) {
-        return new EncodedReply(deployment, wrapper, content, actor);
+        return new EncodedReply(deployment, wrapper, content, cause, actor);
     }
 }

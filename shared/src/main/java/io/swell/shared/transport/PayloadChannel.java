@@ -286,11 +286,21 @@ public final class PayloadChannel implements Extension {
                         + " of the largest frame; send it in parts");
     }
 
+    /** Whether the actor is on a member with the role {@code handle}, which can read an {@link EncodedReply}. */
+    public boolean isAtCaller(akka.actor.ActorRef actor) {
+        return isCluster
+                && Cluster.get(system)
+                        .state()
+                        .members()
+                        .exists(member -> member.hasRole("handle")
+                                && member.address().equals(actor.path().address()));
+    }
+
     /** Sends a reply to another process. Only one that fits no ordinary frame takes the other connection, where later ones overtake it. */
     public void reply(EncodedReply reply, akka.actor.ActorRef recipient, akka.actor.ActorRef sender) {
         ActorRef<Object> typed = Adapter.toTyped(recipient);
         Peer peer = Objects.requireNonNull(peerOf(typed));
-        int bytes = reply.content().bytes().length;
+        int bytes = reply.size();
         if (bytes <= ordinaryFrame) {
             peer.ordinary().send(bytes, () -> recipient.tell(reply, sender), () -> {});
         } else {

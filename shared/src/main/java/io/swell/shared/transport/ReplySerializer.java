@@ -55,14 +55,33 @@ public final class ReplySerializer extends SerializerWithStringManifest {
     public byte[] toBinary(Object message) {
         EncodedReply reply = (EncodedReply) message;
         ActorRef recipient = reply.recipient();
-        PackedOutput out =
-                new PackedOutput(EXPECTED_HEAD_BYTES + reply.content().bytes().length);
+        PackedOutput out = new PackedOutput(EXPECTED_HEAD_BYTES + reply.size());
         out.text(reply.deployment().name());
         out.text(recipient == null ? "" : Serialization.serializedActorPath(recipient));
-        out.number(reply.content().serializerId());
-        out.text(reply.content().manifest());
-        out.bytes(reply.content().bytes());
+        write(reply.content(), out);
+        if (reply.cause() != null) {
+            write(reply.cause(), out);
+        }
         return out.toBytes();
+    }
+
+    private static void write(Encoded value, PackedOutput out) {
+        out.number(value.serializerId());
+        out.text(value.manifest());
+        out.bytes(value.bytes());
+    }
+
+    private static Encoded read(PackedInput in) {
+        return new Encoded((int) in.number(), in.text(), in.bytes());
+    }
+
+    private Object withCause(Object failure, Encoded cause) {
+        try {
+            return EncodedReply.withCause(
+                    failure, (Throwable) PayloadFormat.get(system).decode(cause));
+        } catch (NotSerializableException keepsItsText) {
+            return failure;
+        }
     }
 
     @Override
@@ -70,10 +89,13 @@ public final class ReplySerializer extends SerializerWithStringManifest {
         PackedInput in = new PackedInput(ByteBuffer.wrap(bytes));
         String deployment = in.text();
         String recipient = in.text();
-        Encoded content = new Encoded((int) in.number(), in.text(), in.bytes());
+        Encoded content = read(in);
         try {
             Object reply = EncodedReply.Wrapper.valueOf(manifest)
                     .around(PayloadFormat.get(system).decode(content));
+            if (in.hasMore()) {
+                reply = withCause(reply, read(in));
+            }
             return recipient.isEmpty()
                     ? reply
                     : new EncodedReply.Addressed(reply, system.provider().resolveActorRef(recipient));

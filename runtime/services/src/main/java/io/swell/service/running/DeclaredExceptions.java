@@ -2,8 +2,8 @@ package io.swell.service.running;
 
 import io.swell.service.ExceptionPolicy;
 import io.swell.shared.codec.Conversion;
-import io.swell.shared.codec.Creators;
 import io.swell.shared.codec.Cures;
+import io.swell.shared.codec.ExceptionCopies;
 import io.swell.shared.codec.JdkExceptions;
 import io.swell.shared.protocol.payload.DeclaredType;
 import io.swell.shared.protocol.payload.PayloadFormat;
@@ -12,12 +12,7 @@ import io.swell.shared.protocol.service.ServiceCall.Threw;
 import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.text.Failures;
 import io.swell.shared.text.ShortText;
-import java.io.IOException;
 import java.io.NotSerializableException;
-import java.io.UncheckedIOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -35,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serializes the exceptions that a method declares, and rebuilds them at the caller with message, stack trace, causes, and the
- * fields of the application's classes. No constructor of the application runs, since it might change the message. Thread-safe.
+ * fields of the application's classes. Thread-safe.
  */
 public final class DeclaredExceptions {
 
@@ -53,7 +48,6 @@ public final class DeclaredExceptions {
     private final Map<String, Class<?>> known = new LinkedHashMap<>();
     private final Map<Class<?>, DeclaredType> forms = new ConcurrentHashMap<>();
     private final Map<Class<?>, Map<Field, DeclaredType>> fields = new ConcurrentHashMap<>();
-    private final Map<Class<?>, Constructor<?>> constructors = new ConcurrentHashMap<>();
     private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
 
     DeclaredExceptions(List<Class<?>> declared, List<ExceptionPolicy> policies, PayloadFormat format) {
@@ -110,7 +104,7 @@ public final class DeclaredExceptions {
             JdkExceptions.baseOf(type)
                     .ifPresent(base -> values.put(INHERITED, inherited.of(base.argumentsOf(failure))));
         }
-        return new Threw(thrown, writesOwnMessage(type) ? givenMessage(failure) : failure.getMessage(), values);
+        return new Threw(thrown, ExceptionCopies.messageFor(type, failure), values);
     }
 
     /** A declared exception with such fields stops the start. One that a policy names is seen only when it is thrown. */
@@ -152,16 +146,8 @@ public final class DeclaredExceptions {
                 conversion.type(), type -> format.declared(conversion.form(), type.getSimpleName()));
     }
 
-    private static boolean writesOwnMessage(Class<?> type) {
-        try {
-            return !isOfJava(type.getMethod("getMessage").getDeclaringClass());
-        } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("each exception has it", e);
-        }
-    }
-
     static Stream<Field> fieldsOf(Class<?> type) {
-        return ownClasses(type)
+        return ExceptionCopies.ownClasses(type)
                 .flatMap(it -> Arrays.stream(it.getDeclaredFields()))
                 .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
                 .filter(field -> !field.isSynthetic() && field.trySetAccessible());
@@ -172,20 +158,6 @@ public final class DeclaredExceptions {
             return field.get(failure);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("it was made accessible", e);
-        }
-    }
-
-    /** Without what the application's {@code getMessage} adds, since it will add that again at the caller. */
-    private static @Nullable String givenMessage(Throwable failure) {
-        try {
-            Class<?> topmost = ownClasses(failure.getClass())
-                    .reduce((sub, parent) -> parent)
-                    .orElseThrow();
-            return (String) MethodHandles.privateLookupIn(topmost, MethodHandles.lookup())
-                    .findSpecial(Throwable.class, "getMessage", MethodType.methodType(String.class), topmost)
-                    .invoke(failure);
-        } catch (Throwable closedModule) {
-            return failure.getMessage();
         }
     }
 
@@ -202,7 +174,7 @@ public final class DeclaredExceptions {
         try {
             Optional<Throwable> failure = create(type, threw);
             failure.ifPresent(it -> addTrace(it, threw.thrown().standIn()));
-            return failure.filter(DeclaredExceptions::canBePrinted);
+            return failure.filter(ExceptionCopies::canBePrinted);
         } catch (ReflectiveOperationException | RuntimeException e) {
             throw new NotSerializableException("cannot create " + type.getName() + ": " + e);
         }
@@ -242,55 +214,21 @@ public final class DeclaredExceptions {
 
     private Throwable withoutFields(Class<?> type, @Nullable String message, @Nullable TypedValue arguments)
             throws ReflectiveOperationException, NotSerializableException {
-        Optional<JdkExceptions.Base> base = JdkExceptions.baseOf(type);
-        if (base.isPresent() && arguments != null && arguments.as(inherited) instanceof JdkExceptions.Arguments given) {
-            return base.get().create(type, message, given);
-        }
-        return (Throwable) constructors
-                .computeIfAbsent(type, DeclaredExceptions::constructorOf)
-                .newInstance(message);
+        return ExceptionCopies.withoutFields(
+                type, message, arguments == null ? null : (JdkExceptions.Arguments) arguments.as(inherited));
     }
 
     private static boolean hasMessage(Throwable failure, Optional<String> original) {
-        return canBePrinted(failure)
+        return ExceptionCopies.canBePrinted(failure)
                 && original.equals(Optional.ofNullable(failure.getMessage())
                         .map(it -> ShortText.of(it, Failures.LONGEST_MESSAGE)));
     }
 
-    private static boolean canBePrinted(Throwable failure) {
-        try {
-            var unused = failure.getCause();
-            return failure.toString() != null;
-        } catch (RuntimeException needsWhatWasLeftOut) {
-            return false;
-        }
-    }
-
-    /** Some classes take no cause after their constructor, or only one of a certain class; theirs is shown as suppressed. */
     private static void addTrace(Throwable failure, Throwable original) {
         failure.setStackTrace(original.getStackTrace());
         Throwable cause = original.getCause();
-        if (cause == null) {
-            return;
-        }
-        try {
-            if (failure instanceof UncheckedIOException) {
-                failure.initCause(new IOException(cause.getMessage(), cause));
-            } else if (failure.getCause() == null) {
-                failure.initCause(cause);
-            }
-        } catch (RuntimeException refused) {
-            failure.addSuppressed(cause);
-        }
-    }
-
-    private static Constructor<?> constructorOf(Class<?> type) {
-        for (Class<?> parent = type; ; parent = parent.getSuperclass()) {
-            for (Constructor<?> constructor : parent.getConstructors()) {
-                if (isOfJava(parent) && Arrays.equals(constructor.getParameterTypes(), new Class<?>[] {String.class})) {
-                    return parent == type ? constructor : Creators.runningOnly(constructor, type);
-                }
-            }
+        if (cause != null) {
+            ExceptionCopies.addCause(failure, cause);
         }
     }
 
@@ -303,15 +241,6 @@ public final class DeclaredExceptions {
                     .forEach(field -> typed.put(field, format.declared(field.getGenericType(), nameOf(field))));
             return typed;
         });
-    }
-
-    /** The class and its superclasses, as far as they are the application's. */
-    private static Stream<Class<?>> ownClasses(Class<?> type) {
-        return Stream.<Class<?>>iterate(type, it -> !isOfJava(it), Class::getSuperclass);
-    }
-
-    static boolean isOfJava(Class<?> type) {
-        return type.getName().startsWith("java.") || type.getName().startsWith("javax.");
     }
 
     private static String nameOf(Field field) {

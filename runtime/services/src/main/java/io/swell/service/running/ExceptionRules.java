@@ -1,6 +1,7 @@
 package io.swell.service.running;
 
 import io.swell.service.Expected;
+import io.swell.shared.codec.ExceptionCopies;
 import io.swell.shared.protocol.JsonCall;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -152,7 +153,7 @@ public final class ExceptionRules {
     }
 
     private boolean isOfApplication(Class<?> exception) {
-        return !DeclaredExceptions.isOfJava(exception)
+        return !ExceptionCopies.isOfJava(exception)
                 && interfaces.stream()
                         .anyMatch(service -> organisationOf(service.getPackageName())
                                         .equals(organisationOf(exception.getPackageName()))

@@ -48,7 +48,7 @@ final class ScalaModule implements LibraryModule {
     private static final String DEFAULT = "$lessinit$greater$default$";
 
     private static final List<Class<?>> BY_FIELDS = Stream.concat(
-                    Stream.of("Some", "None$", "util.Left", "util.Right", "util.Success"),
+                    Stream.of("Some", "None$", "util.Left", "util.Right", "util.Success", "util.Failure"),
                     IntStream.rangeClosed(3, LONGEST_TUPLE).mapToObj(size -> "Tuple" + size))
             .<Class<?>>map(ScalaClasses::ofLibrary)
             .toList();

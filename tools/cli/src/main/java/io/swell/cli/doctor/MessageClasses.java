@@ -33,8 +33,10 @@ public final class MessageClasses {
         if (handlers.isEmpty()) {
             return List.of();
         }
+        boolean allowsJava = config.getBoolean("akka.actor.allow-java-serialization");
         List<Class<?>> bound = config.getObject("akka.actor.serialization-bindings").entrySet().stream()
-                .filter(binding -> !"java".equals(binding.getValue().unwrapped())) // Java serialization is off
+                .filter(binding ->
+                        allowsJava || !"java".equals(binding.getValue().unwrapped()))
                 .flatMap(binding -> load(binding.getKey(), loader).stream())
                 .toList();
         try {

@@ -3,6 +3,9 @@ package io.swell.testkit.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import io.swell.replica.factory.ActorProtocol;
+import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.testsupport.CompiledSamples;
 import java.util.Iterator;
 import java.util.List;
@@ -28,6 +31,23 @@ class ScalaValuesTest {
     @ValueSource(ints = {2, 3})
     void valuesArriveWithTheirClassesAndOrder(int version) throws Exception {
         assertWhole(Sample.ofScala("Whole", version));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void repliesInTheCompanionOfAProtocolAreKnown(int version) {
+        CompiledSamples samples = CompiledSamples.of("scala", version);
+        ActorTestKit kit = ActorTestKit.create();
+        try {
+            PayloadFormat format = PayloadFormat.get(kit.system());
+
+            ActorProtocol.declare(samples.load("samples.Till$Order"), format);
+
+            assertThat(List.of("Paid", "Declined$", "Receipts$Printed"))
+                    .allMatch(name -> format.codecs().classes().find("samples.Till$" + name) != null);
+        } finally {
+            kit.shutdownTestKit();
+        }
     }
 
     @Test
