@@ -49,7 +49,14 @@ public final class TestSystems {
 
     /** Time advances only when the test says so. */
     public static ActorTestKit withManualTime() {
-        return ActorTestKit.create(ManualTime.config().withFallback(USER_CODE).withFallback(ConfigFactory.load()));
+        return withManualTime("");
+    }
+
+    public static ActorTestKit withManualTime(String settings) {
+        return ActorTestKit.create(ConfigFactory.parseString(settings)
+                .withFallback(ManualTime.config())
+                .withFallback(USER_CODE)
+                .withFallback(ConfigFactory.load()));
     }
 
     public static ReplicaId replica(String suffix) {

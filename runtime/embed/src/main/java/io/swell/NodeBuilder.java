@@ -24,6 +24,7 @@ import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.RequestInterceptor;
 import io.swell.replica.Routee;
 import io.swell.replica.host.OwnWork;
+import io.swell.replica.running.AkkaInternals;
 import io.swell.service.ExceptionPolicy;
 import io.swell.service.ServiceDescription;
 import io.swell.service.ServiceFactory;
@@ -453,6 +454,7 @@ public final class NodeBuilder {
     }
 
     private Swell startIn(ActorSystem<?> system) {
+        AkkaInternals.warnIfMissing();
         OwnMessages.exemptFromVerification(system);
         if (given.isPresent()) {
             Joining.requireSeedsNamed(system.name(), config);

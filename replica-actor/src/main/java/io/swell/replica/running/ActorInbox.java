@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeoutException;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the requests that wait for one actor, gives each message its turn, and tells the {@link ReplicaState} what becomes of it. The
- * actor's mailbox only has a signal to come here. So messages can be taken back from an actor that hangs, and never fill the stash of a
+ * actor's {@link TurnQueue} comes here for them. So messages can be taken back from an actor that hangs, and never fill the stash of a
  * supervisor.
  *
  * <p>Thread-safe, by the lock of the pace. Neither user code nor a callback runs under that.
@@ -43,6 +44,10 @@ final class ActorInbox {
     private @Nullable ChildMarkers markers;
 
     private @Nullable Delivery served;
+
+    /** A turn that goes on outside of {@link #serve}. The actor's thread only. */
+    private @Nullable Turn open;
+
     private boolean isCalled;
     private boolean isRestarting;
     private boolean wasFull;
@@ -117,7 +122,13 @@ final class ActorInbox {
     }
 
     /** On the actor's thread: gives it the messages of the first request. Its other messages get their turn before the next one. */
-    void serve() throws Exception {
+    void serve(Turns actor) throws Exception {
+        if (open != null) {
+            if (!actor.isInTurn()) {
+                endOpenTurn();
+            }
+            return;
+        }
         Delivery delivery;
         synchronized (pace) {
             delivery = isRestarting ? null : waiting.peek();
@@ -125,42 +136,61 @@ final class ActorInbox {
         }
         try {
             if (delivery != null && delivery.request != null) {
-                serve(delivery, delivery.request);
+                serve(actor, delivery, delivery.request);
             } else if (delivery != null) {
-                giveTurns(delivery);
+                giveTurns(actor, delivery);
             }
         } finally {
-            afterServing(delivery);
+            if (open == null) {
+                afterServing(delivery);
+            }
         }
     }
 
-    private void serve(Delivery delivery, ActiveRequest request) throws Exception {
+    private void serve(Turns actor, Delivery delivery, ActiveRequest request) throws Exception {
+        Callable<Done> turns = () -> new TurnOrigin(request, delivery.end)
+                .asOriginOf(() -> request.step().withinTrace(() -> giveTurns(actor, delivery)));
         request.waits().enter(System.nanoTime());
         try {
-            new TurnOrigin(request, delivery.end)
-                    .asOriginOf(() -> request.step().withinTrace(() -> giveTurns(delivery)));
+            Done unused = replica == null
+                    ? turns.call()
+                    : CurrentReplica.call(replica.actor().getSelf(), turns);
         } finally {
             request.waits().leave(delivery.end.isDone() || read(any -> delivery.isFinished()), System.nanoTime());
         }
     }
 
-    private Done giveTurns(Delivery delivery) {
-        for (Turn turn = nextTurn(delivery); turn != null; turn = nextTurn(delivery)) {
+    private Done giveTurns(Turns actor, Delivery delivery) {
+        for (Turn turn = nextTurn(actor, delivery); turn != null; turn = nextTurn(actor, delivery)) {
             turn.run();
         }
         return Done.done();
     }
 
-    private @Nullable Turn nextTurn(Delivery delivery) {
+    private @Nullable Turn nextTurn(Turns actor, Delivery delivery) {
+        if (open != null || !actor.takesMessages()) {
+            return null;
+        }
         synchronized (pace) {
-            if (delivery.waiting() == 0 || waiting.peek() != delivery || isRestarting || !life.takesMessages()) {
+            if (delivery.waiting() == 0 || waiting.peek() != delivery || isRestarting) {
                 return null;
             }
-            Turn turn = new Turn(delivery, delivery.beginNext());
+            Turn turn = new Turn(actor, delivery, delivery.beginNext());
             if (delivery.waiting() == 0) {
                 waiting.remove();
             }
             return turn;
+        }
+    }
+
+    /** On the actor's thread, also if the actor has ended in that turn. */
+    void endOpenTurn() {
+        Turn turn = open;
+        Delivery delivery = served;
+        if (turn != null && delivery != null) {
+            open = null;
+            turn.end(delivery, null);
+            afterServing(delivery);
         }
     }
 
@@ -173,7 +203,9 @@ final class ActorInbox {
                 state.caughtUp();
             }
             // The end of a run wakes the replica anyway.
-            hasNews = (delivery != null && delivery.isOfRouter() && hasWindow) ? !delivery.isFinished() : wasFull;
+            hasNews = (delivery != null && delivery.isOfRouter() && hasWindow)
+                    ? !delivery.isFinished() && delivery.waiting() == 0
+                    : wasFull;
             wasFull = false;
             if (delivery != null && delivery.request != null) {
                 delivery.request.setAwaitsActor(delivery.waiting() > 0);
@@ -305,6 +337,7 @@ final class ActorInbox {
 
     /** One message, from its turn to its end. It accepts the first reply. */
     private final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMarkers.Task {
+        private final Turns actor;
         private final int index;
 
         /** Null once it has finished: an actor may keep a {@code replyTo} for ever, which must not keep the whole run. */
@@ -319,7 +352,8 @@ final class ActorInbox {
         /** For a child. */
         private long waitedBehindNanos;
 
-        Turn(Delivery delivery, int index) {
+        Turn(Turns actor, Delivery delivery, int index) {
+            this.actor = actor;
             this.delivery = delivery;
             this.index = index;
         }
@@ -345,8 +379,34 @@ final class ActorInbox {
                 return;
             }
             begin(own, letter);
-            Throwable thrown = life.receive(letter.message(), intercepted);
-            boolean isStashed = thrown == null && life.hasStashed();
+            Throwable ofScope = receive(letter.message());
+            if (ofScope == null && actor.isInTurn()) {
+                open = this;
+            } else {
+                end(own, ofScope);
+            }
+        }
+
+        /** Returns what an interceptor's scope has thrown. */
+        private @Nullable Throwable receive(Object message) {
+            if (intercepted == null) {
+                actor.receive(message);
+                return null;
+            }
+            try {
+                intercepted.inScopes(() -> {
+                    actor.receive(message);
+                    return this;
+                });
+                return null;
+            } catch (Throwable ofScope) {
+                return ofScope;
+            }
+        }
+
+        void end(Delivery own, @Nullable Throwable ofScope) {
+            Throwable thrown = ofScope == null ? actor.endTurn() : ofScope;
+            boolean isStashed = thrown == null && actor.hasStashed();
             if (thrown == null && markers != null && !hasEnded() && !isStashed) {
                 followChild(markers);
             }

@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import akka.actor.DeadLetterSuppression;
 import akka.actor.NoSerializationVerificationNeeded;
-import akka.actor.UnhandledMessage;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.BehaviorInterceptor;
+import akka.actor.typed.MailboxSelector;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.PreRestart;
 import akka.actor.typed.Props;
@@ -18,12 +18,14 @@ import akka.actor.typed.internal.BehaviorImpl;
 import akka.actor.typed.internal.InterceptorImpl;
 import akka.actor.typed.internal.Supervisor;
 import akka.actor.typed.internal.UnstashException;
+import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.Routee;
+import io.swell.shared.id.DeploymentId;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,25 +34,20 @@ import org.jspecify.annotations.Nullable;
 import scala.reflect.ClassTag;
 
 /**
- * Starts, restarts and stops the user's actor. It surrounds that actor's behavior, including its own supervisors, and runs that behavior
- * itself, so that one signal can give it a whole run of messages.
+ * Starts, restarts and stops the user's actor, and gives a typed one its turns. It surrounds that actor's behavior, including its own
+ * supervisors, and passes each message through. A classic actor runs below a {@link ClassicActor}, and has {@link ClassicTurns}.
  *
  * <p>A request may be at fault for an exception that would have stopped the actor, so the actor is restarted and its replica stays. An actor that fails by itself ends its replica,
  * and the controller delays the next start.
  *
  * @param <M> class of the actor's messages
  */
-final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
+final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements Turns, TurnQueue.Owner {
 
-    /** Requests wait in the inbox. */
-    private enum Call implements NoSerializationVerificationNeeded, DeadLetterSuppression {
-        INSTANCE
-    }
-
-    private enum Source {
-        REQUEST,
-        MAILBOX,
-        SIGNAL
+    /** They pass no mailbox, and end here. */
+    private enum Own implements NoSerializationVerificationNeeded, DeadLetterSuppression {
+        FAIL,
+        RENEW
     }
 
     /** The only exception that Swell's own supervisor handles. */
@@ -61,6 +58,8 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
             super(null, cause, false, false);
         }
     }
+
+    private record Classic(ClassicActor above, ClassicTurns turns) {}
 
     private static final AtomicLong LISTENERS = new AtomicLong();
 
@@ -73,17 +72,23 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
     private @Nullable ActorRef<Object> actor;
     private @Nullable ReplicaLog log;
     private @Nullable ActorInbox inbox;
+    private Runnable releaseName = () -> {};
+    private volatile @Nullable TurnQueue queue;
+    private volatile @Nullable Classic classic;
     private volatile Routee<M> routee;
     private volatile boolean isStopping;
     private volatile boolean hasEverAnswered;
 
     // The actor's thread only.
-    private @Nullable TypedActorContext<Object> context;
     private Behavior<Object> current = Behaviors.empty();
 
-    /** How the present signal ends for Akka: with this behavior, unless there is an exception that no supervisor has handled. */
-    private Behavior<Object> result = Behaviors.same();
+    /** False while Swell's supervisor waits for the actor's children to stop. */
+    private boolean isSetUp;
 
+    /** What the actor has thrown in its latest turn. */
+    private @Nullable Throwable thrown;
+
+    /** The same, if no supervisor has handled it. After a request, it waits until that has failed and its scopes are closed. */
     private @Nullable Throwable unhandled;
 
     /** Whether a request has failed with that exception, which logs it. */
@@ -91,8 +96,11 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
 
     /** Whether a request has had its turn since the latest setup. */
     private boolean hasHadRequest;
-    /** Unstashing can pass messages through here within a turn. */
-    private boolean isInTurn;
+
+    private boolean isRequest;
+
+    /** Unstashing into the same behavior passes messages through here again. */
+    private boolean isInside;
 
     ActorLife(Supplier<Routee<M>> latest) {
         super(Object.class);
@@ -104,18 +112,65 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
     CompletionStage<Void> start(ReplicaContext context, ActorInbox requests) {
         inbox = requests;
         log = new ReplicaLog(context.replica().toString());
-        // The public onFailure(Class, …) has one return type in Pekko 1.0, and another from 1.1.
-        ActorRef<Object> spawned = context.spawn(
-                Supervisor.<Object, Restart>apply(
-                        Behaviors.intercept(() -> this, Behaviors.<Object>setup(each -> routee.behavior()
-                                .<Object>unsafeCast())),
-                        SupervisorStrategy.restart().withLoggingEnabled(false),
-                        ClassTag.apply(Restart.class)),
-                "handler");
+        ActorNames names = ActorNames.of(context.system());
+        DeploymentId deployment = context.replica().deployment();
+        int number = names.take(deployment);
+        releaseName = () -> names.release(deployment, number);
+        ActorRef<Object> spawned;
+        try {
+            // The public onFailure(Class, …) has one return type in Pekko 1.0, and another from 1.1.
+            spawned = spawn(
+                    context,
+                    Supervisor.<Object, Restart>apply(
+                            Behaviors.intercept(() -> this, Behaviors.<Object>setup(own -> behaviorOf(own, number))),
+                            SupervisorStrategy.restart().withLoggingEnabled(false),
+                            ClassTag.apply(Restart.class)),
+                    ActorNames.nameOf(ActorNames.TYPED, number));
+        } catch (RuntimeException | LinkageError e) {
+            releaseName.run();
+            throw e;
+        }
         actor = spawned;
         var unused = setUp.thenRun(() -> routee.readyKey()
                 .ifPresentOrElse(key -> awaitRegistration(context, key, spawned), () -> ready.complete(null)));
         return ready;
+    }
+
+    private Behavior<Object> behaviorOf(ActorContext<Object> own, int number) {
+        if (routee.props().isEmpty()) {
+            return routee.behavior().unsafeCast();
+        }
+        ClassicTurns turns = new ClassicTurns(this, requireNonNull(inbox));
+        ClassicActor above =
+                new ClassicActor(own, routee.props().get(), ActorNames.nameOf(ActorNames.CLASSIC, number), turns);
+        classic = new Classic(above, turns);
+        turns.call(); // it may have started already, and its calls have gone to its predecessor
+        return above;
+    }
+
+    /** Another context than Swell's cannot choose a mailbox, so it spawns a parent that can. */
+    private static ActorRef<Object> spawn(ReplicaContext context, Behavior<Object> behavior, String name) {
+        if (context instanceof SpawningContext own) {
+            return own.spawn(behavior, name, withMailbox(own.actor(), name));
+        }
+        return context.spawn(
+                Behaviors.setup(parent -> {
+                    ActorRef<Object> child = parent.spawn(behavior, name, withMailbox(parent, name));
+                    parent.watch(child); // and ends with it, by the death pact
+                    return Behaviors.receiveMessage(message -> {
+                        child.tell(message);
+                        return Behaviors.same();
+                    });
+                }),
+                name);
+    }
+
+    /** It names the parent's dispatcher, since Akka does not resolve "same as parent" for an actor in {@code akka.actor.deployment}. */
+    private static Props withMailbox(ActorContext<?> parent, String name) {
+        akka.actor.ActorContext classicParent = Adapter.toClassic(parent);
+        ActorMailbox.prepare(parent.getSelf().path().child(name), classicParent.system());
+        return MailboxSelector.fromConfig(ActorMailbox.ID)
+                .withDispatcherFromConfig(classicParent.props().dispatcher());
     }
 
     /** Subscribes with an actor of its own, since a subscription lasts as long as its subscriber. */
@@ -140,11 +195,26 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
         context.system().systemActorOf(listener, "swell-readiness-" + LISTENERS.incrementAndGet(), Props.empty());
     }
 
-    /** Has the actor call {@link ActorInbox#serve}, behind the messages in its mailbox. */
+    /** Has the actor call {@link ActorInbox#serve}, behind the messages in its mailbox. It also does so after each setup. */
     void call() {
-        if (!hasEnded()) {
-            actor().tell(Call.INSTANCE);
+        Classic below = classic;
+        TurnQueue own = queue;
+        if (below != null) {
+            below.turns.call();
+        } else if (own != null) {
+            own.call();
         }
+    }
+
+    /** Completes when the started actor has had the messages that were sent straight to it, or has ended. */
+    CompletionStage<Void> catchUp() {
+        return requireNonNull(queue)
+                .catchUp()
+                .thenCompose(passedOn -> {
+                    Classic below = classic;
+                    return below == null ? CompletableFuture.completedFuture(null) : below.above.catchUp(below.turns);
+                })
+                .applyToEither(stopped, done -> null);
     }
 
     ActorRef<Object> actor() {
@@ -175,10 +245,15 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
     }
 
     @Override
+    public void attach(TurnQueue own) {
+        queue = own;
+    }
+
+    @Override
     public Behavior<Object> aroundStart(TypedActorContext<Object> own, PreStartTarget<Object> target) {
-        context = own;
         hasHadRequest = false;
         try {
+            TurnQueue.of(Adapter.toClassic(own.asJava().getSelf())).belongTo(this);
             Behavior<Object> first = target.start(own);
             if (!Behavior.isAlive(first)) {
                 hasStopped();
@@ -186,8 +261,10 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
             }
             current = supervision.watch(first);
             stashes.reset();
+            isSetUp = true;
             noteRestart();
-            return Behaviors.ignore();
+            call();
+            return current;
         } catch (Throwable e) {
             ready.completeExceptionally(e);
             stopped.complete(null);
@@ -197,45 +274,106 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
 
     /** A supervisor with a back-off also swallows the exception of a setup. */
     private void noteRestart() {
-        boolean isRestarting = supervision.isRestarting();
-        requireNonNull(inbox).setRestarting(isRestarting);
-        if (!isRestarting && !setUp.isDone()) {
+        if (classic == null) {
+            setRestarting(supervision.isRestarting());
+        }
+    }
+
+    /** On the thread that gives the turns. The actor is set up when this is first false. */
+    void setRestarting(boolean is) {
+        requireNonNull(inbox).setRestarting(is);
+        if (!is && !setUp.isDone()) {
             setUp.complete(null);
         }
     }
 
-    @Override
-    public Behavior<Object> aroundReceive(TypedActorContext<Object> own, Object message, ReceiveTarget<Object> unused) {
-        if (message != Call.INSTANCE) {
-            turn(message, Source.MAILBOX);
-            return conclude();
-        }
-        if (!routee.equals(latest.get()) && !isStopping) {
-            throw renewal();
-        }
-        try {
-            noteRestart();
-            requireNonNull(inbox).serve();
-        } catch (Exception ofTracer) {
-            unhandled = ofTracer;
-        }
-        return conclude();
+    /** Whether its owner has registered it again, and may have closed the old arguments. The waiting requests go to the new actor. */
+    boolean isOutdated() {
+        return !routee.equals(latest.get()) && !isStopping;
     }
 
-    /** Its owner has registered it again, and may have closed the old arguments. The waiting requests go to the new actor. */
-    private Restart renewal() {
-        routee = latest.get();
-        Throwable cause = new IllegalStateException("it was registered again, and has started anew");
-        requireNonNull(inbox).hasThrown(cause, true);
-        call();
-        return new Restart(cause);
+    /** For the turns of a classic actor, once they have retired. */
+    void renew() {
+        requireNonNull(queue).call();
+    }
+
+    static Throwable renewed() {
+        return new IllegalStateException("it was registered again, and has started anew");
     }
 
     @Override
-    public Behavior<Object> aroundSignal(TypedActorContext<Object> own, Signal signal, SignalTarget<Object> unused) {
+    public void serve() throws Exception {
+        if (!isSetUp) {
+            return;
+        }
+        Classic below = classic;
+        if (below == null ? isOutdated() : below.turns.isRetired()) {
+            requireNonNull(queue).invoke(Own.RENEW, null);
+        } else if (below == null) {
+            requireNonNull(inbox).serve(this);
+            if (unhandled != null) {
+                requireNonNull(queue).invoke(Own.FAIL, null);
+            }
+        }
+    }
+
+    @Override
+    public boolean takesMessages() {
+        return unhandled == null && requireNonNull(queue).isOpen();
+    }
+
+    @Override
+    public void receive(Object message) {
+        hasHadRequest = true;
+        thrown = null;
+        isRequest = true;
+        requireNonNull(queue).invoke(message, null);
+        isRequest = false;
+    }
+
+    @Override
+    public boolean isInTurn() {
+        return false;
+    }
+
+    @Override
+    public @Nullable Throwable endTurn() {
+        Throwable failure = thrown;
+        thrown = null;
+        return failure;
+    }
+
+    /** @param wasOpen whether its caller learns of that */
+    void requestHasFailed(boolean wasOpen) {
+        isReported = wasOpen && unhandled != null;
+    }
+
+    @Override
+    public boolean hasStashed() {
+        return stashes.hasStashed();
+    }
+
+    @Override
+    public Behavior<Object> aroundReceive(TypedActorContext<Object> own, Object message, ReceiveTarget<Object> target) {
+        if (message == Own.FAIL) {
+            throw failed();
+        }
+        if (message == Own.RENEW) {
+            routee = latest.get();
+            Throwable cause = renewed();
+            requireNonNull(inbox).hasThrown(cause, true);
+            throw new Restart(cause);
+        }
+        return isInside ? target.apply(own, message) : observe(own, () -> target.apply(own, message));
+    }
+
+    @Override
+    public Behavior<Object> aroundSignal(TypedActorContext<Object> own, Signal signal, SignalTarget<Object> target) {
+        if (isInside) {
+            return target.apply(own, signal);
+        }
         if (!(signal instanceof PreRestart || signal instanceof PostStop)) {
-            turn(signal, Source.SIGNAL);
-            return conclude();
+            return observe(own, () -> target.apply(own, signal));
         }
         try {
             // An actor without a supervisor expects no restart, and closes what it has opened at PostStop.
@@ -244,122 +382,77 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
             throw unchecked(e);
         } finally {
             current = Behaviors.empty();
-            if (signal instanceof PostStop) {
-                hasStopped();
-            }
+            isSetUp = false;
         }
     }
 
-    /** False once the actor has stopped, or must be set up again. */
-    boolean takesMessages() {
-        return unhandled == null && Behavior.isAlive(result);
-    }
-
-    /** Gives the actor a request's message. Returns what it has thrown, also if a supervisor has handled that. */
-    @Nullable
-    Throwable receive(Object message, @Nullable InterceptedRequest scopes) {
-        hasHadRequest = true;
-        Throwable earlier = supervision.takeFailure(); // a classic actor also has messages that do not pass here
-        if (earlier != null) {
-            requireNonNull(inbox).hasThrown(earlier, false);
-        }
+    /** Passes a message or a signal through, and notes what the actor throws, becomes and stashes. */
+    private Behavior<Object> observe(TypedActorContext<Object> own, Supplier<Behavior<Object>> passThrough) {
+        Behavior<Object> next = Behaviors.same();
+        isInside = true;
         try {
-            return scopes == null
-                    ? turn(message, Source.REQUEST)
-                    : scopes.<@Nullable Throwable>inScopes(() -> turn(message, Source.REQUEST));
-        } catch (Throwable ofScope) {
-            return ofScope;
-        }
-    }
-
-    /** @param wasOpen whether its caller learns of that */
-    void requestHasFailed(boolean wasOpen) {
-        isReported = wasOpen;
-    }
-
-    /** Whether the latest request's message has gone into a stash. */
-    boolean hasStashed() {
-        return stashes.hasStashed();
-    }
-
-    private @Nullable Throwable turn(Object message, Source source) {
-        boolean isNested = isInTurn;
-        isInTurn = true;
-        Throwable thrown = interpret(message, source == Source.SIGNAL);
-        isInTurn = isNested;
-        if (!isNested) {
-            lookAtStashes(source == Source.REQUEST, thrown);
-        }
-        return thrown;
-    }
-
-    private void lookAtStashes(boolean wasRequest, @Nullable Throwable thrown) {
-        ActorInbox requests = requireNonNull(inbox);
-        if (!requests.hasWindow()) {
-            return;
-        }
-        if (thrown != null || supervision.isRestarting()) {
-            stashes.reset();
-        }
-        int left = stashes.look(unhandled == null ? current : Behaviors.empty(), requireNonNull(context), wasRequest);
-        if (left > 0) {
-            requests.leftStash(left, thrown);
-        }
-    }
-
-    private @Nullable Throwable interpret(Object message, boolean isSignal) {
-        TypedActorContext<Object> own = requireNonNull(context);
-        isReported = false;
-        try {
-            Behavior<Object> next = isSignal
-                    ? Behavior.interpretSignal(current, own, (Signal) message)
-                    : Behavior.interpretMessage(current, own, message);
-            become(Behavior.start(unlessFailed(next), own), message);
+            next = watched(unlessFailed(passThrough.get()));
         } catch (Throwable e) {
             unhandled = causeOf(e);
+            if (e instanceof UnstashException<?> unstashing) {
+                current = below(unstashing.behavior().unsafeCast());
+            }
         }
-        Throwable handled = supervision.takeFailure();
-        if (unhandled != null || handled == null) {
-            return unhandled;
-        }
-        requireNonNull(inbox).hasThrown(causeOf(handled), false);
-        return causeOf(handled);
-    }
-
-    private void become(Behavior<Object> next, Object message) {
-        if (!Behavior.isAlive(next)) {
-            result = next;
-            return;
-        }
-        if (!Behavior.isUnhandled(next)) {
-            current = next == Behaviors.same() || next == current || containsThis(next)
-                    ? current
-                    : supervision.watch(next);
-        } else if (message instanceof Signal) {
-            result = next;
-        } else {
-            akka.actor.ActorContext classic =
-                    Adapter.toClassic(requireNonNull(context).asJava());
-            classic.system().eventStream().publish(new UnhandledMessage(message, classic.sender(), classic.self()));
-        }
+        isInside = false;
         noteRestart();
-    }
-
-    /** Unstashing into the same behavior passes the messages through this interceptor again, and returns the actor's whole stack. */
-    private boolean containsThis(Behavior<?> behavior) {
-        return behavior instanceof InterceptorImpl<?, ?> layer
-                && (equals(layer.interceptor()) || containsThis(layer.nestedBehavior()));
-    }
-
-    private Behavior<Object> conclude() {
-        Behavior<Object> next = result;
+        Throwable handled = supervision.takeFailure();
         Throwable failure = unhandled;
-        result = Behaviors.same();
-        unhandled = null;
-        if (failure != null) {
-            throw failed(failure);
+        if (failure == null && handled != null) {
+            failure = causeOf(handled);
+            requireNonNull(inbox).hasThrown(failure, false);
+        }
+        lookAtStashes(own, failure);
+        if (isRequest) {
+            thrown = failure;
+        } else if (unhandled != null) {
+            throw failed();
         }
         return next;
+    }
+
+    private Behavior<Object> watched(Behavior<Object> next) {
+        if (next == Behaviors.same() || Behavior.isUnhandled(next) || !Behavior.isAlive(next)) {
+            return next;
+        }
+        Behavior<Object> before = current;
+        current = supervision.watch(below(next));
+        return current == before ? Behaviors.same() : current; // or Akka would build each of Swell's layers anew
+    }
+
+    /** Unstashing into the same behavior returns the actor's whole stack, with this interceptor in it. */
+    @SuppressWarnings("unchecked") // as unchecked as in Akka
+    private Behavior<Object> below(Behavior<Object> stack) {
+        for (Behavior<?> rest = stack; rest instanceof InterceptorImpl<?, ?> layer; rest = layer.nestedBehavior()) {
+            if (equals(layer.interceptor())) {
+                return (Behavior<Object>) layer.nestedBehavior();
+            }
+        }
+        return stack;
+    }
+
+    private void lookAtStashes(TypedActorContext<Object> own, @Nullable Throwable failure) {
+        ActorInbox requests = requireNonNull(inbox);
+        if (!requests.hasWindow() || classic != null) {
+            return;
+        }
+        if (failure != null || supervision.isRestarting()) {
+            stashes.reset();
+        }
+        int left = stashes.look(unhandled == null ? current : Behaviors.empty(), own, isRequest);
+        if (left > 0) {
+            requests.leftStash(left, failure);
+        }
+    }
+
+    @Override
+    public void actorHasEnded() {
+        releaseName.run();
+        hasStopped();
     }
 
     private void hasStopped() {
@@ -379,13 +472,17 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> {
         return thrown instanceof UnstashException<?> unstashing ? unstashing.cause() : thrown;
     }
 
-    private RuntimeException failed(Throwable cause) {
-        boolean mayBeOfRequest = isReported || (hasHadRequest && hasEverAnswered);
+    private RuntimeException failed() {
+        Throwable cause = requireNonNull(unhandled);
+        boolean isKnown = isReported;
+        unhandled = null;
+        isReported = false;
+        boolean mayBeOfRequest = isKnown || (hasHadRequest && hasEverAnswered);
         if (!mayBeOfRequest || isStopping) {
             ready.completeExceptionally(cause);
             return unchecked(cause);
         }
-        if (!isReported) {
+        if (!isKnown) {
             requireNonNull(log).actorRestarted(cause);
         }
         requireNonNull(inbox).hasThrown(cause, true);

@@ -96,7 +96,7 @@ final class ChildMarkers {
     }
 
     /** In a bounded, sorted or shared mailbox, a marker could do harm. */
-    private static boolean isPlain(MessageQueue queue) {
+    static boolean isPlain(MessageQueue queue) {
         return queue instanceof NodeMessageQueue
                 || queue instanceof UnboundedMailbox.MessageQueue
                 || queue instanceof UnboundedDequeBasedMailbox.MessageQueue;
@@ -114,7 +114,7 @@ final class ChildMarkers {
 
     /** The longest time for which a child has been at one task while another waits for it. */
     long longestHoldUpNanos(long nowNanos) {
-        marked.keySet().removeIf(ClassicActor::hasEnded); // a marker can be lost with its mailbox
+        marked.keySet().removeIf(ActorProbe::hasEnded); // a marker can be lost with its mailbox
         return marked.values().stream()
                 .filter(line -> line.tasks.size() > 1)
                 .mapToLong(line -> nowNanos - line.sinceNanos)

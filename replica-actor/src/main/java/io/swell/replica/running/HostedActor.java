@@ -66,6 +66,11 @@ public final class HostedActor<M> {
         return inbox;
     }
 
+    /** Completes when the actor has had the messages that were sent straight to it. */
+    CompletionStage<Void> catchUp() {
+        return life.catchUp();
+    }
+
     boolean hasEnded() {
         return life.hasEnded();
     }

@@ -1,13 +1,10 @@
 package io.swell.replica.running;
 
 import akka.Done;
-import akka.actor.Identify;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
-import akka.pattern.Patterns;
 import akka.pattern.StatusReply;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
@@ -41,9 +38,6 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
 
     /** In which the group routers of other nodes hear that a routee has gone: more than two rounds of the receptionist's gossip. */
     private static final Duration DEREGISTRATION = Duration.ofSeconds(5);
-
-    /** The replica ends the wait earlier, at its {@code graceful-shutdown-timeout}. */
-    private static final Duration LONGEST_MAILBOX = Duration.ofDays(1);
 
     private final Class<?> messageType;
     private final Routee<M> routee;
@@ -198,8 +192,7 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         // Akka's scheduler may have ended with the process.
         return new CompletableFuture<Done>()
                 .completeOnTimeout(Done.done(), DEREGISTRATION.toMillis(), TimeUnit.MILLISECONDS)
-                .thenCompose(heard -> Patterns.ask(Adapter.toClassic(actor.ref()), new Identify(this), LONGEST_MAILBOX))
-                .handle((emptied, failure) -> Done.done())
+                .thenCompose(heard -> actor.catchUp())
                 .thenCompose(emptied -> actor.stop());
     }
 

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.Props;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -101,8 +102,11 @@ record SpawningContext(
 
     @Override
     public <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
-        ActorRef<T> spawned = actor.spawn(
-                ErrorGuard.around(behavior, actor.getSelf(), origin), name, DispatcherSelector.sameAsParent());
+        return spawn(behavior, name, DispatcherSelector.sameAsParent());
+    }
+
+    <T> ActorRef<T> spawn(Behavior<T> behavior, String name, Props props) {
+        ActorRef<T> spawned = actor.spawn(ErrorGuard.around(behavior, actor.getSelf(), origin), name, props);
         actor.watch(spawned);
         return spawned;
     }
@@ -142,7 +146,9 @@ record SpawningContext(
         @Override
         public Behavior<T> aroundReceive(TypedActorContext<T> context, T message, ReceiveTarget<T> target) {
             try {
-                return CurrentReplica.call(replica, () -> origin.asOriginOf(() -> target.apply(context, message)));
+                return CallOrigin.ofThread() instanceof TurnOrigin // a request's turn knows both already
+                        ? target.apply(context, message)
+                        : CurrentReplica.call(replica, () -> origin.asOriginOf(() -> target.apply(context, message)));
             } catch (Error e) {
                 throw new IllegalStateException(e);
             } catch (Exception e) {

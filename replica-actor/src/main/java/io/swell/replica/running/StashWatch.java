@@ -4,7 +4,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.StashBuffer;
 import java.util.List;
 
-/** Tells after each of an actor's turns what has entered and left its stashes. The actor's thread only. */
+/** Tells after each of a typed actor's turns what has entered and left its stashes. The actor's thread only. */
 final class StashWatch {
 
     private static final int FIRST_TURNS = 16;
@@ -25,13 +25,8 @@ final class StashWatch {
     /** Returns how many messages have left since the last look. */
     int look(Behavior<?> behavior, Object context, boolean wasRequest) {
         int before = size;
-        if (behavior instanceof ClassicActor classic) {
-            size = classic.stashSize();
-            hasStashed = wasRequest && classic.hasStashedLatest();
-        } else {
-            size = sizeOfBuffers(behavior, context);
-            hasStashed = wasRequest && size > before;
-        }
+        size = sizeOfBuffers(behavior, context);
+        hasStashed = wasRequest && size > before;
         return Math.max(0, before + (hasStashed ? 1 : 0) - size);
     }
 

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 final class Supervision {
 
     private @Nullable Throwable caught;
-    private @Nullable ClassicActor classic;
     private boolean isEmptied;
 
     /** Returns a started behavior that acts the same. To be called with each new behavior of the actor. */
@@ -28,7 +27,6 @@ final class Supervision {
 
     private Behavior<Object> watch(Behavior<Object> behavior, boolean isSupervised) {
         if (!(behavior instanceof InterceptorImpl<?, ?>)) {
-            classic = behavior instanceof ClassicActor it ? it : null;
             isEmptied = isSupervised && behavior == Behaviors.empty();
             return behavior;
         }
@@ -44,13 +42,13 @@ final class Supervision {
 
     /** A typed supervisor replaces its actor with the empty behavior until a setup has returned. */
     boolean isRestarting() {
-        return classic == null ? isEmptied : classic.isRestarting();
+        return isEmptied;
     }
 
     /** What the actor has thrown since the last call. */
     @Nullable
     Throwable takeFailure() {
-        Throwable failure = classic == null ? caught : classic.takeFailure();
+        Throwable failure = caught;
         caught = null;
         return failure;
     }

@@ -38,9 +38,6 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
 
     private static final ThreadLocal<ThreadsOnDemand> CURRENT = new ThreadLocal<>();
 
-    /** Not null within {@link #runHere}. */
-    private static final ThreadLocal<@Nullable List<Runnable>> KEPT = new ThreadLocal<>();
-
     private final int most;
     private final CachedThreads threads;
 
@@ -79,28 +76,9 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
         return CURRENT.get();
     }
 
-    /** Runs the action, and then the tasks that it has given to this thread's pool. For a thread that would only wait for them. */
-    public static void runHere(Runnable action) {
-        List<Runnable> kept = new ArrayList<>(1);
-        KEPT.set(kept);
-        try {
-            action.run();
-        } finally {
-            KEPT.set(null);
-            // A mailbox may also have messages that have no context, and would run under this one.
-            kept.forEach(ThreadContext.followsMessages() ? ThreadContext.NONE::run : Runnable::run);
-        }
-    }
-
     @Override
-    public void execute(Runnable given) {
-        Runnable task = withContext(given);
-        List<Runnable> kept = KEPT.get();
-        if (kept != null && CURRENT.get() == this) {
-            kept.add(task);
-        } else {
-            add(task, waiting);
-        }
+    public void execute(Runnable task) {
+        add(withContext(task), waiting);
     }
 
     /** Agents do this only for pools that they know. A mailbox gets no context, since each of its messages has its own. */

@@ -7,28 +7,111 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.RequestHandlerFactory;
+import io.swell.replica.Routee;
 import io.swell.replica.TestSystems;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.payload.Payload;
+import io.swell.shared.protocol.runs.MessageRun;
+import io.swell.shared.protocol.runs.RunReceipt;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import io.swell.testsupport.Messages;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A replica with probes as host and handle. */
 final class ReplicaFixture implements AutoCloseable {
 
     public static final ReplicaId REPLICA = TestSystems.replica("a1");
 
-    final ActorTestKit kit = TestSystems.withManualTime();
-    final ManualTime time = ManualTime.get(kit.system());
-    final TestProbe<HostCommand> host = kit.createTestProbe(HostCommand.class);
-    final TestProbe<HandleCommand> handle = kit.createTestProbe(HandleCommand.class);
+    private record Run(List<Object> messages) implements MessageRun {
+        @Override
+        public int size() {
+            return messages.size();
+        }
+
+        @Override
+        public Object message(int index) {
+            return messages.get(index);
+        }
+
+        @Override
+        public @Nullable ActorRef<Object> sender(int index) {
+            return null;
+        }
+    }
+
+    final ActorTestKit kit;
+    final ManualTime time;
+    final TestProbe<HostCommand> host;
+    final TestProbe<HandleCommand> handle;
+    private long lastRun;
+
+    ReplicaFixture() {
+        this("");
+    }
+
+    ReplicaFixture(String settings) {
+        kit = TestSystems.withManualTime(settings);
+        time = ManualTime.get(kit.system());
+        host = kit.createTestProbe(HostCommand.class);
+        handle = kit.createTestProbe(HandleCommand.class);
+    }
+
+    /** Starts a replica for routers, with a window. */
+    ActorRef<ReplicaCommand> routee(Routee<Object> routee) {
+        ActorRef<ReplicaCommand> replica =
+                spawn(context -> new RouteeHandler<>(Object.class, routee, context.system()));
+        host.expectMessage(new ReplicaNews.Started(REPLICA));
+        return replica;
+    }
+
+    /** The same without the wait for its start. */
+    ActorRef<ReplicaCommand> spawn(RequestHandlerFactory factory) {
+        return kit.spawn(
+                ReplicaActor.create(
+                        REPLICA,
+                        new HostCommand.ReplicaSpec("v1", "", "", 5, TestSystems.GRACE, 1, 0, Optional.empty(), true),
+                        TestSystems.factories(factory),
+                        host.getRef(),
+                        TestSystems.gauge(),
+                        new FailedStarts()),
+                ReplicaActor.props(TestSystems.DISPATCHER));
+    }
+
+    /** Sends one run, as a router does. */
+    void route(ActorRef<ReplicaCommand> replica, Object... messages) {
+        replica.tell(new ReplicaCommand.Execute(
+                ++lastRun,
+                Payload.of(messages.length == 1 ? messages[0] : new Run(List.of(messages))),
+                Duration.ofDays(1),
+                handle.getRef(),
+                1,
+                0,
+                CallContext.NONE,
+                CallChain.NONE,
+                Optional.of(new ReplicaCommand.Routed(0, false, Optional.empty(), messages.length))));
+    }
+
+    /** The next message to the handle, apart from news of the pace. */
+    <T extends HandleCommand> T next(Class<T> type) {
+        return type.cast(Stream.generate(handle::receiveMessage)
+                .filter(message -> !(message instanceof HandleCommand.PaceChanged))
+                .findFirst()
+                .orElseThrow());
+    }
+
+    RunReceipt receipt() {
+        return next(HandleCommand.RequestCompleted.class).receipt().orElseThrow();
+    }
 
     ActorRef<ReplicaCommand> start(RequestHandlerFactory factory) {
         return start(factory, 2);

@@ -24,24 +24,16 @@ import akka.pattern.BackoffSupervisor;
 import akka.pattern.StatusReply;
 import akka.serialization.SerializationExtension;
 import io.swell.replica.Routee;
-import io.swell.replica.TestSystems;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HandleCommand.PaceChanged;
-import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
-import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.hosts.ServingState;
-import io.swell.shared.protocol.payload.Payload;
-import io.swell.shared.protocol.runs.MessageRun;
 import io.swell.shared.protocol.runs.RunReceipt;
-import io.swell.shared.trace.CallChain;
-import io.swell.shared.trace.CallContext;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -117,23 +109,6 @@ final class RouteeReplicaTest {
         }
     }
 
-    private record Run(List<Object> messages) implements MessageRun {
-        @Override
-        public int size() {
-            return messages.size();
-        }
-
-        @Override
-        public Object message(int index) {
-            return messages.get(index);
-        }
-
-        @Override
-        public @Nullable ActorRef<Object> sender(int index) {
-            return null;
-        }
-    }
-
     private final class Classic extends AbstractActor {
         @Override
         public Receive createReceive() {
@@ -167,7 +142,6 @@ final class RouteeReplicaTest {
     private final TestProbe<Object> caller = fixture.kit.createTestProbe();
     private final CountDownLatch connection = new CountDownLatch(1);
     private ActorRef<ReplicaCommand> replica = fixture.kit.system().ignoreRef();
-    private long lastId;
 
     @AfterEach
     void close() {
@@ -213,41 +187,19 @@ final class RouteeReplicaTest {
     }
 
     private void start(Routee<Object> routee) {
-        replica = fixture.kit.spawn(
-                ReplicaActor.create(
-                        REPLICA,
-                        new ReplicaSpec("v1", "", "", 5, TestSystems.GRACE, 1, 0, Optional.empty(), true),
-                        TestSystems.factories(context -> new RouteeHandler<>(Object.class, routee, context.system())),
-                        fixture.host.getRef(),
-                        TestSystems.gauge(),
-                        new FailedStarts()),
-                ReplicaActor.props(TestSystems.DISPATCHER));
-        fixture.host.expectMessage(new ReplicaNews.Started(REPLICA));
+        replica = fixture.routee(routee);
     }
 
     private void send(Object... messages) {
-        replica.tell(new ReplicaCommand.Execute(
-                ++lastId,
-                Payload.of(messages.length == 1 ? messages[0] : new Run(List.of(messages))),
-                Duration.ofDays(1),
-                fixture.handle.getRef(),
-                1,
-                0,
-                CallContext.NONE,
-                CallChain.NONE,
-                Optional.of(new ReplicaCommand.Routed(0, false, Optional.empty(), messages.length))));
+        fixture.route(replica, messages);
     }
 
-    /** The next message to the handle, apart from news of the pace. */
     private <T extends HandleCommand> T next(Class<T> type) {
-        return type.cast(Stream.generate(fixture.handle::receiveMessage)
-                .filter(message -> !(message instanceof PaceChanged))
-                .findFirst()
-                .orElseThrow());
+        return fixture.next(type);
     }
 
     private RunReceipt receipt() {
-        return next(RequestCompleted.class).receipt().orElseThrow();
+        return fixture.receipt();
     }
 
     private void awaitPace(ServingState state) {

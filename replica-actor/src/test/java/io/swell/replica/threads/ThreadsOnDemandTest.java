@@ -45,17 +45,6 @@ final class ThreadsOnDemandTest {
     }
 
     @Test
-    void aThreadThatWouldWaitForItsTaskRunsItItself() throws Exception {
-        Future<Boolean> ranHere = pool.submit(() -> {
-            List<Thread> runners = new ArrayList<>();
-            ThreadsOnDemand.runHere(() -> pool.execute(() -> runners.add(Thread.currentThread())));
-            return runners.equals(List.of(Thread.currentThread()));
-        });
-
-        assertThat(ranHere.get()).isTrue();
-    }
-
-    @Test
     void idleThreadsEndWhenManyOtherPoolsWereUsedAndBusyOnesGoOn() throws Exception {
         Future<Boolean> busy = pool.submit(() -> release.await(1, TimeUnit.MINUTES));
         List<ThreadsOnDemand> others = Stream.generate(() -> new ThreadsOnDemand(1, Thread::new))

@@ -145,15 +145,18 @@ class ArchitectureTest {
                         .map(type -> type.getName().replaceAll(".*\\.|\\$.*", "")))
                 .containsOnly(
                         "ActorLife",
+                        "ActorMailbox",
+                        "ActorProbe",
+                        "AkkaInternals",
                         "ChildActors",
                         "ChildMarkers",
-                        "ClassicActor",
                         "ForwardingCellRef",
                         "ForwardingRef",
                         "LoggedFailures",
                         "ReplyRef",
                         "Stashes",
                         "Supervision",
+                        "TurnQueue",
                         "WatchedReplyTo");
     }
 

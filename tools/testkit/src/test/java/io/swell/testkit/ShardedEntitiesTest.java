@@ -25,6 +25,7 @@ import io.swell.Swell;
 import io.swell.node.NodeMain;
 import io.swell.node.entities.EntityLog;
 import io.swell.node.management.view.FindingsView;
+import io.swell.replica.running.AkkaInternals;
 import io.swell.testsupport.EventLog;
 import io.swell.testsupport.FreePorts;
 import java.io.IOException;
@@ -69,6 +70,11 @@ class ShardedEntitiesTest {
         systems.forEach(ActorSystem::terminate);
         systems.forEach(
                 system -> system.getWhenTerminated().toCompletableFuture().join());
+    }
+
+    @Test
+    void thisVersionHasTheFieldsThatTheChecksRead() {
+        assertThat(AkkaInternals.problems()).isEmpty();
     }
 
     @Test
