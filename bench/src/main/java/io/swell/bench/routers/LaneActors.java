@@ -18,11 +18,11 @@ import akka.routing.FromConfig;
 import io.swell.NodeBuilder;
 import io.swell.Swell;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -35,8 +35,11 @@ final class LaneActors {
     private final RouterLane lane;
     private final ActorSystem system;
     private final AtomicBoolean isNextSlow = new AtomicBoolean();
-    private final AtomicInteger alive = new AtomicInteger();
     private final LongAdder handled = new LongAdder();
+    private int alive;
+    private int starts;
+    private long actorNanos;
+    private long countedNanos = System.nanoTime();
 
     LaneActors(RouterLane lane, ActorSystem system) {
         this.lane = lane;
@@ -44,12 +47,12 @@ final class LaneActors {
     }
 
     /** A pool starts its actors itself, in {@link #spawnRouter}. */
-    void host(NodeBuilder node, boolean hasSlowOne) {
-        isNextSlow.set(hasSlowOne);
+    void host(NodeBuilder node, int number) {
+        isNextSlow.set(lane.kind() == RouterLane.Kind.ONE_SLOW && number == Collections.max(lane.hosts()));
         if (lane.peer() == RouterKind.SWELL) {
             node.actor(lane.name(), LaneMessage.class, this::typed);
         }
-        for (int i = 0; i < lane.actorsPerHost(); i++) {
+        for (int i = 0; i < lane.actorsOn(number); i++) {
             if (lane.peer() == RouterKind.GROUP) {
                 Adapter.toTyped(system).receptionist().tell(Receptionist.register(groupKey(), spawnActor(typed())));
             } else if (lane.peer().window() > 0) {
@@ -79,8 +82,18 @@ final class LaneActors {
                 : spawnRouter();
     }
 
-    Map<String, Number> counts() {
-        return Map.of("actors", alive.get(), "handled", handled.sum());
+    synchronized Map<String, Number> counts() {
+        count(0);
+        return Map.of("actors", alive, "handled", handled.sum(), "starts", starts, "actorNanos", actorNanos);
+    }
+
+    /** @param change 1 for an actor that starts, and -1 for one that stops */
+    private synchronized void count(int change) {
+        long now = System.nanoTime();
+        actorNanos += alive * (now - countedNanos);
+        countedNanos = now;
+        alive += change;
+        starts += Math.max(0, change);
     }
 
     static void sleepUntil(long nanos) {
@@ -95,7 +108,7 @@ final class LaneActors {
 
     private Consumer<LaneMessage> newWorker() {
         long nanosPerMicro = isNextSlow.getAndSet(false) ? SLOWNESS * 1_000 : 1_000;
-        alive.incrementAndGet();
+        count(1);
         return message -> {
             long sleptNanos = 0;
             if (message.micros() > 0) {
@@ -120,7 +133,7 @@ final class LaneActors {
                     },
                     (same, signal) -> {
                         if (signal instanceof PostStop) {
-                            alive.decrementAndGet();
+                            count(-1);
                         }
                         return Behaviors.same();
                     });
@@ -137,7 +150,7 @@ final class LaneActors {
 
         @Override
         public void postStop() {
-            alive.decrementAndGet();
+            count(-1);
         }
     }
 

@@ -37,7 +37,7 @@ final class LaneCallers {
         }
     }
 
-    /** Keeps so many messages under way. */
+    /** Keeps so many messages under way. With 0 seconds, it sends them only once. */
     record ClosedLoad(int messages, double seconds, int micros, int askEvery) {}
 
     private final ActorSystem system;

@@ -8,6 +8,7 @@ import io.swell.bench.routers.LaneCallers.ClosedLoad;
 import io.swell.bench.routers.LaneCallers.OpenLoad;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,15 @@ final class LaneDriver {
             swell { management.enabled = false, replica-host.resources.cpu = 1000 }
             """
                     .formatted(LaneMessage.Binary.class.getName(), LaneMessage.class.getName());
+
+    private static final Duration TRIP = Duration.ofMillis(5);
+
+    /** What a lane's actors have counted themselves. */
+    record Use(double actorSeconds, long starts) {
+        Use since(Use before) {
+            return new Use(actorSeconds - before.actorSeconds, starts - before.starts);
+        }
+    }
 
     private final List<ChildJvm> jvms;
     private final Map<RouterLane, List<ChildJvm>> callers = new HashMap<>();
@@ -59,10 +69,23 @@ final class LaneDriver {
         lanes.forEach(lane ->
                 Rig.await("the actors of " + lane.name(), () -> actors(lane) >= (lane.scales() ? 1 : lane.actors())));
         // A group router drops messages until the receptionist has told it of an actor.
+        // A surge must be the first load that Swell sees, since it would learn a wrong pace from this message.
+        List<RouterLane> asked = lanes.stream()
+                .filter(lane -> !lane.scales() || lane.kind() != RouterLane.Kind.SCALING_UP_TO_POOL)
+                .toList();
         Rig.await("an answer in each lane", () -> {
-            lanes.forEach(lane -> begin(lane, new ClosedLoad(1, 0, 0, 1)));
-            return awaitReplies(lanes, 0, 2);
+            asked.forEach(lane -> begin(lane, new ClosedLoad(1, 0, 0, 1)));
+            return awaitReplies(asked, 0, 2);
         });
+    }
+
+    /** For one node, or three that are a round trip apart. */
+    static List<Duration> delays(int nodes) {
+        return Collections.nCopies(nodes, nodes == 1 ? Duration.ZERO : TRIP.dividedBy(2));
+    }
+
+    static String place(int nodes) {
+        return nodes == 1 ? "one node" : "three nodes, " + TRIP.toMillis() + " ms apart";
     }
 
     /** For sleeping actors. The light compiler leaves the CPU to the load. */
@@ -127,7 +150,17 @@ final class LaneDriver {
 
     /** Of the latest closed load. */
     double perSecond(RouterLane lane) {
-        return 1e9 * sent(lane) / sum(callersOf(lane), "callers", lane, "nanos");
+        return sent(lane) / seconds(lane);
+    }
+
+    /** From the start of the latest closed load until its last reply. */
+    double seconds(RouterLane lane) {
+        return sum(callersOf(lane), "callers", lane, "nanos") / 1e9;
+    }
+
+    /** Since the start. */
+    Use use(RouterLane lane) {
+        return new Use(sum(jvms, "actors", lane, "actorNanos") / 1e9, sum(jvms, "actors", lane, "starts"));
     }
 
     /** Since the start. */

@@ -10,7 +10,6 @@ import io.swell.Swell;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.jvm.ChildCommands;
 import io.swell.node.NodeMain;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +66,7 @@ public final class LaneNode {
             LaneActors own = new LaneActors(lane, system);
             actors.put(lane.name(), own);
             if (lane.hosts().contains(number)) {
-                own.host(node, lane.kind() == RouterLane.Kind.ONE_SLOW && number == Collections.max(lane.hosts()));
+                own.host(node, number);
             }
         }
         node.start();

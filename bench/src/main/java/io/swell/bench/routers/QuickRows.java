@@ -125,7 +125,8 @@ final class QuickRows {
                         times,
                         each.perSecond().median());
                 if (each.lane().peer() == RouterKind.SWELL) {
-                    report.must(Must.atMost("CPU, " + way.name(), "times a group router's", way.mostCpu(), times));
+                    report.must(Must.atMost("CPU, " + way.name(), "times a group router's", way.mostCpu(), times)
+                            .promised());
                 }
             }
         }
@@ -153,9 +154,11 @@ final class QuickRows {
                     actors);
             if (lane.scales()) {
                 String what = RATE + " a second, " + lane.row();
-                report.must(Must.atMost(what + ": replicas", "", 1, (double) actors))
-                        .must(Must.atMost(what + ": late", "%", 0, waits.latePercent()))
-                        .must(Must.atMost(what + ": missing", "", 0, (double) missing));
+                report.must(Must.atMost(what + ": replicas", "", 1, (double) actors)
+                                .promised())
+                        .must(Must.atMost(what + ": late", "%", 0, waits.latePercent())
+                                .promised())
+                        .must(Must.never(what + ": missing", missing));
             }
         }
         table.end();

@@ -6,11 +6,11 @@ import io.swell.bench.BenchReport;
 import io.swell.bench.jvm.BenchFailure;
 import java.util.List;
 
-/** Runs the same actors behind Swell's router and behind Akka's, in the same JVMs. */
+/** Runs the same actors behind Swell's router and behind Akka's, in the same JVMs. Each missed limit fails the run. */
 public final class RouterBench implements Bench {
 
-    private static final List<String> ROWS =
-            List.of("cpu", "rate", "trips", "uneven", "slow", "step", "callers", "kill");
+    private static final List<String> ROWS = List.of(
+            "cpu", "rate", "trips", "uneven", "slow", "step", "callers", "kill", "batch", "scatter-gather", "steady");
 
     @Override
     public String question() {
@@ -32,6 +32,7 @@ public final class RouterBench implements Bench {
             TripRows.run(call, report);
         }
         sizes.forEach(nodes -> new WaitRows(call, report, nodes).run());
+        sizes.forEach(nodes -> new ScalingRows(call, report, nodes).run());
         return report;
     }
 }

@@ -20,6 +20,8 @@ record RouterLane(String row, RouterKind peer, int seed, List<Integer> hosts, in
         QUICK_AND_SCALING,
         SLEEPING,
         SLEEPING_AND_SCALING,
+        /** They sleep, and Swell may start as many as the other peers have. */
+        SCALING_UP_TO_POOL,
         /** They sleep, and the last host's first actor takes ten times as long. */
         ONE_SLOW
     }
@@ -29,12 +31,17 @@ record RouterLane(String row, RouterKind peer, int seed, List<Integer> hosts, in
     }
 
     boolean scales() {
-        return (kind == Kind.QUICK_AND_SCALING || kind == Kind.SLEEPING_AND_SCALING)
+        return (kind == Kind.QUICK_AND_SCALING || kind == Kind.SLEEPING_AND_SCALING || kind == Kind.SCALING_UP_TO_POOL)
                 && (peer == RouterKind.SWELL || peer.resizes());
     }
 
-    int actorsPerHost() {
-        return actors / hosts.size();
+    /** The first hosts take the remainder. */
+    int actorsOn(int host) {
+        return (actors + hosts.size() - 1 - hosts.indexOf(host)) / hosts.size();
+    }
+
+    private int mostActors() {
+        return scales() && kind != Kind.SCALING_UP_TO_POOL ? MOST_ACTORS : actors;
     }
 
     /** Of a peer's actors. Each that sleeps has a thread, so that none waits for another's. */
@@ -69,11 +76,11 @@ record RouterLane(String row, RouterKind peer, int seed, List<Integer> hosts, in
         return scales() || hosts.size() == 1
                 ? ""
                 : "swell { deployments.%1$s.resources.%1$s = 1, replica-host.resources.%1$s = %2$d }\n"
-                        .formatted(name(), actorsPerHost());
+                        .formatted(name(), actorsOn(hosts.get(0)));
     }
 
     private String deployment() {
         return "swell.deployments.%s { max-ongoing-requests = auto, autoscaling { min-replicas = %d, max-replicas = %d, slo.wait = %dms } }\n"
-                .formatted(name(), scales() ? 1 : actors, scales() ? MOST_ACTORS : actors, GOAL_MILLIS);
+                .formatted(name(), scales() ? 1 : actors, mostActors(), GOAL_MILLIS);
     }
 }

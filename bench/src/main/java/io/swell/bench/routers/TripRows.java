@@ -44,7 +44,8 @@ final class TripRows {
                     table.add(lane.row(), lane.peer(), rate, 100 * rate / ofGroup);
                     if (lane.peer() == RouterKind.SWELL && turn > 1) {
                         report.must(
-                                Must.atLeast("rate, " + lane.row(), "% of a group router's", 95, 100 * rate / ofGroup));
+                                Must.atLeast("rate, " + lane.row(), "% of a group router's", 95, 100 * rate / ofGroup)
+                                        .promised());
                     }
                 }
             }

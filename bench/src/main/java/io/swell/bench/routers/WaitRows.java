@@ -9,7 +9,6 @@ import io.swell.bench.jvm.BenchCluster;
 import io.swell.bench.routers.LaneCallers.OpenLoad;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
 /** How long random arrivals wait for actors that sleep, on one node or on three. All peers and seeds of a row run at the same time. */
 final class WaitRows {
 
-    private static final Duration TRIP = Duration.ofMillis(5);
     private static final int MANY_CALLERS = 999;
 
     /** After a load. Longer than the longest message; a round robin's backlog at a slow actor would take minutes. */
@@ -50,7 +48,7 @@ final class WaitRows {
         this.call = call;
         this.report = report;
         this.nodes = nodes;
-        String title = nodes == 1 ? "Waits on one node" : "Waits on three nodes, " + TRIP.toMillis() + " ms apart";
+        String title = "Waits on " + LaneDriver.place(nodes);
         this.table =
                 new RouterTable(report, title, "mean ms", "p99 ms", "late %", "unanswered", "actors", "CPUs of all");
     }
@@ -63,7 +61,7 @@ final class WaitRows {
         try (BenchCluster cluster = LaneDriver.lightCluster()) {
             LaneDriver lanes = new LaneDriver(
                     cluster,
-                    Collections.nCopies(nodes, nodes == 1 ? Duration.ZERO : TRIP.dividedBy(2)),
+                    LaneDriver.delays(nodes),
                     lanesOf(Stream.concat(Stream.of(WARM_UP), shifts.stream().flatMap(List::stream))
                             .toList()),
                     lane -> lane.row().equals(CALLERS.name()) && lane.peer().hasRouterPerCaller() ? MANY_CALLERS : 1);
@@ -162,12 +160,26 @@ final class WaitRows {
             judge(story.name() + ": mean wait", swellFirst, LaneWaits::meanMillis);
             judge(story.name() + ": p99", swellFirst, LaneWaits::p99Millis);
         }
+        if (nodes == 1 && story.equals(STEP)) {
+            double ofResizer =
+                    swellFirst.get(peersOf(story).indexOf(RouterKind.RESIZER)).meanMillis();
+            report.must(Must.atMost(
+                            "step: mean wait, beside half the resizer's",
+                            "ms",
+                            ofResizer / 2,
+                            swellFirst.get(0).meanMillis())
+                    .promised());
+        }
     }
 
     private void judge(String what, List<LaneWaits> swellFirst, ToDoubleFunction<LaneWaits> figure) {
         double best = swellFirst.stream().skip(1).mapToDouble(figure).min().orElseThrow();
         report.must(Must.atMost(
-                what + ", beside the best peer on three nodes", "ms", best, figure.applyAsDouble(swellFirst.get(0))));
+                        what + ", beside the best peer on three nodes",
+                        "ms",
+                        best,
+                        figure.applyAsDouble(swellFirst.get(0)))
+                .promised());
     }
 
     private void reportKill(LaneDriver lanes) {
