@@ -10,6 +10,7 @@ import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.ControllerCommand.HostedReplica;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.hosts.HostReportParts;
+import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import io.swell.shared.protocol.routes.ReplicaPlace.Parent;
 import java.util.HashMap;
@@ -108,6 +109,7 @@ public final class HostBook {
                 replica.onlyLocal(),
                 replica.warming(),
                 replica.hasWindow(),
-                replica.sickness());
+                replica.sickness(),
+                replica.findings().orElse(MessageFindings.NONE));
     }
 }

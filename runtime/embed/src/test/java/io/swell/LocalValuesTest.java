@@ -150,7 +150,7 @@ class LocalValuesTest {
                 .succeedsWithin(PATIENCE)
                 .isEqualTo(4);
 
-        awaitReason("formulas", Compute.class.getName() + ".formula is a java.util.function.IntSupplier");
+        awaitReason("formulas", "Compute.formula is a java.util.function.IntSupplier");
     }
 
     private <M> ActorRef<M> router(String deployment, Class<M> type) {

@@ -32,6 +32,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.MessageFindings;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -536,6 +537,16 @@ public final class ReplicaFleet {
                                 Math.max(0, now - replica.sickSinceMicros()) / 1_000_000,
                                 replica.isDraining()))
                         .toList();
+    }
+
+    /** Those of all its present replicas. */
+    public MessageFindings findings(DeploymentId deployment) {
+        DeploymentState state = deployments.get(deployment);
+        return state == null
+                ? MessageFindings.NONE
+                : state.replicas(replica -> !replica.findings().equals(MessageFindings.NONE)).stream()
+                        .map(Replica::findings)
+                        .reduce(MessageFindings.NONE, MessageFindings::plus);
     }
 
     /** Running replicas whose code is still slow. */

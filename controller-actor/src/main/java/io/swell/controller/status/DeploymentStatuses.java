@@ -29,11 +29,13 @@ import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.ClusterStatus.Explanation;
+import io.swell.shared.protocol.ClusterStatus.Lateness;
 import io.swell.shared.protocol.ClusterStatus.OrderStatus;
 import io.swell.shared.protocol.ClusterStatus.Performance;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.ServerStatus;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.protocol.hosts.MessageFindings;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -91,12 +93,18 @@ final class DeploymentStatuses {
         String overload =
                 scaler.slots() instanceof ActorWindows windows && windows.hasLastingOverload() ? OVERLOAD : "";
         String draining = SicknessText.ofDraining(diagnosis.evidence().sick());
+        MessageFindings findings = fleet.findings(config.id());
         Explanation why = withAdvisedNumber(
                 DecisionText.present(
-                        latest, subject(config), FleetView.joined(doubt, overload, draining, view.limit())),
+                        latest,
+                        subject(config),
+                        FleetView.joined(doubt, overload, draining, FindingsText.of(findings), view.limit())),
                 config,
                 server);
-        Optional<String> unmeasured = config.autoscaling().sloWait().flatMap(goal -> scaler.unmeasured());
+        Optional<Lateness> lateness = LatenessText.of(diagnosis, unit);
+        boolean seesLateOnes = lateness.filter(it -> it.late() > 0).isPresent();
+        Optional<String> unmeasured = config.autoscaling().sloWait().flatMap(goal -> scaler.unmeasured()
+                .or(() -> FindingsText.unmeasured(findings).filter(any -> !seesLateOnes)));
         Availability health = diagnosis.isUnhealthy() ? Availability.UNHEALTHY : Availability.DEPLOYED;
         return new DeploymentStatus(
                 config.id(),
@@ -130,7 +138,7 @@ final class DeploymentStatuses {
                         .withChain(chain(diagnosis, nowMicros))
                         .withFailed(load.counters().failures() + load.counters().rejections())
                         .withUnmeasured(unmeasured)
-                        .withLateness(LatenessText.of(diagnosis, unit).filter(any -> unmeasured.isEmpty()))
+                        .withLateness(lateness.filter(any -> unmeasured.isEmpty()))
                         .withRemedies(cures(diagnosis).status())
                         .withOldestJobSeconds(scaler.queue().oldestJobSeconds()));
     }

@@ -32,6 +32,7 @@ import io.swell.shared.protocol.columns.PackedLoad;
 import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.hosts.Sickness;
 import java.time.Duration;
@@ -78,7 +79,8 @@ final class PlayedActors implements Effects {
                     "",
                     false,
                     true,
-                    Optional.of(new Sickness(state, "it is played")).filter(any -> state.isSick()));
+                    Optional.of(new Sickness(state, "it is played")).filter(any -> state.isSick()),
+                    MessageFindings.NONE);
         }
     }
 

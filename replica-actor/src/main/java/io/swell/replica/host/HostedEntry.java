@@ -8,6 +8,7 @@ import io.swell.shared.protocol.ControllerCommand.HostedReplica;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.text.ShortText;
@@ -37,6 +38,7 @@ public final class HostedEntry {
     private String cycle = "";
     private String onlyLocal = "";
     private Optional<Sickness> sickness = Optional.empty();
+    private Optional<MessageFindings> findings = Optional.empty();
     private boolean hasWindow;
     private String version;
     private boolean isReconfigurable;
@@ -201,6 +203,10 @@ public final class HostedEntry {
         }
     }
 
+    void setFindings(MessageFindings present) {
+        findings = Optional.of(present);
+    }
+
     /** Calls of this cycle have needed its spare slots. */
     void inCycle(String deployments) {
         cycle = ShortText.of(deployments, LONGEST_CYCLE);
@@ -240,6 +246,7 @@ public final class HostedEntry {
                 onlyLocal,
                 isWarming(),
                 hasWindow,
-                sickness);
+                sickness,
+                findings);
     }
 }

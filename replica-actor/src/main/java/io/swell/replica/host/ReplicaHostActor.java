@@ -217,6 +217,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(ReplicaNews.Blocked.class, this::onBlocked)
                 .onMessage(ReplicaNews.InCycle.class, this::onInCycle)
                 .onMessage(ReplicaNews.OnlyLocal.class, this::onOnlyLocal)
+                .onMessage(ReplicaNews.Findings.class, this::onFindings)
                 .onMessage(ReplicaNews.Records.class, this::onRecords)
                 .onMessage(Measure.class, this::onMeasure)
                 .onMessage(HostGauges.Message.class, this::onGauges)
@@ -547,6 +548,14 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         }
         inventory.find(news.replica()).ifPresent(entry -> entry.onlyLocal(news.finding()));
         return reportChange(news.replica());
+    }
+
+    private Behavior<HostCommand> onFindings(ReplicaNews.Findings news) {
+        inventory.find(news.replica()).ifPresent(entry -> {
+            entry.setFindings(news.findings());
+            reports.changed(news.replica());
+        });
+        return this;
     }
 
     private Behavior<HostCommand> onRecords(ReplicaNews.Records news) {

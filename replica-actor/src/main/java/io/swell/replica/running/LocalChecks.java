@@ -124,8 +124,7 @@ final class LocalChecks {
     private void judge(Class<?> message, Schedule schedule) {
         try {
             if (judged.add(message)) {
-                format.problemOfMessages(message, "the message " + message.getName())
-                        .ifPresent(why -> report(schedule, why));
+                format.problemOfMessages(message, message.getSimpleName()).ifPresent(why -> report(schedule, why));
             }
         } catch (RuntimeException | LinkageError e) {
             report(schedule, Failures.message(e));

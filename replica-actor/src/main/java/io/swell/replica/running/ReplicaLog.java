@@ -54,9 +54,10 @@ public final class ReplicaLog {
         withTrace("The handler's actor failed, and is restarted. replica=" + source, cause);
     }
 
-    void cannotWatch(Class<?> message) {
+    void cannotWatch(Class<?> message, String why) {
         LOGGER.warn(
-                "Swell cannot see the replies to this class of message. If the actor replies after its receive has returned, name the replyTo with Routee.withReplyTo, or that work is no load. Logged once. replica={} class={}",
+                "Swell cannot see the replies to this class of message: {}. If the actor replies after its receive has returned, name the replyTo with Routee.withReplyTo, or that work is no load. Logged once. replica={} class={}",
+                why,
                 source,
                 message.getName());
     }

@@ -2,6 +2,7 @@ package io.swell.replica.running;
 
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostCommand;
+import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.Sickness;
 import java.time.Duration;
 import java.util.Optional;
@@ -54,6 +55,9 @@ public sealed interface ReplicaNews extends HostCommand.Local {
 
     /** A call from its own process would fail or differ from another one. Sent once for each method. */
     record OnlyLocal(ReplicaId replica, String method, String finding) implements ReplicaNews {}
+
+    /** All that it has found so far. */
+    record Findings(ReplicaId replica, MessageFindings findings) implements ReplicaNews {}
 
     /**
      * Has recorded its first metric. Sent from the recording thread, so perhaps after the replica has ended.

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplyFields {
 
+    static final String REFUSED = "its constructor refuses or changes a copy";
+
     private static final ClassValue<ReplyFields> BY_CLASS = new ClassValue<>() {
         @Override
         protected ReplyFields computeValue(Class<?> type) {
@@ -36,7 +38,9 @@ final class ReplyFields {
     private final List<Field> fields;
     private final int[] refs;
     private final int[] replyTos;
-    private final AtomicBoolean owesAdvice;
+    private final boolean hasNamedRef;
+    private final @Nullable HiddenReplyTo hidden;
+    private final AtomicBoolean owesAdvice = new AtomicBoolean(true);
 
     /** Null if the class has no references, or cannot be copied. */
     private final @Nullable MessageCopier copier;
@@ -44,16 +48,15 @@ final class ReplyFields {
     private ReplyFields(Class<?> type) {
         this.fields = fieldsOf(type);
         this.refs = IntStream.range(0, fields.size())
-                .filter(i -> fields.get(i).getType() == ActorRef.class
-                        || fields.get(i).getType() == akka.actor.ActorRef.class)
+                .filter(i -> isRef(fields.get(i).getType()))
                 .filter(i -> !type.isHidden() && fields.get(i).trySetAccessible())
                 .toArray();
         int[] named = IntStream.of(refs)
                 .filter(i -> fields.get(i).getName().equals("replyTo"))
                 .toArray();
         this.replyTos = named.length > 0 ? named : refs;
-        this.owesAdvice = new AtomicBoolean(refs.length > 0
-                || fields.stream().anyMatch(it -> it.getName().equals("replyTo") && it.getType() != String.class));
+        this.hasNamedRef = named.length > 0;
+        this.hidden = hasNamedRef ? null : HiddenReplyTo.in(fields).orElse(null);
         this.copier = refs.length > 0 ? MessageCopier.of(type, fields) : null;
     }
 
@@ -61,7 +64,15 @@ final class ReplyFields {
         return BY_CLASS.get(message.getClass());
     }
 
-    private static List<Field> fieldsOf(Class<?> type) {
+    static ReplyFields of(Class<?> type) {
+        return BY_CLASS.get(type);
+    }
+
+    static boolean isRef(Class<?> type) {
+        return type == ActorRef.class || type == akka.actor.ActorRef.class;
+    }
+
+    static List<Field> fieldsOf(Class<?> type) {
         try {
             return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
                     .flatMap(owner -> Arrays.stream(owner.getDeclaredFields()))
@@ -162,12 +173,24 @@ final class ReplyFields {
         return argument instanceof Class || argument instanceof ParameterizedType ? argument : Void.class;
     }
 
-    /** Whether it has a {@code replyTo} of a type that Swell does not know. */
-    boolean hasOtherReplyTo() {
-        return refs.length == 0;
+    /**
+     * Why a reply to the message may go unseen; null if there is no sign of that. Beside a reference that is watched, only a field named
+     * {@code replyTo} is such a sign.
+     *
+     * @param isUncopied whether it has a reference, but no stand-in
+     */
+    @Nullable
+    String whyUnwatched(Object message, boolean isUncopied, boolean hasSender) {
+        if (hidden != null && (hidden.isNamed() || (refs.length == 0 && !hasSender))) {
+            return "its " + hidden.path() + " is no ActorRef of the message itself";
+        }
+        if (!isUncopied || (hasSender && !hasNamedRef)) {
+            return null;
+        }
+        return message instanceof Record ? REFUSED : "a copy could be told from it";
     }
 
-    /** True once, if the class has a reference. */
+    /** True once. */
     boolean takeAdvice() {
         return owesAdvice.get() && owesAdvice.getAndSet(false);
     }

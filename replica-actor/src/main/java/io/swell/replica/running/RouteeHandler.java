@@ -3,6 +3,7 @@ package io.swell.replica.running;
 import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.actor.typed.receptionist.ServiceKey;
 import akka.pattern.StatusReply;
@@ -45,6 +46,10 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     private final ActorSystem<?> system;
 
     private volatile boolean isRegistered;
+
+    /** Null outside of a replica. */
+    private volatile @Nullable MessageNotes notes;
+
     private volatile @Nullable RouteeReplies replies;
     private volatile @Nullable RouteeReplies repliesToOldRouters;
 
@@ -74,6 +79,13 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         };
         replies = new RouteeReplies(context.replica().deployment(), system, found, true);
         repliesToOldRouters = new RouteeReplies(context.replica().deployment(), system, found, false);
+        if (context instanceof SpawningContext own) {
+            MessageNotes kept = new MessageNotes(
+                    findings -> own.host().tell(new ReplicaNews.Findings(own.replica(), findings)),
+                    new ReplicaLog(own.replica().toString()));
+            notes = kept;
+            UnhandledListener.follow(Adapter.toClassic(own.actor().getSelf()), kept, system);
+        }
         return actor.start(context).thenRun(() -> routee.serviceKey().ifPresent(this::register));
     }
 
@@ -143,6 +155,7 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         RouteeReplies way = repliesFor(context);
         Routee.ReplyTo<M> named = routee.replyToOf((M) sent).orElse(null);
         if (named != null) {
+            note(sent, null);
             Object copy = Objects.requireNonNull(
                     named.replace().apply(WatchedReplyTo.of(named.ref(), way, onReply)), "the message is null");
             return new Letter(
@@ -157,6 +170,7 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         boolean hasReplyTo = fields.hasReplyTo(sent);
         Object copy = hasReplyTo || !isShared ? fields.withStandIns(sent, isShared, way, onReply) : null;
         Object watched = copy == null ? sent : copy;
+        note(sent, fields.whyUnwatched(sent, hasReplyTo && copy == null, sender != null));
         if (sender != null) {
             // Classic code gives every message a sender, so with a window only its replies show which ones are asks.
             boolean isNamed = routee.repliesToSender() && !actor.inbox().hasWindow();
@@ -165,10 +179,19 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
                     sent,
                     isNamed ? Until.NAMED_REPLY : Until.FOUND_REPLY);
         }
-        if (((hasReplyTo && copy == null) || fields.hasOtherReplyTo()) && fields.takeAdvice()) {
-            new ReplicaLog(context.replica().toString()).cannotWatch(sent.getClass());
-        }
         return new Letter(watched, sent, hasReplyTo && copy != null ? Until.FOUND_REPLY : Until.END_OF_TURN);
+    }
+
+    private void note(Object message, @Nullable String whyUnwatched) {
+        MessageNotes own = notes;
+        if (own == null) {
+            return;
+        }
+        if (whyUnwatched == null) {
+            own.watched(message.getClass());
+        } else {
+            own.unwatched(message.getClass(), whyUnwatched);
+        }
     }
 
     private RouteeReplies repliesFor(RequestContext context) {

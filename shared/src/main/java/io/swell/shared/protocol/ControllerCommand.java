@@ -18,6 +18,7 @@ import io.swell.shared.measure.ServerGauge;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.text.ShortText;
@@ -180,6 +181,7 @@ public sealed interface ControllerCommand {
      * @param warming whether its code is still slow, since it is new in this JVM
      * @param hasWindow whether routers send its actor as much as its pace allows
      * @param sickness empty while its actor serves, and from a host of 0.9
+     * @param findings about its actor's messages; empty if there are none, and from a host of 0.10
      */
     record HostedReplica(
             ReplicaId replica,
@@ -194,7 +196,8 @@ public sealed interface ControllerCommand {
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String onlyLocal,
             @JsonInclude(Include.NON_DEFAULT) boolean warming,
             @JsonInclude(Include.NON_DEFAULT) boolean hasWindow,
-            @JsonInclude(Include.NON_ABSENT) Optional<Sickness> sickness) {
+            @JsonInclude(Include.NON_ABSENT) Optional<Sickness> sickness,
+            @JsonInclude(Include.NON_ABSENT) Optional<MessageFindings> findings) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
         public HostedReplica {}
@@ -225,6 +228,7 @@ public sealed interface ControllerCommand {
                     onlyLocal,
                     warming,
                     false,
+                    Optional.empty(),
                     Optional.empty());
         }
     }

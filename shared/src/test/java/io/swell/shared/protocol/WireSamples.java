@@ -42,6 +42,7 @@ import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.hosts.Sickness;
@@ -497,7 +498,9 @@ final class WireSamples {
                 "",
                 false,
                 blockedMillis > 0,
-                Optional.of(new Sickness(ServingState.STUCK, "it hangs")).filter(any -> blockedMillis > 0));
+                Optional.of(new Sickness(ServingState.STUCK, "it hangs")).filter(any -> blockedMillis > 0),
+                Optional.of(new MessageFindings(List.of("shop.Order (why)"), 2, List.of("shop.Ping")))
+                        .filter(any -> blockedMillis > 0));
     }
 
     private static HostCommand.ReplicaSpec spec() {

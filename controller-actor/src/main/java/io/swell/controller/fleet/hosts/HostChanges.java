@@ -5,6 +5,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.hosts.HostNode;
+import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.protocol.routes.ReplicaPlace;
@@ -98,6 +99,7 @@ public record HostChanges(
      * @param isWarming whether its code is still slow, since it is new in its JVM
      * @param hasWindow whether routers send its actor as much as its pace allows
      * @param sickness empty while its actor serves, and from a host of 0.9
+     * @param findings about its actor's messages
      */
     public record ObservedReplica(
             ReplicaId replica,
@@ -112,7 +114,8 @@ public record HostChanges(
             String onlyLocal,
             boolean isWarming,
             boolean hasWindow,
-            Optional<Sickness> sickness) {
+            Optional<Sickness> sickness,
+            MessageFindings findings) {
 
         /** Of a handler that is no actor. */
         public ObservedReplica(
@@ -140,7 +143,8 @@ public record HostChanges(
                     onlyLocal,
                     isWarming,
                     false,
-                    Optional.empty());
+                    Optional.empty(),
+                    MessageFindings.NONE);
         }
 
         /** Warm, and without a finding about local calls. */

@@ -7,6 +7,7 @@ import io.swell.controller.fleet.hosts.ReplicaLife.Starting;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.protocol.routes.ReplicaPlace;
@@ -48,6 +49,7 @@ public final class Replica {
     private long blockedMillis;
     private String cycle = "";
     private String onlyLocal = "";
+    private MessageFindings findings = MessageFindings.NONE;
     private String flaw = "";
     private boolean isReconfigurable;
     private boolean isWarming;
@@ -332,6 +334,14 @@ public final class Replica {
     /** Why a call from its own process would fail or differ from another one; empty if none is known. */
     public String onlyLocal() {
         return onlyLocal;
+    }
+
+    public void setFindings(MessageFindings reported) {
+        findings = reported;
+    }
+
+    public MessageFindings findings() {
+        return findings;
     }
 
     public void setCycle(String deployments) {

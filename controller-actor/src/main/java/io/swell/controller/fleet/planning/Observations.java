@@ -62,6 +62,7 @@ public final class Observations {
         }
         replica.setBlockedMillis(observed.blockedMillis());
         replica.setOnlyLocal(observed.onlyLocal());
+        replica.setFindings(observed.findings());
         replica.setCycle(observed.cycle());
         boolean hasOtherWarmth = replica.setWarming(observed.isWarming());
         if (hasOtherWarmth && !observed.isWarming() && observed.phase() == ReplicaPhase.RUNNING) {

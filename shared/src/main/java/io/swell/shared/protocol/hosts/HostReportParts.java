@@ -121,10 +121,12 @@ public final class HostReportParts {
         return BYTES_AROUND_A_REPLICA
                 + bytes(replica.replica())
                 + replica.version().length()
+                + (replica.findings().isPresent() ? BYTES_AROUND_A_REPLICA : 0)
                 + MOST_BYTES_PER_CHARACTER
                         * (replica.detail().length()
                                 + replica.cycle().length()
-                                + replica.onlyLocal().length())
+                                + replica.onlyLocal().length()
+                                + replica.findings().map(it -> it.characters()).orElse(0))
                 + replica.ref().path().toStringWithoutAddress().length()
                 + MOST_HOST_NAME;
     }

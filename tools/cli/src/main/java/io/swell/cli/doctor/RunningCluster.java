@@ -24,6 +24,9 @@ public final class RunningCluster {
     /** The same; only the sum follows it. */
     private static final Pattern ONLY_LOCAL = Pattern.compile("a call works only within one process: .*?(?=; sum: |$)");
 
+    private static final Pattern UNWATCHED = Pattern.compile("Swell cannot see the replies to [^;]*");
+    private static final Pattern UNHANDLED = Pattern.compile("\\d+ messages? (was|were) unhandled: [^;]*");
+
     private RunningCluster() {}
 
     /** The findings, which include declared deployments that the cluster lacks. */
@@ -39,6 +42,16 @@ public final class RunningCluster {
             Matcher onlyLocal = ONLY_LOCAL.matcher(deployment.reason());
             if (onlyLocal.find()) {
                 findings.add("in " + deployment.name() + ", " + onlyLocal.group());
+            }
+            Matcher unwatched = UNWATCHED.matcher(deployment.reason());
+            if (unwatched.find()) {
+                findings.add("in " + deployment.name() + ", " + unwatched.group()
+                        + ": name the replyTo with Routee.withReplyTo, or work after the receive is no load");
+            }
+            Matcher unhandled = UNHANDLED.matcher(deployment.reason());
+            if (unhandled.find()) {
+                findings.add("in " + deployment.name() + ", " + unhandled.group()
+                        + ": let each of its actors take them from its start, or stash them");
             }
             Matcher blocking = BLOCKING.matcher(deployment.reason());
             if (blocking.find()) {

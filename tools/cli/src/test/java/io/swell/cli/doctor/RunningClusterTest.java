@@ -38,6 +38,20 @@ class RunningClusterTest {
     }
 
     @Test
+    void namesUnwatchedAndUnhandledClasses() throws IOException {
+        String status =
+                """
+                {"deployments": [{"name": "fares", "health": "healthy", "reason":
+                  "holds 1; Swell cannot see the replies to shop.Ask (why); 2 messages were unhandled: shop.Ping; sum: 1"}]}
+                """;
+
+        assertThat(RunningCluster.findings(new JsonMapper().readValue(status, DeploymentsView.class), List.of()))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("fares", "shop.Ask (why): name", "withReplyTo"),
+                        line -> assertThat(line).contains("fares", "2 messages were unhandled: shop.Ping: let"));
+    }
+
+    @Test
     void namesTheBoundThatKeepsCallsWaiting() throws IOException {
         String status =
                 """

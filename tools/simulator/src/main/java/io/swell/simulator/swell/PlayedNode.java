@@ -14,6 +14,7 @@ import io.swell.shared.measure.WarmUp;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.simulator.Agenda;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -284,7 +285,8 @@ final class PlayedNode {
                 "",
                 replica.isWarming,
                 replica.deployment.actor.hasWindow(),
-                Optional.empty())));
+                Optional.empty(),
+                MessageFindings.NONE)));
         HostNode node = new HostNode(
                 pool.name(),
                 id,

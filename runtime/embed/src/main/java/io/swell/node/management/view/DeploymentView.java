@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param lateness the late and the unexplained requests of the last 20 s; null without requests or {@code slo.wait}
  * @param remedies the cures for its waits, and the connections that it may open; null if there is nothing to say
  * @param failed requests that have failed or were refused under this controller, with routers' dead letters; null in answers of versions before 0.9
- * @param unmeasured why Swell cannot tell how many jobs miss {@code slo.wait}; null if it can
+ * @param unmeasured why Swell cannot tell how many jobs or messages miss {@code slo.wait}; null if it can
  * @param chain its callers and callees; null without any
  * @param troubles codes for why it is not healthy, the gravest first; empty in answers of versions before 0.10
  * @param unit {@code request}, {@code job}, or {@code message} behind a router

@@ -1,0 +1,45 @@
+package io.swell.shared.protocol.hosts;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What the measurements of a router's actors do not show.
+ *
+ * @param unwatched classes of messages whose replies Swell cannot see, each with the reason
+ * @param unhandled the number of messages that the actors have left unhandled
+ * @param unhandledClasses their classes
+ */
+public record MessageFindings(List<String> unwatched, long unhandled, List<String> unhandledClasses) {
+
+    /** Of the classes in each list. They are sent with each report of a replica. */
+    private static final int MOST_NAMES = 3;
+
+    public static final MessageFindings NONE = new MessageFindings(List.of(), 0, List.of());
+
+    @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+    public MessageFindings {
+        unwatched = firstOf(unwatched);
+        unhandledClasses = firstOf(unhandledClasses);
+    }
+
+    private static List<String> firstOf(List<String> names) {
+        return names.stream().distinct().sorted().limit(MOST_NAMES).toList();
+    }
+
+    public MessageFindings plus(MessageFindings other) {
+        return new MessageFindings(
+                Stream.concat(unwatched.stream(), other.unwatched.stream()).toList(),
+                unhandled + other.unhandled,
+                Stream.concat(unhandledClasses.stream(), other.unhandledClasses.stream())
+                        .toList());
+    }
+
+    /** The length of its texts. */
+    int characters() {
+        return Stream.concat(unwatched.stream(), unhandledClasses.stream())
+                .mapToInt(String::length)
+                .sum();
+    }
+}
