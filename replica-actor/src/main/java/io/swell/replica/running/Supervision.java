@@ -13,10 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sees what the program's own supervisors do with its actor: which exceptions they catch, and whether they keep it waiting for a restart.
- * Akka has no hook for either, so each supervisor in the actor's stack of interceptors is wrapped. The actor's thread only.
+ * Akka has no hook for either, so a catcher goes below each supervisor in the actor's stack of interceptors. It must not go around one,
+ * since Akka names the actor's logger after the class that calls the supervisor. The actor's thread only.
  */
 final class Supervision {
 
+    private final Catcher catcher = new Catcher();
     private @Nullable Throwable caught;
     private boolean isEmptied;
 
@@ -25,19 +27,32 @@ final class Supervision {
         return watch(behavior, false);
     }
 
+    /** Akka rebuilds the stack with each new behavior, and may drop a catcher or leave one without its supervisor. */
     private Behavior<Object> watch(Behavior<Object> behavior, boolean isSupervised) {
-        if (!(behavior instanceof InterceptorImpl<?, ?>)) {
-            isEmptied = isSupervised && behavior == Behaviors.empty();
-            return behavior;
+        Behavior<Object> own = withoutCatcher(behavior);
+        Behavior<Object> watched = own;
+        InterceptorImpl<Object, Object> layer = asLayer(own);
+        if (layer == null) {
+            isEmptied = isSupervised && own == Behaviors.empty();
+        } else {
+            Behavior<Object> nested =
+                    watch(layer.nestedBehavior(), (Object) layer.interceptor() instanceof AbstractSupervisor<?, ?>);
+            watched = nested == layer.nestedBehavior() ? own : new InterceptorImpl<>(layer.interceptor(), nested);
         }
-        @SuppressWarnings("unchecked") // as unchecked as in Akka
-        InterceptorImpl<Object, Object> layer = (InterceptorImpl<Object, Object>) behavior;
-        BehaviorInterceptor<Object, Object> own = layer.interceptor();
-        boolean isNew = (Object) own instanceof AbstractSupervisor<?, ?>;
-        Behavior<Object> nested = watch(layer.nestedBehavior(), isNew || own instanceof Watched);
-        return isNew || nested != layer.nestedBehavior()
-                ? new InterceptorImpl<>(isNew ? new Watched(own) : own, nested)
-                : layer;
+        if (!isSupervised) {
+            return watched;
+        }
+        return own != behavior && watched == own ? behavior : new InterceptorImpl<>(catcher, watched);
+    }
+
+    private Behavior<Object> withoutCatcher(Behavior<Object> behavior) {
+        InterceptorImpl<Object, Object> layer = asLayer(behavior);
+        return layer != null && catcher.equals(layer.interceptor()) ? layer.nestedBehavior() : behavior;
+    }
+
+    @SuppressWarnings("unchecked") // as unchecked as in Akka
+    private static @Nullable InterceptorImpl<Object, Object> asLayer(Behavior<Object> behavior) {
+        return behavior instanceof InterceptorImpl<?, ?> layer ? (InterceptorImpl<Object, Object>) layer : null;
     }
 
     /** A typed supervisor replaces its actor with the empty behavior until a setup has returned. */
@@ -53,52 +68,33 @@ final class Supervision {
         return failure;
     }
 
-    /** Gives a supervisor targets that note their exceptions. */
-    private final class Watched extends BehaviorInterceptor<Object, Object> {
-        private final BehaviorInterceptor<Object, Object> supervisor;
+    /** Notes the exceptions that pass it on their way to a supervisor. */
+    private final class Catcher extends BehaviorInterceptor<Object, Object> {
 
-        Watched(BehaviorInterceptor<Object, Object> supervisor) {
-            super(supervisor.interceptMessageClass());
-            this.supervisor = supervisor;
-        }
-
-        @Override
-        public boolean isSame(BehaviorInterceptor<Object, Object> other) {
-            return supervisor.isSame(other instanceof Watched watched ? watched.supervisor : other);
+        Catcher() {
+            super(Object.class);
         }
 
         @Override
         public Behavior<Object> aroundReceive(
                 TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
-            return supervisor.aroundReceive(context, message, new ReceiveTarget<>() {
-                @Override
-                public Behavior<Object> apply(TypedActorContext<?> same, Object passed) {
-                    try {
-                        return target.apply(same, passed);
-                    } catch (Throwable e) {
-                        caught = e;
-                        throw e;
-                    }
-                }
-
-                @Override
-                public void signalRestart(TypedActorContext<?> same) {
-                    target.signalRestart(same);
-                }
-            });
+            try {
+                return target.apply(context, message);
+            } catch (Throwable e) {
+                caught = e;
+                throw e;
+            }
         }
 
         @Override
         public Behavior<Object> aroundSignal(
                 TypedActorContext<Object> context, Signal signal, SignalTarget<Object> target) {
-            return supervisor.aroundSignal(context, signal, (same, passed) -> {
-                try {
-                    return target.apply(same, passed);
-                } catch (Throwable e) {
-                    caught = passed instanceof PreRestart || passed instanceof PostStop ? caught : e;
-                    throw e;
-                }
-            });
+            try {
+                return target.apply(context, signal);
+            } catch (Throwable e) {
+                caught = signal instanceof PreRestart || signal instanceof PostStop ? caught : e;
+                throw e;
+            }
         }
     }
 }
