@@ -95,11 +95,12 @@ final class ChildMarkers {
         return waiting + (current == null || current.message() instanceof Identify ? 0 : 1);
     }
 
-    /** In a bounded, sorted or shared mailbox, a marker could do harm. */
+    /** In a bounded, sorted or shared mailbox, a marker could do harm. So it could in a program's subclass of a plain one. */
     static boolean isPlain(MessageQueue queue) {
-        return queue instanceof NodeMessageQueue
-                || queue instanceof UnboundedMailbox.MessageQueue
-                || queue instanceof UnboundedDequeBasedMailbox.MessageQueue;
+        Class<?> type = queue.getClass();
+        return type == NodeMessageQueue.class
+                || type == UnboundedMailbox.MessageQueue.class
+                || type == UnboundedDequeBasedMailbox.MessageQueue.class;
     }
 
     /** Follows the task at the worker, and at any child to which that passes it. */
