@@ -4,6 +4,7 @@ import akka.actor.ActorRef;
 import akka.actor.DeadLetter;
 import akka.actor.typed.ActorSystem;
 import akka.remote.RemoteActorRef;
+import akka.util.ByteString;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.text.Failures;
@@ -37,6 +38,9 @@ final class RouteeReplies {
         }
     }
 
+    /** In UTF-8. */
+    private static final int MOST_BYTES_OF_CHAR = 3;
+
     private final DeploymentId deployment;
     private final ActorSystem<?> system;
     private final PayloadFormat format;
@@ -65,14 +69,14 @@ final class RouteeReplies {
     /** Returns why the reply cannot be sent to another node, or null. A local recipient gets it in any case. */
     @Nullable
     Throwable send(Object reply, ActorRef recipient, ActorRef sender) {
-        Object content = EncodedReply.Wrapper.of(reply).open(reply);
+        Object content = withoutOptions(EncodedReply.Wrapper.of(reply).open(reply));
         ReplyClass type = classOf(content);
         if (!(recipient instanceof RemoteActorRef)) {
             Throwable finding = !type.isLeftToAkka && !type.isJudged && couldBeRemote(recipient) ? judge(type) : null;
             recipient.tell(reply, sender);
             return finding;
         }
-        if (!type.isLeftToAkka) {
+        if (!type.isLeftToAkka || needsLargeFrame(content, recipient)) {
             return sendEncoded(reply, type, recipient, sender);
         }
         if (sendsWithCause(reply, recipient, sender)) {
@@ -97,13 +101,29 @@ final class RouteeReplies {
     }
 
     /** Akka's serializer for an option needs one for its content. */
-    private ReplyClass classOf(Object content) {
+    private static Object withoutOptions(Object content) {
         if (content instanceof Some<?> some && some.value() != null) {
-            return classOf(some.value());
+            return withoutOptions(some.value());
         }
-        if (content instanceof Optional<?> optional && optional.isPresent()) {
-            return classOf(optional.get());
+        return content instanceof Optional<?> optional && optional.isPresent()
+                ? withoutOptions(optional.get())
+                : content;
+    }
+
+    /** Akka would drop it. Only the size of a text or of bytes is known before it is serialized. */
+    private boolean needsLargeFrame(Object content, ActorRef recipient) {
+        long mostBytes = 0;
+        if (content instanceof String text) {
+            mostBytes = (long) MOST_BYTES_OF_CHAR * text.length();
+        } else if (content instanceof byte[] bytes) {
+            mostBytes = bytes.length;
+        } else if (content instanceof ByteString bytes) {
+            mostBytes = bytes.length();
         }
+        return !channel.fitsOrdinaryFrame(mostBytes) && callersReadFields && channel.isAtCaller(recipient);
+    }
+
+    private ReplyClass classOf(Object content) {
         ReplyClass known = classes.get(content.getClass());
         return known != null
                 ? known

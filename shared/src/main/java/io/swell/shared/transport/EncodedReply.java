@@ -10,7 +10,7 @@ import java.io.NotSerializableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reply of a router's actor that Akka could not serialize. {@link ReplySerializer} reads it as the reply itself, so it goes straight to
+ * A reply of a router's actor that Akka could not serialize, or would drop for its size. {@link ReplySerializer} reads it as the reply itself, so it goes straight to
  * any actor or ask.
  *
  * @param cause null unless the content is a failure, of whose exception Akka sends only the text; a node of 0.10 reads only that

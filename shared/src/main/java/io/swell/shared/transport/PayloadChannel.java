@@ -286,6 +286,11 @@ public final class PayloadChannel implements Extension {
                         + " of the largest frame; send it in parts");
     }
 
+    /** Whether a plain {@code tell} can carry so many bytes to another process. */
+    public boolean fitsOrdinaryFrame(long bytes) {
+        return bytes <= ordinaryFrame;
+    }
+
     /** Whether the actor is on a member with the role {@code handle}, which can read an {@link EncodedReply}. */
     public boolean isAtCaller(akka.actor.ActorRef actor) {
         return isCluster
@@ -301,7 +306,7 @@ public final class PayloadChannel implements Extension {
         ActorRef<Object> typed = Adapter.toTyped(recipient);
         Peer peer = Objects.requireNonNull(peerOf(typed));
         int bytes = reply.size();
-        if (bytes <= ordinaryFrame) {
+        if (fitsOrdinaryFrame(bytes)) {
             peer.ordinary().send(bytes, () -> recipient.tell(reply, sender), () -> {});
         } else {
             akka.actor.ActorRef relay = Adapter.toClassic(largeMessagesAt(typed));
