@@ -16,6 +16,7 @@ final class Habits {
 
     final long firstNanos;
     final Streak.Odds failures = new Streak.Odds(0, 20);
+    final Streak.Odds exceptions = new Streak.Odds(0, 20);
     final Streak.Odds quickTurns = new Streak.Odds(0.5, 2);
 
     /** Of the replies that were open after their turns. */

@@ -60,7 +60,11 @@ public final class ReplicaState {
     private final StashedVisits stashed;
     private final Mean ownTurn = new Mean(64);
     private final Mean childTurn = new Mean(16);
+    private final Streak exceptions = new Streak(5);
+
+    /** Exceptions, and errors as replies. */
     private final Streak failures = new Streak(5);
+
     private final Streak collapses = new Streak(5);
 
     /** Messages whose turn has not ended. */
@@ -170,7 +174,7 @@ public final class ReplicaState {
     public List<Visit> leaveStash(int messages, boolean hasThrown, long nowNanos) {
         List<Visit> left = stashed.leave(messages, hasThrown, nowNanos);
         if (hasThrown) {
-            left.stream().filter(it -> !it.hasEnded).forEach(it -> ends(it, true, 0, nowNanos));
+            left.stream().filter(it -> !it.hasEnded).forEach(it -> throwsAt(it, 0, nowNanos));
         }
         return unstash(left, nowNanos);
     }
@@ -211,10 +215,12 @@ public final class ReplicaState {
         learn(visit, isOpen, Math.max(0, nowNanos - visit.begunNanos - visit.nestedInTurnNanos), nowNanos);
     }
 
-    /** An actor that only fails gets messages no faster than a sound one, or a short outage would use up a long backlog. */
+    /** An actor that only throws gets messages no faster than a sound one, or a short outage would use up a long backlog. */
     private void countEnd(Visit visit, long nowNanos) {
-        failures.add(visit.hasFailed, requireNonNull(visit.habits).failures, nowNanos);
-        restNanos = failures.isSuspect(nowNanos)
+        Habits habits = requireNonNull(visit.habits);
+        failures.add(visit.hasFailed, habits.failures, nowNanos);
+        exceptions.add(visit.hasThrown, habits.exceptions, nowNanos);
+        restNanos = exceptions.isSuspect(nowNanos)
                 ? restNanos + Math.max(0, visit.begunNanos - SAVED_REST_NANOS - restNanos) + soundNanos
                 : nowNanos;
         soundNanos = visit.hasFailed ? soundNanos : (long) Math.min(LASTING_NANOS, pace.busyNanos());
@@ -226,7 +232,7 @@ public final class ReplicaState {
         boolean isMute = !visit.hasEnded && !isOpen;
         boolean isQuick = habits.isQuick(tookNanos);
         turnsWithoutReply = isMute ? Math.min(FEW_TURNS, turnsWithoutReply + 1) : 0;
-        if (visit.hasFailed && isQuick && pace.busyNanos() >= ActorPace.SLOW_NANOS) {
+        if (visit.hasThrown && isQuick && pace.busyNanos() >= ActorPace.SLOW_NANOS) {
             return;
         }
         if (isMute && habits.hasSlowTurns(nowNanos)) {
@@ -247,8 +253,21 @@ public final class ReplicaState {
         }
     }
 
-    /** The message was answered, passed on to another node, or has failed. Returns how long it has waited after its turn. */
-    public long ends(Visit visit, boolean hasFailed, long nestedNanos, long nowNanos) {
+    /** The message was answered, if only with an error, or passed on to another node. Returns how long it has waited after its turn. */
+    public long ends(Visit visit, boolean isError, long nestedNanos, long nowNanos) {
+        if (!visit.hasEnded && !visit.hasHadTurn) {
+            replies.silence.end(); // as for an actor that answers from its cache, while its loads hang
+        }
+        return end(visit, isError, nestedNanos, nowNanos);
+    }
+
+    /** The actor has thrown at the message. */
+    public void throwsAt(Visit visit, long nestedNanos, long nowNanos) {
+        visit.hasThrown = true;
+        end(visit, true, nestedNanos, nowNanos);
+    }
+
+    private long end(Visit visit, boolean hasFailed, long nestedNanos, long nowNanos) {
         if (visit.hasEnded) {
             visit.hasFailed |= hasFailed;
             return 0;
@@ -323,7 +342,7 @@ public final class ReplicaState {
 
     /** Empty for none. */
     private String suspicion(long nowNanos) {
-        if (failures.isSuspect(nowNanos)) {
+        if (exceptions.isSuspect(nowNanos)) {
             return "its actor fails at each message";
         } else if (childOvertimeNanos > 0) {
             return "a child of its actor has not finished a message";
@@ -345,7 +364,7 @@ public final class ReplicaState {
             return Optional.of(new Sickness(ServingState.STUCK, why));
         }
         // Each message is lost until a failing actor has a substitute, so that is not put off.
-        long lasting = failures.isSuspect(nowNanos) ? 0 : LASTING_NANOS;
+        long lasting = exceptions.isSuspect(nowNanos) ? 0 : LASTING_NANOS;
         return Optional.of(suspicion(nowNanos))
                 .filter(why -> !why.isEmpty() && nowNanos - unsuspectedNanos >= lasting)
                 .map(why -> new Sickness(ServingState.SUSPECT, why));
@@ -360,7 +379,7 @@ public final class ReplicaState {
 
     /** The messages that the actor may get now; of later replies at most {@code allowed} may be open. */
     public int room(int allowed, long nowNanos) {
-        if (overtimeNanos(nowNanos) >= 0 || (failures.isSuspect(nowNanos) && nowNanos - restNanos < 0)) {
+        if (overtimeNanos(nowNanos) >= 0 || (exceptions.isSuspect(nowNanos) && nowNanos - restNanos < 0)) {
             return 0;
         }
         if (terms.limit() == Limit.WINDOW) {
@@ -397,13 +416,17 @@ public final class ReplicaState {
         return isUnknown ? 0 : Math.max(turnNanos(), pace.openNanos());
     }
 
-    /** What routers should know. */
+    /**
+     * What routers should know. An actor that replies only with errors is not sick, since the work may be invalid. It is quick, though, and
+     * would take the messages of its siblings, so routers give it a suspect's share.
+     */
     public ReplicaPace pace(int allowed, long nowNanos) {
         boolean endsInTurn = pace.answersInItsTurn() && stashed.size() == 0 && !pace.stash.isQueue();
         double turns = endsInTurn || turnNanos() == 0 ? 1 : 1 + BURST_NANOS / turnNanos();
         int lanes = (int) Math.max(1, Math.min(mostOpen(allowed, nowNanos), open() + turns));
+        ServingState state = state(nowNanos);
         return new ReplicaPace(
-                state(nowNanos),
+                state == ServingState.SERVING && failures.isSuspect(nowNanos) ? ServingState.SUSPECT : state,
                 (long) Math.ceil(messageNanos()),
                 terms.limit() == Limit.WINDOW ? lanes : 0,
                 turnsWithoutReply < FEW_TURNS);

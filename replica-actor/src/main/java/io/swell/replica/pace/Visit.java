@@ -49,6 +49,9 @@ public class Visit {
     boolean isLeftUnanswered;
     boolean hasFailed;
 
+    /** Whether it has failed by an exception, rather than by an error as its reply. */
+    boolean hasThrown;
+
     /** What the actor has thrown while this reply was open. */
     @Nullable
     Throwable endangeredBy;

@@ -419,7 +419,7 @@ final class ActorInbox {
                 } else if (thrown != null) {
                     life.requestHasFailed(delivery != null);
                     failure = thrown;
-                    state.ends(this, true, nestedNanos, nowNanos);
+                    state.throwsAt(this, nestedNanos, nowNanos);
                 }
                 overtaken = state.turnEnds(this, nestedNanos, nowNanos);
             }

@@ -145,13 +145,13 @@ final class WindowTest {
     }
 
     @Test
-    void anActorThatOnlyFailsTakesNoMoreThanASoundOne() {
+    void anActorThatOnlyThrowsTakesNoMoreThanASoundOne() {
         work(100, 50);
         int failed = 0;
         for (int review = 0; review < 50; review++) {
             for (; state.room(ANY, now) > 0 && failed < 1_000; failed++) {
                 Visit visit = begin(Until.END_OF_TURN);
-                state.ends(visit, true, 0, now);
+                state.throwsAt(visit, 0, now);
                 state.turnEnds(visit, 0, now);
             }
             assertThat(state.sickness(now)).as("from the first streak on").isPresent();
@@ -160,6 +160,38 @@ final class WindowTest {
 
         assertThat(state.state(now)).isEqualTo(SUSPECT);
         assertThat(failed).as("in 5 s").isBetween(95, 110);
+    }
+
+    @Test
+    void anActorThatRejectsInvalidWorkIsNotSickAndNeedsNoRest() {
+        work(100, 50);
+
+        for (int i = 0; i < 300; i++) {
+            assertThat(state.room(ANY, now)).isPositive();
+            Visit invalid = begin(Until.FOUND_REPLY);
+            state.ends(invalid, true, 0, now);
+            state.turnEnds(invalid, 0, now);
+            pass(10);
+            assertThat(state.sickness(now)).isEmpty();
+        }
+
+        assertThat(state.pace(ANY, now).state()).as("for routers, which limit its share").isEqualTo(SUSPECT);
+        work(1, 50);
+        assertThat(state.pace(ANY, now).state()).isEqualTo(SERVING);
+    }
+
+    @Test
+    void anActorThatAnswersFromItsCacheIsNotSickWhileItsLoadsHang() {
+        replyLater(100, 20);
+
+        for (int i = 0; i < 200; i++) {
+            leaveOpen(Until.FOUND_REPLY);
+            pass(200);
+            assertThat(state.sickness(now)).isEmpty();
+            Visit cached = begin(Until.FOUND_REPLY);
+            state.ends(cached, false, 0, now);
+            state.turnEnds(cached, 0, now);
+        }
     }
 
     @Test
