@@ -26,8 +26,7 @@ final class LoggedFailures extends ForwardingRef implements Extension {
         @Override
         public LoggedFailures createExtension(ActorSystem<?> system) {
             LoggedFailures failures = new LoggedFailures(system);
-            system.classicSystem().eventStream().subscribe(failures, Logging.Error.class);
-            system.classicSystem().eventStream().subscribe(failures, Logging.Warning.class);
+            system.classicSystem().eventStream().subscribe(failures, Logging.LogEvent.class); // a directive chooses its level
             return failures;
         }
     };

@@ -18,6 +18,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Routers;
 import akka.actor.typed.javadsl.StashBuffer;
+import akka.event.Logging;
 import akka.japi.pf.DeciderBuilder;
 import akka.pattern.BackoffOpts;
 import akka.pattern.BackoffSupervisor;
@@ -118,14 +119,16 @@ final class RouteeReplicaTest {
 
     private static final class Resuming extends AbstractActor {
         private final akka.actor.ActorRef child;
+        private final int logLevel;
 
-        Resuming(Props props) {
+        Resuming(Props props, int logLevel) {
+            this.logLevel = logLevel;
             child = getContext().actorOf(props);
         }
 
         @Override
         public akka.actor.SupervisorStrategy supervisorStrategy() {
-            return new OneForOneStrategy(DeciderBuilder.matchAny(any -> akka.actor.SupervisorStrategy.resume())
+            return new OneForOneStrategy(DeciderBuilder.matchAny(any -> akka.actor.SupervisorStrategy.resume(logLevel))
                     .build());
         }
 
@@ -340,10 +343,12 @@ final class RouteeReplicaTest {
         assertThat(handled.receiveSeveralMessages(2)).containsExactly("a", "c");
     }
 
-    @Test
-    void aFailureCountsBelowAClassicSupervisorOfTheProgram() {
+    @ParameterizedTest
+    @ValueSource(strings = {"error", "warning", "info", "debug"})
+    void aFailureCountsBelowAClassicSupervisorOfTheProgram(String level) {
+        int logLevel = Logging.levelFor(level).get().asInt();
         start(Routee.ofClassic(
-                Props.create(Resuming.class, () -> new Resuming(Props.create(Classic.class, Classic::new)))));
+                Props.create(Resuming.class, () -> new Resuming(Props.create(Classic.class, Classic::new), logLevel))));
 
         send("a", "bad", "b");
 
