@@ -48,9 +48,12 @@ public final class SpawnedRouter extends RoutedMessage.Source {
     private final RouterGroup group;
     private final List<CallInterceptor> interceptors;
     private final Predicate<Object> isStopMessage;
+    private final Runnable onBroadcast;
     private boolean isFinishing;
 
-    private SpawnedRouter(ActorContext<?> context, RouterGroup group, Predicate<Object> isStopMessage) {
+    private SpawnedRouter(
+            ActorContext<?> context, RouterGroup group, Predicate<Object> isStopMessage, Runnable onBroadcast) {
+        this.onBroadcast = onBroadcast;
         this.isStopMessage = isStopMessage;
         this.system = context.getSystem();
         this.self = context.getSelf();
@@ -58,12 +61,20 @@ public final class SpawnedRouter extends RoutedMessage.Source {
         this.interceptors = Interceptors.get(system).of(CallInterceptor.class);
     }
 
-    /** It can be spawned any number of times. */
+    /**
+     * It can be spawned any number of times.
+     *
+     * @param onBroadcast runs after each that goes to the actors
+     */
     public static <M> Behavior<M> create(
-            RouterGroups groups, DeploymentId deployment, RouterOptions options, Predicate<Object> isStopMessage) {
+            RouterGroups groups,
+            DeploymentId deployment,
+            RouterOptions options,
+            Predicate<Object> isStopMessage,
+            Runnable onBroadcast) {
         return Behaviors.setup(context -> {
-            SpawnedRouter router =
-                    new SpawnedRouter(context, groups.join(context.getSelf(), deployment, options), isStopMessage);
+            SpawnedRouter router = new SpawnedRouter(
+                    context, groups.join(context.getSelf(), deployment, options), isStopMessage, onBroadcast);
             return Behaviors.receive(
                     (same, message) -> {
                         if (message instanceof Finished) {
@@ -118,6 +129,7 @@ public final class SpawnedRouter extends RoutedMessage.Source {
             finish();
         } else {
             route(content, sender, true);
+            onBroadcast.run();
         }
     }
 

@@ -103,6 +103,7 @@ public final class Swell implements Extension, AutoCloseable {
     private final KnownServices services;
     private final Set<DeploymentId> withRawTypes = ConcurrentHashMap.newKeySet();
     private final ScalingOrders orders;
+    private final BroadcastWarning broadcasts = new BroadcastWarning(this::configurationOf);
     private volatile ProcessParts parts;
     private volatile boolean ownsSystem;
 
@@ -126,6 +127,7 @@ public final class Swell implements Extension, AutoCloseable {
     private ProcessParts startParts(ActorSystem<?> system) {
         system.registerExtension(ClusterFormation.getInstance());
         RemovedDeployments.get(system).onRemoved(withRawTypes::remove);
+        RemovedDeployments.get(system).onRemoved(broadcasts::forget);
         return ProcessParts.start(system, settings, Registrations.get(system).handlers());
     }
 
@@ -315,7 +317,11 @@ public final class Swell implements Extension, AutoCloseable {
         parts.handlers().noteHandle(checked, messageType, Object.class);
         Registrations registrations = Registrations.get(node.system());
         return SpawnedRouter.create(
-                routers, checked, options, message -> registrations.isStopMessage(checked, message));
+                routers,
+                checked,
+                options,
+                message -> registrations.isStopMessage(checked, message),
+                () -> broadcasts.sentTo(checked));
     }
 
     /**
@@ -394,6 +400,11 @@ public final class Swell implements Extension, AutoCloseable {
     /** The state of all deployments and processes; fails if the controller does not send all of it in time. */
     public CompletionStage<ClusterStatus> status(Duration timeout) {
         return line.ask(timeout, controller -> controller.status(Integer.MAX_VALUE));
+    }
+
+    /** It waits long, since a program may broadcast before its cluster has formed. */
+    private CompletionStage<Optional<DeploymentConfig>> configurationOf(DeploymentId deployment) {
+        return line.ask(Duration.ofMinutes(1), controller -> controller.configuration(deployment));
     }
 
     /** Whether this node works and is ready, as {@code /alive} and {@code /ready} of its endpoint say. It asks no other node. */

@@ -12,6 +12,7 @@ import akka.actor.Kill;
 import akka.actor.PoisonPill;
 import akka.actor.Props;
 import akka.actor.Status;
+import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.BackoffOpts;
@@ -119,7 +120,8 @@ class ClassicPoolTest {
             List.of(PAGE, StatusReply.success(PAGE), new Status.Success(PAGE), Optional.of(PAGE), List.of(PAGE), 0.5);
 
     private final NearAndFar nodes = new NearAndFar(
-            "swell.deployments { pages {}, jams {}, plain {}, far {}, near {}, secret {}, owned {}, commands {}, stopping {} }",
+            "swell.deployments { pages {}, jams {}, plain {}, far {}, near {}, secret {}, owned {}, commands {}, stopping {},"
+                    + " growing.autoscaling.max-replicas = 3, fixed.autoscaling { min-replicas = 1, max-replicas = 1 } }",
             it -> it,
             it -> it);
     private final ActorSystem far = nodes.far.system().classicSystem();
@@ -270,6 +272,21 @@ class ClassicPoolTest {
                 .map(letter -> ((DeadLetter) letter).message())
                 .isEqualTo(refused);
         awaitStatus("commands", status -> assertThat(status.more().failed()).isEqualTo(refused.size()));
+    }
+
+    @Test
+    void theFirstBroadcastWarnsIfTheNumberOfActorsCanChange() {
+        TestKit probe = new TestKit(far);
+        List<ActorRef> routers = List.of(router(nodes.far, "fixed", "a"), router(nodes.far, "growing", "a"));
+
+        LoggingTestKit.warn("those that start later will miss it").expect(nodes.far.system(), () -> {
+            for (ActorRef router : routers) {
+                probe.send(router, new Broadcast("name"));
+                probe.send(router, new Broadcast("name"));
+            }
+            awaitStatus("growing", status -> assertThat(status.running()).isPositive());
+            return probe.receiveN(4, PATIENCE);
+        });
     }
 
     @Test

@@ -50,6 +50,7 @@ final class Backlog {
     private boolean hasGrown;
     private @Nullable Attempt head;
     private long lastNumber;
+    private long lastBroadcast;
     private long lastArrivalNanos;
 
     Backlog(
@@ -93,6 +94,12 @@ final class Backlog {
         message.arrivedNanos = lastArrivalNanos;
         message.number = ++lastNumber;
         message.source.open++;
+        lastBroadcast = message.isBroadcast() ? lastNumber : lastBroadcast;
+    }
+
+    /** The number of the latest broadcast; 0 for none. */
+    long lastBroadcast() {
+        return lastBroadcast;
     }
 
     /** Applies the limits of queue and memory to those of the newest messages that could not be sent at once. */
@@ -164,7 +171,9 @@ final class Backlog {
         return head;
     }
 
-    private @Nullable Attempt head() {
+    /** Null once it was sent. */
+    @Nullable
+    Attempt head() {
         return head != null && head.stage() == Attempt.Stage.WAITING && !head.wasSent() ? head : null;
     }
 

@@ -147,6 +147,13 @@ final class MessageOrder {
         return stranded;
     }
 
+    /** The oldest waiting message that the replica keeps; null for none. */
+    @Nullable
+    Attempt firstKeptAt(ReplicaLoad replica) {
+        Track track = tracks.get(replica.replica());
+        return track == null || track.kept.isEmpty() ? null : track.kept.first();
+    }
+
     /** Makes the replica the keeper of a waiting message, unless it has had a later one. Returns whether it did. */
     boolean keepAt(Attempt waiting, ReplicaLoad replica) {
         Track track = trackOf(replica);

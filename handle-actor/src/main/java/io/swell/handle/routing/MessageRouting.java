@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>It is <i>forced</i> into an actor's mailbox, if its node stops and no other takes it, or if only a draining replica can take it in order.
  *       So is one in a cycle, since the requests that have the slots may wait for it.
+ *       So is a broadcast, behind the messages before it, if it cannot otherwise reach an actor whose stash is stuck.
  *   <li>It goes to one of the {@link OtherRoutees}. Those get only what would have to wait, and no more than a group router gives them.
  * </ul>
  */
@@ -166,18 +167,48 @@ public final class MessageRouting {
         for (Attempt stranded : order.stranded()) {
             hasNewKeepers |= rescue(stranded, now);
         }
+        if (backlog.lastBroadcast() > 0 && queue.size() > 0) {
+            bringBroadcastsToStashes(now);
+        }
         Attempt first = queue.first();
         if (hasNewKeepers || (first != null && skipsSlots(first))) {
             queue.unpark();
         }
         Attempt next = queue.next();
-        while (next != null && (shareOut(next, now) || (skipsSlots(next) && forceAnywhere(next, now)))) {
+        while (next != null
+                && (shareOut(next, now)
+                        || (skipsSlots(next) && forceAtOneOf(ongoing.replicas().replicas(), next, now)))) {
             backlog.moveUp(now);
             next = queue.next();
         }
         if (hasNewKeepers || ongoing.waiting() != before) {
             dispatcher.slotFreed(now);
         }
+    }
+
+    /** Such an actor takes no message, but may be waiting for just this one, as a paused one waits for its resume. */
+    private void bringBroadcastsToStashes(long now) {
+        List<ReplicaLoad> stuck = ongoing.replicas()
+                .withTried()
+                .filter(it -> it.isStuckInStash() && it.isUsable())
+                .toList();
+        if (stuck.isEmpty()) {
+            return;
+        }
+        boolean hasServing = ongoing.replicas().withTried().anyMatch(it -> it.isUsable() && it.takesMessages());
+        do {
+            for (ReplicaLoad replica : stuck) {
+                while (forceForBroadcast(order.firstKeptAt(replica), List.of(replica), now)) {}
+            }
+            backlog.moveUp(now);
+        } while (!hasServing && forceForBroadcast(backlog.head(), stuck, now));
+    }
+
+    /** Returns whether the message has left the queue. One that follows all broadcasts does not. */
+    private boolean forceForBroadcast(@Nullable Attempt waiting, List<ReplicaLoad> replicas, long now) {
+        return waiting != null
+                && waiting.call().number() <= backlog.lastBroadcast()
+                && forceAtOneOf(replicas, waiting, now);
     }
 
     private boolean skipsSlots(Attempt waiting) {
@@ -233,16 +264,16 @@ public final class MessageRouting {
         message.answer(PASSED_ON, now);
     }
 
-    private boolean forceAnywhere(Attempt waiting, long now) {
-        ReplicaLoad replica = leastBusyFor(waiting.call());
+    private boolean forceAtOneOf(List<ReplicaLoad> replicas, Attempt waiting, long now) {
+        ReplicaLoad replica = leastBusyFor(waiting.call(), replicas);
         if (replica != null) {
             force(waiting, replica, now);
         }
         return waiting.stage() != Attempt.Stage.WAITING;
     }
 
-    private @Nullable ReplicaLoad leastBusyFor(Call message) {
-        return ongoing.replicas().replicas().stream()
+    private @Nullable ReplicaLoad leastBusyFor(Call message, List<ReplicaLoad> replicas) {
+        return replicas.stream()
                 .filter(it -> it.isUsable() && it.isConnectionFree() && order.isNextAt(message, it))
                 .min(Comparator.comparing((ReplicaLoad it) -> it.isSuspect() || !it.takesMessages())
                         .thenComparingInt(ReplicaLoad::reserved))

@@ -135,6 +135,10 @@ public final class ReplicaLoad {
         return window.pace().state().takesMessages();
     }
 
+    boolean isStuckInStash() {
+        return window.pace().stuckInStash();
+    }
+
     /** True for only one of the handles that ask in this period. */
     boolean isFirstToAskIn(long period) {
         return askedInPeriod.getAndSet(period) != period;

@@ -22,6 +22,8 @@ class MessageRoutingTest {
     private static final long MILLI = DrivenHandle.MILLI;
     private static final long SECOND = DrivenHandle.SECOND;
 
+    private static final ReplicaPace STUCK_IN_STASH = new ReplicaPace(ServingState.STUCK, SECOND, 1, true, true);
+
     private static ReplicaPace serving(long turnNanos) {
         return new ReplicaPace(ServingState.SERVING, turnNanos, 1, true);
     }
@@ -105,6 +107,43 @@ class MessageRoutingTest {
 
         assertThat(story.sent).flatMap(Loads::numbersIn).containsExactly(0, 7, 0, 7);
         assertThat(story.sent.get(3).replica()).isSameAs(slow.replica());
+    }
+
+    @Test
+    void aBroadcastReachesActorsWhoseStashesAreStuckBehindTheEarlierMessages() {
+        Story story = new Story(STUCK_IN_STASH, STUCK_IN_STASH);
+        story.send(4);
+        assertThat(story.sent).isEmpty();
+
+        story.broadcast(7);
+        story.send(1);
+
+        assertThat(story.sent).flatMap(Loads::numbersIn).containsExactly(0, 1, 2, 3, 7, 7);
+        assertThat(story.sent).allMatch(Attempt::isForced);
+        assertThat(story.got).containsExactly(3, 3);
+    }
+
+    @Test
+    void besideAServingActorAStuckStashGetsOnlyTheBroadcast() {
+        Story story = new Story(serving(SECOND), STUCK_IN_STASH);
+        story.send(1);
+        story.broadcast(7);
+        assertThat(story.got).containsExactly(1, 0);
+
+        story.complete(story.sent.get(0).id(), new RunReceipt(serving(SECOND), 0, 1, List.of()), 0);
+        story.routing.advance(0);
+
+        assertThat(story.got).containsExactly(2, 1);
+    }
+
+    @Test
+    void aBroadcastForcesNothingIntoAnActorThatHangs() {
+        Story story = new Story(new ReplicaPace(ServingState.STUCK, SECOND, 1, true));
+        story.send(4);
+
+        story.broadcast(7);
+
+        assertThat(story.sent).isEmpty();
     }
 
     @Test

@@ -328,7 +328,11 @@ public final class ReplicaState {
         if (isRestarting) {
             return Math.max(0, nowNanos - progressNanos);
         }
-        return Math.max(isAwaited ? nowNanos - progressNanos - overdueNanos() : -1, stashed.overtimeNanos(nowNanos));
+        return Math.max(turnOvertimeNanos(nowNanos), stashed.overtimeNanos(nowNanos));
+    }
+
+    private long turnOvertimeNanos(long nowNanos) {
+        return isAwaited ? nowNanos - progressNanos - overdueNanos() : -1;
     }
 
     private long overdueNanos() {
@@ -429,7 +433,8 @@ public final class ReplicaState {
                 state == ServingState.SERVING && failures.isSuspect(nowNanos) ? ServingState.SUSPECT : state,
                 (long) Math.ceil(messageNanos()),
                 terms.limit() == Limit.WINDOW ? lanes : 0,
-                turnsWithoutReply < FEW_TURNS);
+                turnsWithoutReply < FEW_TURNS,
+                state == ServingState.STUCK && !isRestarting && turnOvertimeNanos(nowNanos) < 0);
     }
 
     /** Whether a handle that uses all these slots would have most of its requests refused, after each turn. */

@@ -26,7 +26,9 @@ final class LoggedFailures extends ForwardingRef implements Extension {
         @Override
         public LoggedFailures createExtension(ActorSystem<?> system) {
             LoggedFailures failures = new LoggedFailures(system);
-            system.classicSystem().eventStream().subscribe(failures, Logging.LogEvent.class); // a directive chooses its level
+            system.classicSystem()
+                    .eventStream()
+                    .subscribe(failures, Logging.LogEvent.class); // a directive chooses its level
             return failures;
         }
     };

@@ -82,6 +82,21 @@ final class StashedVisitsTest {
     }
 
     @Test
+    void routersLearnThatOnlyItsStashIsStuckUnlessATurnHangsToo() {
+        workOneAtATime();
+        pass(700);
+        fillStash();
+        assertThat(state.pace(ANY, now).stuckInStash()).isFalse();
+
+        pass(1_100);
+        assertThat(state.pace(ANY, now).stuckInStash()).isTrue();
+
+        state.delivered(1, now);
+        pass(2_000);
+        assertThat(state.pace(ANY, now).stuckInStash()).isFalse();
+    }
+
+    @Test
     void aStashThatIsEmptiedAsAWholeGetsEverMoreAndIsNoLoad() {
         for (int batch = 0; batch < 4; batch++) {
             int messages = fillStash();

@@ -175,7 +175,9 @@ final class WindowTest {
             assertThat(state.sickness(now)).isEmpty();
         }
 
-        assertThat(state.pace(ANY, now).state()).as("for routers, which limit its share").isEqualTo(SUSPECT);
+        assertThat(state.pace(ANY, now).state())
+                .as("for routers, which limit its share")
+                .isEqualTo(SUSPECT);
         work(1, 50);
         assertThat(state.pace(ANY, now).state()).isEqualTo(SERVING);
     }

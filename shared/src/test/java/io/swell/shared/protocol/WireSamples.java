@@ -277,7 +277,7 @@ final class WireSamples {
                                 7_000,
                                 3,
                                 List.of(new RunReceipt.FailedMessage(1, "type", "error"))))),
-                new HandleCommand.PaceChanged(REPLICA, new ReplicaPace(ServingState.FULL, 900, 2, true)),
+                new HandleCommand.PaceChanged(REPLICA, new ReplicaPace(ServingState.STUCK, 900, 2, true, true)),
                 new HandleCommand.RequestFailed(
                         2,
                         "java.lang.IllegalStateException",

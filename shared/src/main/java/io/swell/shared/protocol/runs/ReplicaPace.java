@@ -1,6 +1,8 @@
 package io.swell.shared.protocol.runs;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.swell.shared.protocol.hosts.ServingState;
 
 /**
@@ -10,12 +12,24 @@ import io.swell.shared.protocol.hosts.ServingState;
  * @param lanes the messages that may be open beside those that wait for their turn: 1, unless the actor replies later. With 0 there are
  *     neither a window nor runs, and the slots in the routes apply
  * @param replies whether its actor has lately replied, which shows that quick turns do their work
+ * @param stuckInStash whether it is stuck only because its stash does not move. Its actor still receives, and a message may free it. A
+ *     receipt between nodes lacks this, and so does all that a replica of 0.10 sends
  */
-public record ReplicaPace(ServingState state, long turnNanos, int lanes, boolean replies) {
+public record ReplicaPace(
+        ServingState state,
+        long turnNanos,
+        int lanes,
+        boolean replies,
+        @JsonInclude(Include.NON_DEFAULT) boolean stuckInStash) {
 
     /** A replica refuses a message that would wait longer in its actor's mailbox. */
     public static final long MOST_AHEAD_NANOS = 125_000_000;
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public ReplicaPace {}
+
+    /** Of an actor that is not stuck in its stash. */
+    public ReplicaPace(ServingState state, long turnNanos, int lanes, boolean replies) {
+        this(state, turnNanos, lanes, replies, false);
+    }
 }
