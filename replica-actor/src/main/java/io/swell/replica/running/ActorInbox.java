@@ -199,9 +199,7 @@ final class ActorInbox {
         synchronized (pace) {
             served = null;
             isCalled = false;
-            if (waiting.isEmpty()) {
-                state.caughtUp();
-            }
+            noteIfCaughtUp();
             // The end of a run wakes the replica anyway.
             hasNews = (delivery != null && delivery.isOfRouter() && hasWindow)
                     ? !delivery.isFinished() && delivery.waiting() == 0
@@ -221,6 +219,13 @@ final class ActorInbox {
             wakeReplica();
         }
         callActor();
+    }
+
+    /** Needs the lock. An actor that is not called for the messages that have gone owes no turn, and must not count as stuck. */
+    private void noteIfCaughtUp() {
+        if (!isCalled && waiting.isEmpty()) {
+            state.caughtUp();
+        }
     }
 
     private void settle(Delivery delivery, boolean mayEndInTurn) {
@@ -249,9 +254,7 @@ final class ActorInbox {
             synchronized (pace) {
                 isRestarting = is;
                 state.setRestarting(is, System.nanoTime());
-                if (!isCalled && waiting.isEmpty()) {
-                    state.caughtUp();
-                }
+                noteIfCaughtUp();
             }
             wakeReplica();
             callActor();
@@ -320,6 +323,7 @@ final class ActorInbox {
                 last.cut();
                 cut.addFirst(last);
             }
+            noteIfCaughtUp();
         }
         cut.forEach(each -> settle(each, false));
         return List.copyOf(cut);
@@ -330,6 +334,7 @@ final class ActorInbox {
         synchronized (pace) {
             if (waiting.remove(delivery)) {
                 state.withdrawn(delivery.waiting());
+                noteIfCaughtUp();
             }
             delivery.failRest(delivery == served, noReply(), why);
         }
