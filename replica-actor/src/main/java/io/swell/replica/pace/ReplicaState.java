@@ -146,6 +146,11 @@ public final class ReplicaState {
         }
     }
 
+    /** It has waited for the child until now. */
+    public void childBegins(Visit visit, long nowNanos) {
+        visit.forChildNanos = visit.hasHadTurn ? nowNanos - visit.turnEndedNanos : 0;
+    }
+
     /** Returns whether that is its end: it is no ask, or of a class that often gets no reply, and one could have come by now. */
     public boolean childIsDone(Visit visit, long tookNanos, long nowNanos) {
         Habits habits = requireNonNull(visit.habits);
@@ -253,7 +258,7 @@ public final class ReplicaState {
         }
     }
 
-    /** The message was answered, if only with an error, or passed on to another node. Returns how long it has waited after its turn. */
+    /** The message was answered, if only with an error, or passed on to another node. Its first end returns how long it has waited after its turn. */
     public long ends(Visit visit, boolean isError, long nestedNanos, long nowNanos) {
         if (!visit.hasEnded && !visit.hasHadTurn) {
             replies.silence.end(); // as for an actor that answers from its cache, while its loads hang
@@ -278,7 +283,8 @@ public final class ReplicaState {
         if (visit.hasHadTurn) {
             visit.becomes(Verdict.DONE);
             countEnd(visit, nowNanos);
-            return replies.replied(visit, nestedNanos - visit.nestedInTurnNanos, nowNanos);
+            return Math.max(
+                    visit.forChildNanos, replies.replied(visit, nestedNanos - visit.nestedInTurnNanos, nowNanos));
         }
         if (visit.until == Until.RESPONSE) {
             visit.becomes(Verdict.DONE);

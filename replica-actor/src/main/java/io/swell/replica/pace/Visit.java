@@ -38,6 +38,7 @@ public class Visit {
     long endedNanos;
     long nestedInTurnNanos;
     long inStashNanos;
+    long forChildNanos;
     boolean isStashed;
     volatile boolean hasHadTurn;
     volatile boolean hasEnded;

@@ -354,9 +354,6 @@ final class ActorInbox {
         private boolean isCall;
         private long waitedNanos;
 
-        /** For a child. */
-        private long waitedBehindNanos;
-
         Turn(Turns actor, Delivery delivery, int index) {
             this.actor = actor;
             this.delivery = delivery;
@@ -445,7 +442,7 @@ final class ActorInbox {
         @Override
         public void begins(long nowNanos) {
             synchronized (pace) {
-                waitedBehindNanos = hasHadTurn() ? nowNanos - turnEndedNanos() : 0;
+                state.childBegins(this, nowNanos);
             }
         }
 
@@ -484,7 +481,7 @@ final class ActorInbox {
                 if (isCall && (own == null || error instanceof TimeoutException)) {
                     state.forget(this);
                 } else {
-                    waitedNanos += Math.max(waitedBehindNanos, state.ends(this, error != null, nestedNanos, nowNanos));
+                    waitedNanos += state.ends(this, error != null, nestedNanos, nowNanos);
                 }
             }
             carryOut();

@@ -196,6 +196,18 @@ final class WindowTest {
         }
     }
 
+    /** The child's marker and the reply can arrive together, on two threads. */
+    @Test
+    void theWaitForAChildCountsOnceIfAMessageEndsTwice() {
+        Visit visit = begin(Until.FOUND_REPLY);
+        state.passedToChild(visit, true, now);
+        state.turnEnds(visit, 0, now);
+        state.childBegins(visit, now + 900 * MILLI);
+
+        assertThat(state.ends(visit, false, 0, now + 1_000 * MILLI)).isEqualTo(900 * MILLI);
+        assertThat(state.ends(visit, false, 0, now + 1_000 * MILLI)).isZero();
+    }
+
     @Test
     void aChildThatHoldsUpMessagesMakesItSuspect() {
         Visit visit = begin(Until.END_OF_TURN);
