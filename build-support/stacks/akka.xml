@@ -4,7 +4,7 @@
   <groupId>com.example</groupId>
   <artifactId>oldest-akka</artifactId>
   <version>1</version>
-  <description>The libraries of a service on the oldest Akka, for .ci/links and .ci/stacks.</description>
+  <description>The libraries of a service on the oldest Akka, for .ci/links, .ci/oldest-akka and .ci/stacks.</description>
 
   <properties>
     <jackson.version>2.23.1</jackson.version>

@@ -5,11 +5,12 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Two nodes: {@code near} runs the replicas, {@code far} only calls. A deployment has four threads, so that tests can exhaust them. */
-final class NearAndFar implements AutoCloseable {
+public final class NearAndFar implements AutoCloseable {
 
     private static final String COMMON =
             """
@@ -27,10 +28,10 @@ final class NearAndFar implements AutoCloseable {
     static final String JOINING = "\nakka.cluster { roles = [handle], seed-nodes = [\"%s\"], seed-node-timeout = 1s }";
 
     private final List<ActorSystem<?>> systems = new ArrayList<>();
-    final Swell near;
-    final Swell far;
+    public final Swell near;
+    public final Swell far;
 
-    NearAndFar(String settings, UnaryOperator<NodeBuilder> ofNear, UnaryOperator<NodeBuilder> ofBoth) {
+    public NearAndFar(String settings, UnaryOperator<NodeBuilder> ofNear, UnaryOperator<NodeBuilder> ofBoth) {
         near = ofBoth.apply(ofNear.apply(node(settings))).start();
         far = ofBoth.apply(node(settings + JOINING.formatted(near.system().address())))
                 .start();
@@ -46,7 +47,7 @@ final class NearAndFar implements AutoCloseable {
                 Behaviors.empty(), "near-and-far", ConfigFactory.load(ConfigFactory.parseString(COMMON + settings)));
     }
 
-    Stream<Swell> both() {
+    public Stream<Swell> both() {
         return Stream.of(near, far);
     }
 
@@ -57,7 +58,9 @@ final class NearAndFar implements AutoCloseable {
 
     static void terminate(List<ActorSystem<?>> systems) {
         systems.forEach(ActorSystem::terminate);
-        systems.forEach(
-                system -> system.getWhenTerminated().toCompletableFuture().join());
+        systems.forEach(system -> system.getWhenTerminated()
+                .toCompletableFuture()
+                .orTimeout(1, TimeUnit.MINUTES)
+                .join());
     }
 }
