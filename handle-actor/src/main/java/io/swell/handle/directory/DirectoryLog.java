@@ -47,7 +47,7 @@ final class DirectoryLog {
     }
 
     static void replicaEnded(ReplicaId replica) {
-        LOG.info("Replica ended. replica={}", replica);
+        LOG.debug("Replica ended. replica={}", replica);
     }
 
     static void reachability(ReachabilitySource.ReachabilityChanged changed) {

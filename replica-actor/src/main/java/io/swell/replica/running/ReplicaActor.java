@@ -102,6 +102,7 @@ public final class ReplicaActor {
                 GuardedHandler handler = GuardedHandler.create(
                         spec.handler(), factories, userContext, context.getSelf(), gauge.thread());
                 gauge.setOfRouters(handler.isRoutee());
+                log.setOfRouters(handler.isRoutee());
                 return new ReplicaActor(context, timers, replica, spec, handler, host, gauge, failedStarts, log)
                         .start(userContext);
             } catch (HandlerUnusableException e) {

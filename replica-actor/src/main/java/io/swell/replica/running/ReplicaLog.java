@@ -19,14 +19,28 @@ public final class ReplicaLog {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.swell.replica");
 
     private final String source;
+    private volatile boolean isOfRouters;
 
     /** @param source the replica or the host */
     public ReplicaLog(String source) {
         this.source = source;
     }
 
+    /** A router's actors come and go by the hundred, so their starts and stops are details. */
+    void setOfRouters(boolean is) {
+        isOfRouters = is;
+    }
+
+    private void lives(String event) {
+        if (isOfRouters) {
+            LOGGER.debug(event, source);
+        } else {
+            LOGGER.info(event, source);
+        }
+    }
+
     void started() {
-        LOGGER.info("Replica takes requests. replica={}", source);
+        lives("Replica takes requests. replica={}");
     }
 
     /**
@@ -102,11 +116,11 @@ public final class ReplicaLog {
     }
 
     void draining() {
-        LOGGER.info("Replica drains. replica={}", source);
+        lives("Replica drains. replica={}");
     }
 
     void drained() {
-        LOGGER.info("Replica has drained. replica={}", source);
+        lives("Replica has drained. replica={}");
     }
 
     void reconfigured(String version) {
@@ -129,7 +143,7 @@ public final class ReplicaLog {
     }
 
     void stopped() {
-        LOGGER.info("Replica stopped. replica={}", source);
+        lives("Replica stopped. replica={}");
     }
 
     public void hosting(String dispatcher) {
