@@ -21,6 +21,7 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostUse;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,8 @@ final class HostGauges {
         CHECK_WARMTH
     }
 
+    private static final Duration FIRST_TURNS = Duration.ofMillis(150);
+
     private final ActorContext<HostCommand> context;
     private final TimerScheduler<HostCommand> timers;
     private final ReplicaHostSettings settings;
@@ -53,6 +56,7 @@ final class HostGauges {
     private final ActiveDeployments active = new ActiveDeployments();
     private Optional<HostProcessors> processors = Optional.empty();
     private Optional<HostMemory> memory = Optional.empty();
+    private long hurriedNanos = System.nanoTime() - HostProcessors.INTERVAL.toNanos();
 
     HostGauges(
             ActorContext<HostCommand> context,
@@ -79,10 +83,19 @@ final class HostGauges {
         timers.startTimerWithFixedDelay(Tick.CHECK_USE, HostProcessors.INTERVAL);
     }
 
+    /** The controller adds many actors only once it knows whether they compute, so their first turns are measured ahead of time. */
+    void measureSoon() {
+        long nowNanos = System.nanoTime();
+        if (processors.isPresent() && nowNanos - hurriedNanos > HostProcessors.INTERVAL.toNanos()) {
+            hurriedNanos = nowNanos;
+            timers.startTimerWithFixedDelay(Tick.CHECK_USE, Tick.CHECK_USE, FIRST_TURNS, HostProcessors.INTERVAL);
+        }
+    }
+
     /** Measures the requests and threads of a new replica. Returns the dispatcher that it must run on. */
     String follow(DeploymentId deployment, RequestGauge replica) {
         replica.whenUsed(() -> active.used(deployment));
-        return dispatchers.of(deployment);
+        return dispatchers.of(deployment, 1 + inventory.of(deployment).size());
     }
 
     /** The deployment's last replica here has ended. */

@@ -131,6 +131,10 @@ public final class HostedEntry {
         sickness = present.map(it -> new Sickness(it.state(), ShortText.of(it.why(), LONGEST_FINDING)));
     }
 
+    boolean hasWindow() {
+        return hasWindow;
+    }
+
     boolean isDrained() {
         return phase == ReplicaPhase.DRAINED;
     }

@@ -281,7 +281,12 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                     .filter(sibling ->
                             sibling.spec().version().equals(order.spec().version()))
                     .findAny()
-                    .ifPresent(sibling -> gauge.learnWith(sibling.gauge()));
+                    .ifPresent(sibling -> {
+                        gauge.learnWith(sibling.gauge());
+                        if (sibling.hasWindow() && sibling.gauge().ongoing() > 0) {
+                            gauges.measureSoon();
+                        }
+                    });
             gauge.setMeasuredSlots(order.measuredSlots());
             if (order.measuredSlots() > 0) { // the host reports one number for all
                 inventory.setMeasuredSlots(replica.deployment(), order.measuredSlots());

@@ -13,12 +13,16 @@ import akka.dispatch.MonitorableThreadFactory;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.swell.replica.processors.ThreadGauge;
+import io.swell.replica.threads.ThreadsOnDemand;
+import io.swell.shared.config.hocon.Origins;
 import io.swell.shared.id.DeploymentId;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -33,6 +37,7 @@ final class UserDispatchers {
     private static final String DEFAULT = "swell.replica-host.user-code-dispatcher";
 
     private static final String SWELLS_EXECUTOR = "io.swell.replica.UserThreads";
+    private static final String LIMIT = "thread-pool-executor.fixed-pool-size";
     private static final AtomicLong REGISTERED = new AtomicLong();
 
     /** A registered id, which gives each of its deployments a new dispatcher. */
@@ -52,12 +57,14 @@ final class UserDispatchers {
         }
     }
 
-    private record Own(Registration registration, ThreadGauge gauge) {}
+    /** @param furtherThreads beyond {@code fixed-pool-size} */
+    private record Own(Registration registration, ThreadGauge gauge, AtomicInteger furtherThreads) {}
 
     private final Dispatchers dispatchers;
     private final String configured;
     private final Config template;
     private final boolean isCopied;
+    private final boolean isLimitWritten;
     private final Consumer<DeploymentId> threadStarts;
     private final Map<DeploymentId, Own> byDeployment = new HashMap<>();
     private final Queue<Registration> free = new ArrayDeque<>();
@@ -71,18 +78,19 @@ final class UserDispatchers {
         this.configured = configured;
         this.template = dispatchers.config(DEFAULT);
         this.isCopied = configured.equals(DEFAULT) && template.getString("type").equals("Dispatcher");
+        this.isLimitWritten = template.hasPath(LIMIT)
+                && !Origins.isReference(template.getValue(LIMIT).origin());
         this.threadStarts = threadStarts;
     }
 
-    /** The dispatcher of a deployment. */
-    String of(DeploymentId deployment) {
-        return isCopied
-                ? byDeployment
-                        .computeIfAbsent(deployment, this::create)
-                        .registration
-                        .present
-                        .id()
-                : configured;
+    /** The dispatcher of a deployment that has so many replicas here. Each can block a thread of its own, unless the user has written a limit. */
+    String of(DeploymentId deployment, int replicas) {
+        if (!isCopied) {
+            return configured;
+        }
+        Own own = byDeployment.computeIfAbsent(deployment, this::create);
+        own.furtherThreads.set(isLimitWritten ? 0 : replicas);
+        return own.registration.present.id();
     }
 
     /** Its last replica has ended. Akka shuts down a dispatcher that has no actors. */
@@ -101,9 +109,9 @@ final class UserDispatchers {
     }
 
     private Own create(DeploymentId deployment) {
-        Own own = new Own(free.isEmpty() ? register() : free.remove(), new ThreadGauge());
+        Own own = new Own(free.isEmpty() ? register() : free.remove(), new ThreadGauge(), new AtomicInteger());
         own.registration.present =
-                measured(own.registration.settings, deployment, own.gauge).dispatcher();
+                measured(own.registration.settings, deployment, own).dispatcher();
         return own;
     }
 
@@ -116,7 +124,7 @@ final class UserDispatchers {
     }
 
     /** Its threads are named after the deployment. */
-    private DispatcherConfigurator measured(Config dispatcher, DeploymentId deployment, ThreadGauge gauge) {
+    private DispatcherConfigurator measured(Config dispatcher, DeploymentId deployment, Own own) {
         DispatcherPrerequisites prerequisites = dispatchers.prerequisites();
         return new DispatcherConfigurator(dispatcher, prerequisites) {
             @Override
@@ -131,16 +139,23 @@ final class UserDispatchers {
                             // A fork-join pool takes Akka's factory only.
                             return plain.createExecutorServiceFactory(name, threads);
                         }
-                        ThreadFactory measured = gauge.measuring(
+                        ThreadFactory measured = own.gauge.measuring(
                                 threads instanceof MonitorableThreadFactory akkas
                                         ? akkas.withName(akkas.name() + "-" + name)
                                         : threads);
-                        return plain.createExecutorServiceFactory(
+                        ExecutorServiceFactory pools = plain.createExecutorServiceFactory(
                                 name,
                                 life -> measured.newThread(() -> {
                                     threadStarts.accept(deployment);
                                     life.run();
                                 }));
+                        return () -> {
+                            ExecutorService pool = pools.createExecutorService();
+                            if (pool instanceof ThreadsOnDemand onDemand) {
+                                onDemand.raiseLimitBy(own.furtherThreads::get);
+                            }
+                            return pool;
+                        };
                     }
                 };
             }

@@ -11,6 +11,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
     private static final ThreadLocal<ThreadsOnDemand> CURRENT = new ThreadLocal<>();
 
     private final int most;
+    private volatile IntSupplier further = () -> 0;
     private final CachedThreads threads;
 
     private final Runnable worker = this::work;
@@ -69,6 +71,15 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
             CURRENT.set(this);
             life.run();
         }));
+    }
+
+    /** The number is asked for each time that the limit is checked. */
+    public void raiseLimitBy(IntSupplier threadCount) {
+        further = threadCount;
+    }
+
+    private long limit() {
+        return (long) most + further.getAsInt();
     }
 
     /** The pool of this thread; null for none. */
@@ -111,7 +122,7 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
 
     /** The thread that queued tasks need in addition to those there are; null for none. Needs the lock. */
     private @Nullable Runnable missingThread() {
-        boolean isAtLimit = busy - runningUnlimited + (isWatched ? 1 : 0) >= most;
+        boolean isAtLimit = busy - runningUnlimited + (isWatched ? 1 : 0) >= limit();
         int tasks = waitingUnlimited.size() + (isAtLimit ? 0 : waiting.size());
         if (tasks == 0) {
             return null;
@@ -207,7 +218,7 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
                     countRunning(source, -1);
                     typicalNanos += (tookNanos - typicalNanos) / AVERAGED;
                 }
-                source = waitingUnlimited.isEmpty() && runningLimited < most ? waiting : waitingUnlimited;
+                source = waitingUnlimited.isEmpty() && runningLimited < limit() ? waiting : waitingUnlimited;
                 task = source.poll();
                 if (task == null) {
                     busy--;

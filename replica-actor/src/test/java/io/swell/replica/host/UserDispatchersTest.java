@@ -6,6 +6,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.DispatcherSelector;
 import com.typesafe.config.ConfigFactory;
 import io.swell.shared.id.DeploymentId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -42,29 +43,66 @@ final class UserDispatchersTest {
     void blockedThreadsOfOneDeploymentDoNotDelayAnother() throws Exception {
         UserDispatchers dispatchers = new UserDispatchers(kit.system(), DEFAULT, any -> {});
         for (int i = 0; i < 10; i++) {
-            executor(dispatchers.of(BLOCKS)).execute(this::block);
+            executor(dispatchers.of(BLOCKS, 1)).execute(this::block);
         }
 
         String thread = CompletableFuture.supplyAsync(
-                        () -> Thread.currentThread().getName(), executor(dispatchers.of(WORKS)))
+                        () -> Thread.currentThread().getName(), executor(dispatchers.of(WORKS, 1)))
                 .get(10, TimeUnit.SECONDS);
 
         assertThat(thread).contains("works");
-        assertThat(dispatchers.of(WORKS)).isEqualTo(dispatchers.of(WORKS));
+        assertThat(dispatchers.of(WORKS, 1)).isEqualTo(dispatchers.of(WORKS, 1));
+    }
+
+    @Test
+    void eachOfThreeHundredReplicasCanBlockAThread() throws Exception {
+        ActorTestKit shipped = ActorTestKit.create(ConfigFactory.load());
+        try {
+            String id = new UserDispatchers(shipped.system(), DEFAULT, any -> {}).of(BLOCKS, 300);
+            CountDownLatch blocking = new CountDownLatch(300);
+            for (int i = 0; i < 300; i++) {
+                shipped.system()
+                        .dispatchers()
+                        .lookup(DispatcherSelector.fromConfig(id))
+                        .execute(() -> {
+                            blocking.countDown();
+                            block();
+                        });
+            }
+
+            assertThat(blocking.await(60, TimeUnit.SECONDS)).isTrue();
+        } finally {
+            release.countDown();
+            shipped.shutdownTestKit();
+        }
+    }
+
+    @Test
+    void aWrittenLimitOfThreadsHoldsForAnyNumberOfReplicas() throws Exception {
+        Executor executor = executor(new UserDispatchers(kit.system(), DEFAULT, any -> {}).of(BLOCKS, 300));
+        for (int i = 0; i < 3; i++) {
+            executor.execute(this::block);
+        }
+
+        CompletableFuture<Void> fourth = CompletableFuture.runAsync(() -> {}, executor);
+
+        assertThat(fourth).failsWithin(Duration.ofMillis(200));
+        release.countDown();
+        fourth.get(10, TimeUnit.SECONDS);
     }
 
     @Test
     void theNextDeploymentGetsAReleasedIdWithThreadsOfItsOwn() throws Exception {
         Set<DeploymentId> withThreads = ConcurrentHashMap.newKeySet();
         UserDispatchers dispatchers = new UserDispatchers(kit.system(), DEFAULT, withThreads::add);
-        String id = dispatchers.of(BLOCKS);
+        String id = dispatchers.of(BLOCKS, 1);
         for (int i = 0; i < 10; i++) {
             executor(id).execute(this::block);
         }
 
         dispatchers.release(BLOCKS);
 
-        assertThat(dispatchers.of(WORKS)).isEqualTo(id);
+        assertThat(dispatchers.of(WORKS, 1)).isEqualTo(id);
         assertThat(CompletableFuture.supplyAsync(() -> Thread.currentThread().getName(), executor(id))
                         .get(10, TimeUnit.SECONDS))
                 .contains("works");
@@ -76,12 +114,12 @@ final class UserDispatchersTest {
         UserDispatchers dispatchers =
                 new UserDispatchers(kit.system(), "akka.actor.default-blocking-io-dispatcher", any -> {});
 
-        assertThat(dispatchers.of(WORKS)).isEqualTo("akka.actor.default-blocking-io-dispatcher");
+        assertThat(dispatchers.of(WORKS, 1)).isEqualTo("akka.actor.default-blocking-io-dispatcher");
     }
 
     @Test
     void tasksBeyondTheLimitWaitForAThread() throws Exception {
-        Executor executor = executor(new UserDispatchers(kit.system(), DEFAULT, any -> {}).of(WORKS));
+        Executor executor = executor(new UserDispatchers(kit.system(), DEFAULT, any -> {}).of(WORKS, 1));
         AtomicInteger running = new AtomicInteger();
         List<CompletableFuture<Integer>> all = new ArrayList<>();
         CountDownLatch three = new CountDownLatch(3);
@@ -110,7 +148,7 @@ final class UserDispatchersTest {
         ActorTestKit virtual = ActorTestKit.create(
                 ConfigFactory.parseString(section + ".virtual-threads = true").withFallback(ConfigFactory.load()));
         try {
-            String dispatcher = new UserDispatchers(virtual.system(), DEFAULT, any -> {}).of(WORKS);
+            String dispatcher = new UserDispatchers(virtual.system(), DEFAULT, any -> {}).of(WORKS, 1);
             String thread = CompletableFuture.supplyAsync(
                             () -> Thread.currentThread().toString(),
                             virtual.system().dispatchers().lookup(DispatcherSelector.fromConfig(dispatcher)))
