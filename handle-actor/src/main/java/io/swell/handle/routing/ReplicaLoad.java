@@ -48,6 +48,7 @@ public final class ReplicaLoad {
     private volatile BooleanSupplier connectionHasRoom = () -> true;
     private volatile NodeState nodeState = NodeState.REACHABLE;
     private volatile Window window = Window.UNKNOWN;
+    private volatile long chosenNanos = Long.MIN_VALUE;
     private volatile boolean hasCollapsed;
     private volatile boolean draining;
     private volatile boolean ended;
@@ -155,6 +156,15 @@ public final class ReplicaLoad {
     /** How long a message would wait behind those of this process. */
     long waitNanos() {
         return window.waitNanos(reserved.get());
+    }
+
+    /** When it last got a router's message; {@link Long#MIN_VALUE} before the first. */
+    long chosenNanos() {
+        return chosenNanos;
+    }
+
+    void setChosenNanos(long nanos) {
+        chosenNanos = nanos;
     }
 
     ReplicaScore score() {

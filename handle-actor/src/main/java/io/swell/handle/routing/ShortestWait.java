@@ -13,7 +13,10 @@ final class ShortestWait {
 
     private ShortestWait() {}
 
-    /** Reserves one message at a replica that fits; null if there is none. Among equals, an idler node or chance decides. */
+    /**
+     * Reserves one message at a replica that fits; null if there is none. Among equals, an idler node decides, or else the
+     * longest rest, since an actor may still do work that Swell cannot see.
+     */
     static @Nullable ReplicaLoad reserve(
             List<ReplicaLoad> replicas, int max, Predicate<ReplicaLoad> fits, long nowNanos, RandomGenerator random) {
         for (ReplicaLoad best = search(replicas, fits, random); best != null; best = search(replicas, fits, random)) {
@@ -21,6 +24,7 @@ final class ShortestWait {
             ReplicaLoad chosen = PowerOfTwoChoices.orIdler(
                     best, replicas, it -> it.waitNanos() <= wait && fits.test(it), nowNanos, random);
             if (chosen.tryReserve(max)) {
+                chosen.setChosenNanos(nowNanos);
                 return chosen;
             }
         }
@@ -38,9 +42,12 @@ final class ShortestWait {
             ReplicaLoad candidate = replicas.get((start + i) % size);
             long wait = candidate.waitNanos();
             if (wait <= shortest && fits.test(candidate)) {
-                equals = wait < shortest ? 1 : equals + 1;
+                equals = best == null || wait < shortest || candidate.chosenNanos() < best.chosenNanos()
+                        ? 1
+                        : equals + 1;
+                boolean isEqual = best != null && candidate.chosenNanos() == best.chosenNanos();
                 shortest = wait;
-                best = equals == 1 || random.nextInt(equals) == 0 ? candidate : best;
+                best = equals == 1 || (isEqual && random.nextInt(equals) == 0) ? candidate : best;
             }
         }
         return best;

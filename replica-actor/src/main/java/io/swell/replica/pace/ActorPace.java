@@ -2,6 +2,7 @@ package io.swell.replica.pace;
 
 import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.ActorUse.Kind;
+import io.swell.shared.protocol.runs.ReplicaPace;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +30,13 @@ public final class ActorPace {
     private static final int CREDIT = 8;
 
     final StashPace stash = new StashPace();
+    final ChildPace children = new ChildPace();
 
     private final Map<Class<?>, Habits> habits = new HashMap<>();
     private final Mean laterReply = new Mean(TURNS);
     private int credit = CREDIT;
     private boolean hasWindow;
+    private boolean leavesOpen;
     private boolean hasNamedReplies;
     private int mostNamed;
 
@@ -72,6 +75,7 @@ public final class ActorPace {
         turnsSinceReading++;
         nanosSinceReading += nanos;
         answeredShare.add(isAnswered ? 1 : 0);
+        leavesOpen = !isAnswered;
         squaredTurn.add((double) nanos * (double) nanos);
         if (turn.value() >= SLOW_NANOS) {
             limitMailbox();
@@ -125,8 +129,26 @@ public final class ActorPace {
         return lanes() > 0 ? queue().laneNanos() : ofClass.laterReply.value();
     }
 
+    /** For which a router's actor stays full without a reply before it gets more.  */
+    long patienceNanos() {
+        return mayHaveQueue() ? Habits.FIRST_REPLY_NANOS : 0;
+    }
+
     boolean mayHaveQueue() {
         return !stash.isQueue() && (lanes() > 0 || !queue().hasSeenOverlaps());
+    }
+
+    /** Whether its work goes on after its turns, and no reply has shown on how many messages it works at a time. */
+    boolean mayWorkOnOne() {
+        boolean worksLater = hasLaterReplies()
+                ? laterReply.value() > Math.max(AHEAD_NANOS, turn.value())
+                : turn.value() < ReplicaPace.MOST_AHEAD_NANOS;
+        return leavesOpen
+                && worksLater
+                && !stash.isQueue()
+                && children.lanes() == 0
+                && lanes() == 0
+                && !queue().hasSeenOverlaps();
     }
 
     boolean hasLaterReplies() {
@@ -135,8 +157,8 @@ public final class ActorPace {
 
     /** The mean time for which a message takes up all of those, or of the lanes. */
     double openNanos() {
-        return (1 - answeredShare.value())
-                * (lanes() > 0 ? queue().laneNanos() / lanes() : laterReply.value() / credit);
+        double ofReplies = lanes() > 0 ? queue().laneNanos() / lanes() : laterReply.value() / credit;
+        return (1 - answeredShare.value()) * Math.max(ofReplies, children.messageNanos());
     }
 
     /** For which a message keeps the whole actor busy. */
@@ -146,7 +168,7 @@ public final class ActorPace {
 
     /** For which a message takes up the queue behind the actor's {@code receive}; 0 if none is known. */
     private double queueNanos() {
-        return lanes() > 0 ? openNanos() : stash.messageNanos();
+        return lanes() > 0 || children.messageNanos() > 0 ? openNanos() : stash.messageNanos();
     }
 
     boolean hasLongTurns() {
@@ -206,6 +228,11 @@ public final class ActorPace {
         double nanos = turnsSinceReading >= TURNS / 2 ? (double) nanosSinceReading / turnsSinceReading : turn.value();
         turnsSinceReading = 0;
         nanosSinceReading = 0;
+        if (children.messageNanos() > 0 && !stash.isQueue() && openNanos() > nanos) {
+            int lanes = children.lanes();
+            return new ActorUse(
+                    Kind.INNER_QUEUE, lanes * depthFor(lanes * openNanos()), openNanos() / 1e9, true, lanes);
+        }
         ActorUse use = useWith(nanos).withLanes(stash.isQueue() || answersInItsTurn() ? 1 : lanes());
         if (!hasWindow) {
             return use;

@@ -33,6 +33,9 @@ final class OpenReplies {
     /** A child that is done within this time may only have waited for its thread. */
     private static final long WAKING_NANOS = 5_000_000;
 
+    /** A shorter pause may be the trip of a message that has waited. */
+    private static final long IDLE_NANOS = 100_000_000;
+
     final Streak silence = new Streak(3);
 
     private final ActorPace pace;
@@ -44,6 +47,8 @@ final class OpenReplies {
     private final Set<Visit> overdue = new LinkedHashSet<>();
     private long repliedNanos;
     private long widenedNanos;
+    private long busySinceNanos;
+    private long closedNanos;
     private long longestNanos;
 
     /** When the turn of the latest message ended that has its reply. */
@@ -66,17 +71,19 @@ final class OpenReplies {
         this.terms = terms;
         this.repliedNanos = nowNanos;
         this.widenedNanos = nowNanos;
+        this.closedNanos = nowNanos - IDLE_NANOS;
         this.overtakerNanos = nowNanos;
     }
 
     /** Takes a visit at the end of its turn. Returns false if no reply is expected. */
     boolean add(Visit visit, long nowNanos) {
         Habits habits = requireNonNull(visit.habits);
-        if (visit.until == Until.FOUND_REPLY && !habits.mayReplyLater(nowNanos)) {
+        if (visit.until == Until.FOUND_REPLY && !visit.isAtChild && !habits.mayReplyLater(nowNanos)) {
             doubt(habits, nowNanos);
             return false;
         }
         hasNamed |= visit.until == Until.NAMED_REPLY;
+        busySinceNanos = isIdle(nowNanos) ? nowNanos : busySinceNanos;
         widenedNanos = open.isEmpty() ? nowNanos : widenedNanos;
         visit.afterTurn = line.begin(visit.until != Until.RESPONSE, nowNanos);
         open.add(visit);
@@ -91,7 +98,8 @@ final class OpenReplies {
         return visit.until == Until.RESPONSE && pace.answersInItsTurn() && pace.hasLongTurns();
     }
 
-    private void doubt(Habits habits, long nowNanos) {
+    /** A message of that class is not followed, but may yet be answered. */
+    void doubt(Habits habits, long nowNanos) {
         if (nowNanos - habits.firstNanos < LONGEST_SURPRISE_NANOS) {
             doubtful++;
             doubtfulUntilNanos = nowNanos + LONGEST_SURPRISE_NANOS;
@@ -119,6 +127,7 @@ final class OpenReplies {
                 habits.usuallyRepliesLater() || endsAtChildren ? 1 : 1 + habits.missing.share() * (unansweredStay - 1);
         repliedNanos = nowNanos;
         widenedNanos = nowNanos;
+        closedNanos = nowNanos;
         longestNanos = Math.max(longestNanos, tookNanos);
         overtakerNanos += Math.max(0, visit.turnEndedNanos - overtakerNanos);
         int together = open.size();
@@ -166,6 +175,7 @@ final class OpenReplies {
             if (isOverdue(visit, nowNanos)) {
                 all.remove();
                 overdue.add(visit);
+                closedNanos = nowNanos;
                 if (visit.becomes(missed(visit, nowNanos))) {
                     judged.add(visit);
                 }
@@ -182,10 +192,15 @@ final class OpenReplies {
                 InnerQueue.lost(requireNonNull(visit.afterTurn));
             }
         }
-        if (open.size() >= most(nowNanos) && nowNanos - widenedNanos > Habits.FIRST_REPLY_NANOS) {
+        if (open.size() >= most(nowNanos) && nowNanos - widenedNanos > patienceNanos()) {
             widenedNanos = nowNanos;
             pace.hasHeldBack();
         }
+    }
+
+    /** For which a full actor gets no further message. */
+    private long patienceNanos() {
+        return terms.limit() == Limit.WINDOW ? pace.patienceNanos() : Habits.FIRST_REPLY_NANOS;
     }
 
     /** While replies come in order, a message may only wait for those before it. */
@@ -196,8 +211,9 @@ final class OpenReplies {
 
     private boolean isOverdue(Visit visit, long nowNanos) {
         Habits habits = requireNonNull(visit.habits);
+        long firstNanos = visit.isAtChild ? ReplicaState.FIRST_TURN_NANOS : Habits.FIRST_REPLY_NANOS;
         return waitOf(visit, nowNanos)
-                > (habits.hasRepliedLater() ? Overdue.after(pace.replyNanos(habits)) : Habits.FIRST_REPLY_NANOS);
+                > (habits.hasRepliedLater() ? Overdue.after(pace.replyNanos(habits)) : firstNanos);
     }
 
     private boolean isOvertaken(Visit visit) {
@@ -242,6 +258,29 @@ final class OpenReplies {
 
     int size() {
         return open.size();
+    }
+
+    private boolean isIdle(long nowNanos) {
+        return open.isEmpty() && nowNanos - closedNanos >= IDLE_NANOS;
+    }
+
+    /** For how long messages have been open without a pause. */
+    long busyNanos(long nowNanos) {
+        return isIdle(nowNanos) ? 0 : nowNanos - busySinceNanos;
+    }
+
+    /** Whether the oldest open message is of a class that hardly ever lacks its reply. */
+    boolean isOneDue() {
+        return !open.isEmpty() && requireNonNull(open.iterator().next().habits).usuallyRepliesLater();
+    }
+
+    /** Without the overdue ones. */
+    int atChildren() {
+        int count = 0;
+        for (Visit visit : open) {
+            count += visit.isAtChild ? 1 : 0;
+        }
+        return count;
     }
 
     /** How many may be open. Those that stay unanswered must not leave the actor idle. */

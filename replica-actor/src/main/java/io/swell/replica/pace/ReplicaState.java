@@ -44,13 +44,16 @@ public final class ReplicaState {
     static final long LASTING_NANOS = 1_000_000_000;
 
     /** Counts as usual until a turn was timed, so that a first long job is load. */
-    private static final long FIRST_TURN_NANOS = 60_000_000_000L;
+    static final long FIRST_TURN_NANOS = 60_000_000_000L;
 
     /** Turns that follow each other within this time need no word from the replica in between. */
     private static final long BURST_NANOS = 2_000_000;
 
     /** Makes up for the time between two reviews. */
     private static final long SAVED_REST_NANOS = 200_000_000;
+
+    /** For a report, a decision and the start of actors. */
+    private static final long SHARING_NANOS = 150_000_000;
 
     private static final int FEW_TURNS = 8;
 
@@ -140,6 +143,9 @@ public final class ReplicaState {
     public void passedToChild(Visit visit, boolean isAsk, long nowNanos) {
         visit.isAtChild = true;
         if (!isAsk) {
+            if (visit.until == Until.FOUND_REPLY) { // the child may pass it on, and answer much later
+                replies.doubt(requireNonNull(visit.habits), nowNanos);
+            }
             visit.habits = pace.habitsOf(Visit.class, false, nowNanos);
             visit.until = Until.FOUND_REPLY;
             visit.endsAtChild = true;
@@ -151,11 +157,22 @@ public final class ReplicaState {
         visit.forChildNanos = visit.hasHadTurn ? nowNanos - visit.turnEndedNanos : 0;
     }
 
+    /** Sets how many children the actor has for its messages; 0 if it spawns them as it needs them. */
+    public void setChildren(int count) {
+        pace.children.setChildren(count);
+    }
+
     /** Returns whether that is its end: it is no ask, or of a class that often gets no reply, and one could have come by now. */
     public boolean childIsDone(Visit visit, long tookNanos, long nowNanos) {
         Habits habits = requireNonNull(visit.habits);
         childTurn.add(
                 (double) (childTurn.samples() < 2 ? tookNanos : Math.min(tookNanos, Overdue.after(childTurn.value()))));
+        if (visit.endsAtChild) {
+            judgeTurn(pace.children.work(nowNanos), tookNanos, true, nowNanos);
+        }
+        if (!hasCollapsed(nowNanos)) {
+            pace.children.took(tookNanos, nowNanos);
+        }
         visit.isAtChild = false;
         visit.isLeftUnanswered = visit.until == Until.FOUND_REPLY
                 && visit.hasHadTurn
@@ -213,7 +230,9 @@ public final class ReplicaState {
         visit.turnEndedNanos = nowNanos;
         visit.hasHadTurn = true;
         boolean isOpen = !visit.hasEnded && visit.until != Until.END_OF_TURN && replies.add(visit, nowNanos);
-        if (!isOpen) {
+        if (isOpen) {
+            pace.children.outlastedTurn(visit.isAtChild);
+        } else {
             visit.becomes(Verdict.DONE);
             countEnd(visit, nowNanos);
         }
@@ -240,11 +259,9 @@ public final class ReplicaState {
         if (visit.hasThrown && isQuick && pace.busyNanos() >= ActorPace.SLOW_NANOS) {
             return;
         }
-        if (isMute && habits.hasSlowTurns(nowNanos)) {
-            collapses.add(isQuick, habits.quickTurns, nowNanos);
-        } else {
-            collapses.end();
-            habits.quickTurns.add(isQuick);
+        if (!visit.endsAtChild) { // a child that ends its work at once is often not seen with it
+            boolean isForChild = isMute && pace.children.lanes() > 0;
+            judgeTurn(isForChild ? pace.children.work(nowNanos) : habits, tookNanos, isMute, nowNanos);
         }
         boolean isClipped = terms.limit() == Limit.WINDOW && ownTurn.samples() >= FEW_TURNS;
         long nanos = isClipped ? Math.min(tookNanos, overdueNanos() + LASTING_NANOS) : tookNanos;
@@ -255,6 +272,15 @@ public final class ReplicaState {
             ownTurn.add((double) nanos);
             habits.turnTook(nanos, nowNanos);
             pace.turnTook(nanos, !isOpen, afterReply);
+        }
+    }
+
+    private void judgeTurn(Habits habits, long tookNanos, boolean isMute, long nowNanos) {
+        if (isMute && habits.hasSlowTurns(nowNanos)) {
+            collapses.add(habits.isQuick(tookNanos), habits.quickTurns, nowNanos);
+        } else {
+            collapses.end();
+            habits.quickTurns.add(habits.isQuick(tookNanos));
         }
     }
 
@@ -410,7 +436,18 @@ public final class ReplicaState {
 
     private int mostOpen(int allowed, long nowNanos) {
         boolean stashes = stashed.size() > 0 || pace.stash.isQueue();
-        return Math.min(allowed, stashes ? open() + stashed.room(nowNanos) : replies.most(nowNanos));
+        int most = stashes ? open() + stashed.room(replies.isOneDue(), nowNanos) : replies.most(nowNanos);
+        most = isFirstOfBurst(nowNanos) ? Math.min(1, most) : most;
+        int lanes = pace.children.lanes();
+        return Math.min(allowed, lanes == 0 ? most : Math.min(most, open() + lanes - replies.atChildren()));
+    }
+
+    /**
+     * An actor that may have an unseen queue takes a single message at the start of a burst. Further actors have started before it takes
+     * more, and get their share.
+     */
+    private boolean isFirstOfBurst(long nowNanos) {
+        return pace.mayWorkOnOne() && replies.busyNanos(nowNanos) < SHARING_NANOS;
     }
 
     private static int ahead(double nanosOfEach) {
@@ -422,7 +459,9 @@ public final class ReplicaState {
         if (pace.stash.isQueue()) {
             return Math.max(turnNanos(), pace.stash.messageNanos());
         }
-        boolean isUnknown = stashed.size() > 0 || (replies.size() > 0 && !pace.hasLaterReplies());
+        boolean isUnknown = stashed.size() > 0
+                || (!pace.hasLaterReplies()
+                        && (replies.size() > 0 || pace.mayWorkOnOne() || pace.children.lanes() > 0));
         return isUnknown ? 0 : Math.max(turnNanos(), pace.openNanos());
     }
 
@@ -432,7 +471,7 @@ public final class ReplicaState {
      */
     public ReplicaPace pace(int allowed, long nowNanos) {
         boolean endsInTurn = pace.answersInItsTurn() && stashed.size() == 0 && !pace.stash.isQueue();
-        double turns = endsInTurn || turnNanos() == 0 ? 1 : 1 + BURST_NANOS / turnNanos();
+        double turns = endsInTurn || turnNanos() == 0 || pace.mayWorkOnOne() ? 1 : 1 + BURST_NANOS / turnNanos();
         int lanes = (int) Math.max(1, Math.min(mostOpen(allowed, nowNanos), open() + turns));
         ServingState state = state(nowNanos);
         return new ReplicaPace(

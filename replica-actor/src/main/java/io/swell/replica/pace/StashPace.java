@@ -1,5 +1,7 @@
 package io.swell.replica.pace;
 
+import io.swell.shared.protocol.runs.ReplicaPace;
+
 /**
  * How an actor uses its stash. It is a <i>queue</i> if messages leave it while others stay. A stash that is always emptied as a whole only
  * awaits a start or collects a batch, and more replicas would not shorten that. Guarded by the lock of its {@link ActorPace}; times are in
@@ -9,15 +11,22 @@ final class StashPace {
 
     private static final int MOST_EVIDENCE = 8;
     private static final int OVERTAKING = -4;
+    private static final int FIRST_CREDIT = 4;
     /** So much work keeps a classic actor busy between two looks at its stash. */
     private static final long AHEAD_NANOS = 30_000_000;
+
+    /** After so many messages that were not stashed, a queue gets one ahead again, in case it is none any more. */
+    private static final int TRUSTED_MESSAGES = 32;
 
     private final Mean spacing = new Mean(64);
     private int evidence;
     /** The messages that last left a queue together. */
     private int step = 1;
+    /** Messages that were begun at once since the last one was stashed. */
+    private int sinceStashed;
+
     /** What a stash may hold that is not known to be a queue. */
-    private int credit = 4;
+    private int credit = FIRST_CREDIT;
 
     boolean isQueue() {
         return evidence > 0;
@@ -27,6 +36,23 @@ final class StashPace {
     int limit() {
         double ahead = AHEAD_NANOS / Math.max(1, spacing.value());
         return isQueue() ? (int) Math.min(ActorPace.MOST_OPEN, step + ahead) : credit;
+    }
+
+    /** Whether a message in its stash would wait longer than for a new actor. */
+    boolean isSlowQueue() {
+        return isQueue()
+                && step == 1
+                && spacing.value() > ReplicaPace.MOST_AHEAD_NANOS
+                && sinceStashed < TRUSTED_MESSAGES;
+    }
+
+    /** Whether no stash has been full for long, or has given up more than a message at a time. */
+    boolean isUntried() {
+        return !isQueue() && credit == FIRST_CREDIT;
+    }
+
+    void hasStashed() {
+        sinceStashed = 0;
     }
 
     /** For which a message keeps the next one in a queue; 0 without a queue. */
@@ -39,11 +65,16 @@ final class StashPace {
         return isQueue() ? Overdue.after(step * spacing.value()) : Habits.FIRST_REPLY_NANOS;
     }
 
-    /** So many messages have left, this long after the actor had begun the ones before them. The time in which it was stuck is no load. */
-    void left(int messages, int remaining, long afterNanos) {
+    /**
+     * So many messages have left, this long after the actor had begun the ones before them. The time in which it was stuck is no load.
+     *
+     * @param wereBehindOne whether it had begun a message of their class without stashing it
+     */
+    void left(int messages, int remaining, boolean wereBehindOne, long afterNanos) {
         double nanos =
                 spacing.samples() < 2 ? afterNanos : Math.min(afterNanos, overdueNanos() + ReplicaState.LASTING_NANOS);
-        if (remaining > 0) {
+        if (remaining > 0
+                || (evidence == 0 && messages == 1 && wereBehindOne && afterNanos > ReplicaPace.MOST_AHEAD_NANOS)) {
             evidence = Math.min(MOST_EVIDENCE, evidence + 1);
             step = messages;
         } else if (!isQueue()) {
@@ -58,6 +89,7 @@ final class StashPace {
 
     /** A message was not stashed, so the work before it has taken at most this time. */
     void wasFreeAfter(long nanos) {
+        sinceStashed = Math.min(TRUSTED_MESSAGES, sinceStashed + 1);
         if (isQueue() && nanos < spacing.value()) {
             spacing.add((double) nanos);
         }

@@ -9,12 +9,18 @@ import org.jspecify.annotations.Nullable;
 /** The part of a {@link ReplicaState} that follows the messages in its actor's stash. They are taken to leave it in order. */
 final class StashedVisits {
 
+    /** Of the usual time. From then on, one message may wait in a slow queue, since the reply may never come. */
+    private static final double NEARLY_DONE = 0.9;
+
     private final StashPace pace;
     private final Deque<Visit> visits = new ArrayDeque<>(0);
     /** Messages ahead of those, which are no longer followed. */
     private int released;
     /** Of the class that was stashed last. Other classes, such as queries, may be answered at any time. */
     private @Nullable Habits stashedClass;
+
+    /** Of the latest message that the actor has begun without stashing it. */
+    private @Nullable Habits begunClass;
 
     /** An actor that throws while it unstashes leaves the rest where it is. */
     private boolean hasThrown;
@@ -36,6 +42,7 @@ final class StashedVisits {
         waitingSinceNanos = size() == 0 ? nowNanos : waitingSinceNanos;
         stashedNanos = nowNanos;
         stashedClass = visit.habits;
+        pace.hasStashed();
         visits.add(visit);
     }
 
@@ -44,6 +51,7 @@ final class StashedVisits {
         if (stashedClass != null && visit.habits != stashedClass) {
             return List.of();
         }
+        begunClass = visit.habits;
         long sinceNanos = nowNanos - begunNanos;
         begunNanos = visit.hasFailed ? begunNanos : nowNanos;
         if (size() == 0) {
@@ -64,11 +72,16 @@ final class StashedVisits {
         }
         hasThrown = isByFailure;
         if (!isByFailure) {
-            pace.left(leaving, size() - leaving, nowNanos - begunNanos);
+            pace.left(leaving, size() - leaving, isBehindOne(), nowNanos - begunNanos);
         }
         begunNanos = nowNanos;
         waitingSinceNanos = nowNanos;
         return take(leaving);
+    }
+
+    /** An actor that collects a batch, or awaits its start, stashes its first message too. */
+    private boolean isBehindOne() {
+        return stashedClass != null && stashedClass == begunClass;
     }
 
     private List<Visit> take(int messages) {
@@ -100,9 +113,17 @@ final class StashedVisits {
         return size() > 0 && nowNanos - waitingSinceNanos > pace.overdueNanos();
     }
 
-    /** Negative if it is overfull. An overdue queue takes one more message, since an actor that has resumed after a failure may unstash only after its next one. */
-    int room(long nowNanos) {
-        int room = pace.limit() - size();
+    /**
+     * Negative if it is overfull. An overdue queue takes one more message, since an actor that has resumed after a failure may unstash only
+     * after its next one.
+     *
+     * @param isWorking whether the actor owes a reply
+     */
+    int room(boolean isWorking, long nowNanos) {
+        boolean wouldWait =
+                isWorking && pace.isSlowQueue() && nowNanos - begunNanos < NEARLY_DONE * pace.messageNanos();
+        int most = wouldWait ? 0 : pace.isUntried() && isBehindOne() ? 1 : pace.limit();
+        int room = most - size();
         return pace.isQueue() && isOverdue(nowNanos) ? Math.max(1, room) : room;
     }
 

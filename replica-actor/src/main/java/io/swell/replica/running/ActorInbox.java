@@ -380,6 +380,9 @@ final class ActorInbox {
                 carryOut();
                 return;
             }
+            if (markers != null) {
+                markers.turnBegins();
+            }
             begin(own, letter);
             Throwable ofScope = receive(letter.message());
             if (ofScope == null && actor.isInTurn()) {
@@ -436,6 +439,10 @@ final class ActorInbox {
                     state.passedToChild(this, isAsk, System.nanoTime());
                 }
                 below.follow(worker, this);
+                int lanes = below.lanesWith(worker);
+                synchronized (pace) {
+                    state.setChildren(lanes);
+                }
             }
         }
 
@@ -450,6 +457,8 @@ final class ActorInbox {
         public void isDone(long tookNanos) {
             if (read(it -> it.childIsDone(this, tookNanos, System.nanoTime()))) {
                 accept(null);
+            } else if (delivery != null) {
+                wakeReplica(); // its lane is free
             }
         }
 

@@ -4,14 +4,12 @@ import akka.actor.ActorCell;
 import akka.actor.ActorRef;
 import akka.actor.ActorRefWithCell;
 import akka.actor.Identify;
-import akka.actor.InternalActorRef;
 import akka.dispatch.Envelope;
 import akka.dispatch.MessageQueue;
 import akka.dispatch.NodeMessageQueue;
 import akka.dispatch.UnboundedDequeBasedMailbox;
 import akka.dispatch.UnboundedMailbox;
 import io.swell.shared.trace.NestedCalls;
-import io.swell.shared.transport.ForwardingRef;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +19,8 @@ import scala.collection.Iterator;
 
 /**
  * Tells when a child begins and ends the work that an actor has just passed to it. For a message without a reply, that takes the reply's place. The
- * child gets an {@link Identify} as a marker, which Akka answers behind that work without the child's code. Thread-safe.
+ * child gets an {@link Identify} as a marker, which Akka answers behind that work without the child's code. A mailbox that may be the
+ * program's is polled instead; see {@link ActorProbe}. Thread-safe.
  */
 final class ChildMarkers {
 
@@ -43,9 +42,44 @@ final class ChildMarkers {
     private final NestedCalls nested;
     private final Map<ActorRef, Line> marked = new ConcurrentHashMap<>();
 
+    /** Before the first message, or when one last had to wait; negative before that. The actor's thread only. */
+    private int firstWorkers = -1;
+
     ChildMarkers(ActorRef actor, NestedCalls nested) {
         this.actor = actor;
         this.nested = nested;
+    }
+
+    /** To be called before each turn. */
+    void turnBegins() {
+        if (firstWorkers < 0) {
+            firstWorkers = workersBelow(actor);
+        }
+    }
+
+    /**
+     * The descendants that can work at a time, once a task follows this one; 0 if the actor spawns them as it needs them. That ends when
+     * a task has to wait for one.
+     */
+    int lanesWith(ActorRef worker) {
+        int workers = workersBelow(actor);
+        Line line = marked.get(worker);
+        if (line != null && line.tasks.size() > 1) {
+            firstWorkers = workers;
+        }
+        return workers == firstWorkers && workers < MOST ? workers : 0;
+    }
+
+    /** Those without children of their own, up to {@link #MOST}. */
+    private int workersBelow(ActorRef parent) {
+        int count = 0;
+        if (parent instanceof ActorRefWithCell ref) {
+            for (Iterator<ActorRef> children = ref.children().iterator(); count < MOST && children.hasNext(); ) {
+                ActorRef child = children.next();
+                count += nested.isHandle(child.path()) ? 0 : Math.max(1, workersBelow(child));
+            }
+        }
+        return count;
     }
 
     /** A descendant with work that no marker follows; null if there is none. */
@@ -75,10 +109,8 @@ final class ChildMarkers {
         }
         Line line = marked.get(child);
         int markers = line == null ? 0 : line.tasks.size();
-        return markers < MOST
-                && isPlain(cell.mailbox().messageQueue())
-                && loadOf(cell) > 2 * markers
-                && !nested.isHandle(child.path());
+        int inMailbox = isPlain(cell.mailbox().messageQueue()) ? 2 * markers : markers;
+        return markers < MOST && loadOf(cell) > inMailbox && !nested.isHandle(child.path());
     }
 
     /** Whether a marker would be answered at once. */
@@ -110,7 +142,7 @@ final class ChildMarkers {
                 new Line(List.of(task), System.nanoTime()),
                 (old, added) -> new Line(
                         Stream.concat(old.tasks.stream(), Stream.of(task)).toList(), old.sinceNanos));
-        worker.tell(new Identify(0), new Marker(worker, task));
+        new ActorProbe(worker, () -> hasPassed(worker, task)).send();
     }
 
     /** The longest time for which a child has been at one task while another waits for it. */
@@ -123,39 +155,22 @@ final class ChildMarkers {
                 .orElse(0);
     }
 
-    @SuppressWarnings("serial") // never serialized by Java
-    private final class Marker extends ForwardingRef {
-        private final ActorRef worker;
-        private final Task task;
-
-        Marker(ActorRef worker, Task task) {
-            this.worker = worker;
-            this.task = task;
+    private void hasPassed(ActorRef worker, Task task) {
+        long nowNanos = System.nanoTime();
+        Line before = marked.get(worker);
+        Line rest = marked.computeIfPresent(
+                worker,
+                (same, line) -> line.tasks.size() == 1
+                        ? null
+                        : new Line(List.copyOf(line.tasks.subList(1, line.tasks.size())), nowNanos));
+        if (rest != null) {
+            rest.tasks.get(0).begins(nowNanos);
         }
-
-        @Override
-        public void $bang(Object identity, ActorRef sender) {
-            long nowNanos = System.nanoTime();
-            Line before = marked.get(worker);
-            Line rest = marked.computeIfPresent(
-                    worker,
-                    (same, line) -> line.tasks.size() == 1
-                            ? null
-                            : new Line(List.copyOf(line.tasks.subList(1, line.tasks.size())), nowNanos));
-            if (rest != null) {
-                rest.tasks.get(0).begins(nowNanos);
-            }
-            ActorRef next = workerBelow(worker);
-            if (next == null) {
-                task.isDone(before == null ? 0 : nowNanos - before.sinceNanos);
-            } else {
-                follow(next, task);
-            }
-        }
-
-        @Override
-        protected InternalActorRef target() {
-            return (InternalActorRef) actor;
+        ActorRef next = workerBelow(worker);
+        if (next == null) {
+            task.isDone(before == null ? 0 : nowNanos - before.sinceNanos);
+        } else {
+            follow(next, task);
         }
     }
 }

@@ -70,6 +70,26 @@ final class StashedVisitsTest {
     }
 
     @Test
+    void oneMessageThatWaitsBehindALongJobShowsAQueue() {
+        deliver(false);
+        assertThat(fillStash()).isOne();
+
+        pass(800);
+        state.leaveStash(1, false, now);
+
+        assertThat(pace.read().seconds()).isCloseTo(0.8, within(0.001));
+    }
+
+    @Test
+    void aBatchOfOneShowsNoQueue() {
+        deliver(true);
+        pass(800);
+        state.leaveStash(1, false, now);
+
+        assertThat(fillStash()).isGreaterThan(1);
+    }
+
+    @Test
     void aQueueThatHangsIsStuckAfterOneMoreMessage() {
         Visit waiting = workOneAtATime();
         pass(700);

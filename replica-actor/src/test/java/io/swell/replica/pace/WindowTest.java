@@ -5,6 +5,7 @@ import static io.swell.shared.protocol.hosts.ServingState.SERVING;
 import static io.swell.shared.protocol.hosts.ServingState.STUCK;
 import static io.swell.shared.protocol.hosts.ServingState.SUSPECT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.swell.replica.pace.ReplicaState.Limit;
 import io.swell.replica.pace.Visit.Until;
@@ -206,6 +207,91 @@ final class WindowTest {
 
         assertThat(state.ends(visit, false, 0, now + 1_000 * MILLI)).isEqualTo(900 * MILLI);
         assertThat(state.ends(visit, false, 0, now + 1_000 * MILLI)).isZero();
+    }
+
+    private Visit passToChild(Until until) {
+        Visit visit = begin(until);
+        state.passedToChild(visit, false, now);
+        state.setChildren(2);
+        state.turnEnds(visit, 0, now += 1_000);
+        return visit;
+    }
+
+    private void childWorks(Visit visit, long millis) {
+        pass(millis);
+        assertThat(state.childIsDone(visit, millis * MILLI, now)).isTrue();
+        state.ends(visit, false, 0, now);
+    }
+
+    @Test
+    void anActorTakesOneLongJobForEachChildFromItsFirstMessageOn() {
+        Visit first = passToChild(Until.END_OF_TURN);
+        assertThat(state.room(ANY, now)).isOne();
+        passToChild(Until.END_OF_TURN);
+
+        pass(5_000);
+        assertThat(state.room(ANY, now)).isZero();
+
+        childWorks(first, 5_000);
+        assertThat(state.room(ANY, now)).isOne();
+        assertThat(pace.read().lanes()).isEqualTo(2);
+        assertThat(pace.read().seconds()).isCloseTo(2.5, within(0.1));
+    }
+
+    @Test
+    void childrenThatOnlyPassMessagesOnSetNoLimit() {
+        for (int i = 0; i < 20; i++) {
+            childWorks(passToChild(Until.END_OF_TURN), 0);
+        }
+
+        assertThat(pace.children.lanes()).isZero();
+    }
+
+    @Test
+    void childrenThatEndEachMessageAtOnceMakeItSuspect() {
+        for (int i = 0; i < 100; i++) {
+            childWorks(passToChild(Until.END_OF_TURN), 50);
+        }
+
+        for (int i = 0; i < 30; i++) {
+            childWorks(passToChild(Until.END_OF_TURN), 0);
+        }
+
+        assertThat(state.state(now)).isEqualTo(SUSPECT);
+        assertThat(pace.read().seconds()).isGreaterThan(0.015);
+    }
+
+    @Test
+    void aDownscaleAwaitsTheFirstReplyThatAChildHasPutOff() {
+        work(1, 0);
+        pass(2_000);
+
+        childWorks(passToChild(Until.FOUND_REPLY), 0);
+        pass(30_000);
+
+        assertThat(state.mayReply(now)).isTrue();
+    }
+
+    @Test
+    void anActorThatRepliesLaterLeavesTheStartOfItsFirstBurstToOthers() {
+        leaveOpen(Until.FOUND_REPLY);
+        assertThat(state.room(ANY, now)).isZero();
+
+        pass(200);
+
+        assertThat(state.room(ANY, now)).isGreaterThan(1);
+    }
+
+    @Test
+    void anActorThatWorksInItsTurnIsNotHeldUpByAMissingReply() {
+        Visit answered = begin(Until.FOUND_REPLY);
+        state.turnEnds(answered, 0, now += 60 * MILLI);
+        state.ends(answered, false, 0, now += MILLI);
+        pass(500);
+
+        state.turnEnds(begin(Until.FOUND_REPLY), 0, now += 60 * MILLI);
+
+        assertThat(state.room(ANY, now)).isPositive();
     }
 
     @Test
