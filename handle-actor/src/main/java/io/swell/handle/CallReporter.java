@@ -74,4 +74,9 @@ record CallReporter(DeploymentId deployment, HandleRegistry registry, Supplier<R
     public void needsReplicas() {
         registry.urgent(deployment);
     }
+
+    @Override
+    public void needsActors() {
+        registry.waitsForActors(deployment);
+    }
 }

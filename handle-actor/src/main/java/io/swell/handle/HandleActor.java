@@ -221,6 +221,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         }
         if (router != null) {
             router.advance(now);
+            router.shortage().check(now).ifPresent(due -> timer.fireBy(due, now));
         }
         if (waitsInVain) {
             failWaiting(LEAVING, now);

@@ -22,6 +22,9 @@ public interface HandleRegistry {
      */
     void urgent(DeploymentId deployment);
 
+    /** Has the deployment's load reported now, since a router's messages wait for further actors. Must return at once. */
+    default void waitsForActors(DeploymentId deployment) {}
+
     /**
      * For how many nanoseconds a pause of this JVM has kept a request in the socket of an HTTP port. Called on the handle's thread, once
      * for each call as it arrives; must return at once.

@@ -59,6 +59,9 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
     /** Makes the next report urgent: the deployment has requests and no replica, or its load has grown much. */
     public record NoteUrgency(DeploymentId deployment) implements PusherCommand.Local {}
 
+    /** Makes a short report due: messages of the deployment wait for further actors. */
+    public record NoteWaiting(DeploymentId deployment) implements PusherCommand.Local {}
+
     /** The process's replica directory has applied this update. If it is the same twice, a later one is missing. */
     public record NoteRouting(Term term, long version) implements PusherCommand.Local {}
 
@@ -148,6 +151,7 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
                 .onMessage(RegisterMeter.class, added -> pushIfDue(reports.register(added.id(), added.meter())))
                 .onMessage(HandleGone.class, this::onHandleGone)
                 .onMessage(NoteUrgency.class, this::onNoteUrgency)
+                .onMessage(NoteWaiting.class, note -> pushIfDue(reports.noteWaiting(note.deployment())))
                 .onMessage(NoteRouting.class, this::onNoteRouting)
                 .onMessage(ReadingsRelay.Reading.class, this::onReading)
                 .onMessage(Due.class, due -> onDue())

@@ -23,4 +23,7 @@ public interface CallListener {
 
     /** A new call waits, and its deployment has no replica or its load has grown much. */
     default void needsReplicas() {}
+
+    /** A router's messages wait for so long that further actors should start. */
+    default void needsActors() {}
 }

@@ -111,6 +111,7 @@ final class MessageOrder {
         Track track = tracks.get(replica.replica());
         return track == null
                 || (isNextAt(message, replica)
+                        && (replica.window().isKnown() || track.open.isEmpty()) // it may refuse all but the first
                         && (replica.window().size() > 0 || track.recent < track.burst || track.hasSettled(nowNanos)));
     }
 

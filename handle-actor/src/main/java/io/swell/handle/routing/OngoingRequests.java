@@ -88,6 +88,11 @@ public final class OngoingRequests {
         return attempts.queue().size() + (backlog == null ? 0 : backlog.size());
     }
 
+    /** Calls and messages that count as load. */
+    int counted() {
+        return meter.ongoing();
+    }
+
     /** Whether streams of responses still count as load. */
     public boolean hasStreams() {
         return attempts.hasStreams();

@@ -56,6 +56,15 @@ record Window(ReplicaPace pace, long tripNanos, int size) {
         return new Window(pace, trip, pace.lanes() + (int) ahead);
     }
 
+    boolean isKnown() {
+        return !equals(UNKNOWN);
+    }
+
+    /** Whether its replica has said that the slots of the routes apply. */
+    boolean usesSlots() {
+        return size == 0 && isKnown();
+    }
+
     /** The open messages below which a request may be sent. */
     int limit(int slots) {
         if (!pace.state().takesMessages()) {

@@ -348,6 +348,11 @@ public final class ProcessParts implements HandleRegistry {
         pusher.tell(new MetricsPusherActor.NoteUrgency(deployment));
     }
 
+    @Override
+    public void waitsForActors(DeploymentId deployment) {
+        pusher.tell(new MetricsPusherActor.NoteWaiting(deployment));
+    }
+
     /** Calls in JSON are taken to have come through a port. */
     @Override
     public long waitedAtPort(Object request, long nowNanos) {

@@ -8,7 +8,9 @@ import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.Term;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The load reports of one process. {@link ReportSession} decides what they contain, {@link PushSchedule} when they are
@@ -24,7 +26,9 @@ public final class ProcessReports {
     private final ProcessMeters meters = new ProcessMeters();
     private final ReportSession session;
     private final PushSchedule schedule;
+    private final Set<DeploymentMeters> waiting = new HashSet<>();
     private RoutingState routing = RoutingState.NONE;
+    private long shortSequence;
 
     /**
      * Starts the reports.
@@ -73,6 +77,17 @@ public final class ProcessReports {
         return isNews && hurry();
     }
 
+    /** A router's messages wait for further actors, so a short report with its deployment is due; see {@link QueueAlarm}. */
+    public boolean noteWaiting(DeploymentId deployment) {
+        DeploymentMeters of = meters.of(deployment);
+        if (of == null) {
+            return false;
+        }
+        waiting.add(of);
+        schedule.wantShort();
+        return true;
+    }
+
     /**
      * Notes the latest routing update of the process. If it is the same as before, the process misses a later one and
      * reports soon.
@@ -91,9 +106,18 @@ public final class ProcessReports {
 
     /** Makes the report that is due, in its parts. It is in flight from now on; an earlier one counts as lost. */
     public List<MetricsReport> collect(long nowNanos) {
-        List<MetricsReport> parts = session.collect(meters, routing, schedule.isUrgent(), nowNanos);
-
-        schedule.sent(nowNanos);
+        boolean isUrgent = schedule.isUrgent() || !waiting.isEmpty();
+        List<MetricsReport> parts;
+        session.include(waiting);
+        if (!waiting.isEmpty() && !schedule.isFullDue(nowNanos) && session.hasBaseFor(waiting)) {
+            parts = session.collectOnly(waiting, routing, nowNanos);
+            shortSequence = parts.get(0).sequence();
+            schedule.sentShort(nowNanos);
+        } else {
+            parts = session.collect(meters, routing, isUrgent, nowNanos);
+            schedule.sent(nowNanos);
+        }
+        waiting.clear();
         return parts;
     }
 
@@ -102,9 +126,11 @@ public final class ProcessReports {
         if (!session.acknowledge(term, sequence)) {
             return false;
         }
-        schedule.grant(nextInterval);
-        if (meters.confirmForgotten()) {
-            schedule.want();
+        if (sequence != shortSequence) {
+            schedule.grant(nextInterval);
+            if (meters.confirmForgotten()) {
+                schedule.want();
+            }
         }
         if (session.isInFlight()) {
             schedule.waitLonger();

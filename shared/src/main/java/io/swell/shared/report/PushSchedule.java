@@ -8,11 +8,17 @@ import java.time.Duration;
  * sent earlier, but not sooner than {@code urgent-interval} after another urgent one. While a report is in flight, none
  * is sent before its acknowledgement or timeout.
  *
+ * <p>A <i>short</i> report has only the deployments whose messages wait for actors, and does not move the next full one. Some may follow
+ * each other closely, but on average they keep {@code urgent-interval} too.
+ *
  * <p>The timeout grows while acknowledgements come late. A controller that is behind would only have to decode more reports.
  */
 final class PushSchedule {
 
     private static final int MOST_TIMEOUTS = 8;
+
+    /** Enough to follow a batch to a few hundred actors. */
+    private static final int SHORT_IN_A_ROW = 20;
 
     private final long ackTimeoutNanos;
     private final long urgentNanos;
@@ -20,6 +26,14 @@ final class PushSchedule {
     private long lastNanos;
     private long lastUrgentNanos;
     private boolean urgent;
+
+    /** Of any report. */
+    private long sentNanos;
+
+    /** When the latest short report would have been sent, had each kept the interval. */
+    private long pacedShortNanos;
+
+    private boolean wantsShort;
     /** The report in flight counts as lost after so many times {@code ack-timeout}. */
     private int timeouts = 1;
 
@@ -35,11 +49,21 @@ final class PushSchedule {
         this.urgentNanos = settings.urgentInterval().toNanos();
         this.intervalNanos = settings.interval().toNanos();
         this.lastNanos = firstNanos - intervalNanos;
+        this.sentNanos = lastNanos;
         this.lastUrgentNanos = firstNanos - intervalNanos - urgentNanos;
+        this.pacedShortNanos = lastNanos - SHORT_IN_A_ROW * urgentNanos;
     }
 
     void want() {
         urgent = true;
+    }
+
+    void wantShort() {
+        wantsShort = true;
+    }
+
+    boolean isFullDue(long nowNanos) {
+        return nextNanos() - nowNanos <= 0;
     }
 
     boolean isUrgent() {
@@ -56,10 +80,19 @@ final class PushSchedule {
         isBehind = true;
     }
 
+    void sentShort(long nowNanos) {
+        long earliest = nowNanos - (SHORT_IN_A_ROW - 1) * urgentNanos;
+        pacedShortNanos = pacedShortNanos + urgentNanos - earliest > 0 ? pacedShortNanos + urgentNanos : earliest;
+        sentNanos = nowNanos;
+        wantsShort = false;
+    }
+
     void sent(long nowNanos) {
         timeouts = isBehind ? timeouts : Math.max(1, timeouts / 2);
         isBehind = false;
         lastNanos = nowNanos;
+        sentNanos = nowNanos;
+        wantsShort = false;
         if (urgent) {
             lastUrgentNanos = nowNanos;
             urgent = false;
@@ -72,7 +105,10 @@ final class PushSchedule {
      */
     long dueNanos(boolean inFlight) {
         long next = nextNanos();
-        long patience = lastNanos + timeouts * ackTimeoutNanos;
+        if (wantsShort && !inFlight && pacedShortNanos + urgentNanos - next < 0) {
+            return pacedShortNanos + urgentNanos;
+        }
+        long patience = sentNanos + timeouts * ackTimeoutNanos;
         return inFlight && patience - next > 0 ? patience : next;
     }
 

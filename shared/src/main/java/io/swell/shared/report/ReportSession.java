@@ -6,6 +6,8 @@ import io.swell.shared.load.LoadSum;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.Term;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -84,6 +86,38 @@ final class ReportSession {
                 namesKnown);
     }
 
+    /** Puts these deployments into the next report even if their counts have stood still, which shows that their messages still wait. */
+    void include(Collection<DeploymentMeters> deployments) {
+        deployments.stream().filter(this::hasRow).forEach(meters -> rowOf(meters)
+                .sendAgain());
+    }
+
+    private boolean hasRow(DeploymentMeters meters) {
+        return meters.number() != DeploymentMeters.UNNUMBERED && meters.number() < rows.size();
+    }
+
+    /** Whether the controller has all that was sent, including the names of these deployments. */
+    boolean hasBaseFor(Collection<DeploymentMeters> deployments) {
+        return !isInFlight()
+                && acknowledged != MetricsReport.SNAPSHOT
+                && deployments.stream().allMatch(this::hasRow);
+    }
+
+    /** Makes a report of these deployments alone, for which it {@link #hasBaseFor has a base}. */
+    List<MetricsReport> collectOnly(Collection<DeploymentMeters> deployments, RoutingState routing, long nowNanos) {
+        inFlight = ++sequence;
+        List<ReportedRow> changed = new ArrayList<>();
+        for (DeploymentMeters meters : deployments) {
+            update(rowOf(meters), meters, nowNanos);
+            changed.add(rowOf(meters));
+        }
+        changed.sort(Comparator.comparingInt(ReportedRow::number));
+        return parts.split(
+                new ReportParts.Header(process, sequence, acknowledged, Math.floorDiv(nowNanos, 1_000L), routing, true),
+                changed,
+                rows.size());
+    }
+
     /** Reads the meters, sets the load at which they make a report urgent, and returns whether the row must be sent. */
     private boolean update(ReportedRow row, DeploymentMeters meters, long nowNanos) {
         long nowMicros = Math.floorDiv(nowNanos, 1_000L);
@@ -151,10 +185,7 @@ final class ReportSession {
 
     /** The deployment's ongoing requests in the last report; 0 if it was never reported. */
     int lastSentOngoing(DeploymentMeters meters) {
-        int number = meters.number();
-        return number != DeploymentMeters.UNNUMBERED && number < rows.size()
-                ? rows.get(number).lastSentOngoing()
-                : 0;
+        return hasRow(meters) ? rowOf(meters).lastSentOngoing() : 0;
     }
 
     /** Returns a sequence that is higher than those of all earlier reports. */

@@ -69,6 +69,10 @@ final class ReportedRow {
         return namedSequence != 0 && namedSequence <= base;
     }
 
+    void sendAgain() {
+        sentSequence = 0;
+    }
+
     private boolean isPartOf(long base) {
         return sentSequence != 0 && sentSequence <= base;
     }
