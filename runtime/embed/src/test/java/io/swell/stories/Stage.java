@@ -39,7 +39,7 @@ final class Stage implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /** The stories begin one after another within this time, so that their first messages do not wait for a CPU. */
-    private static final Duration STARTS = Duration.ofSeconds(3);
+    private static final Duration STARTS = Duration.ofSeconds(10);
 
     /** The actors only sleep, so a node has room and threads for all stories. No node crashes, and none needs to drain. */
     private static final String SETTINGS =
@@ -54,6 +54,8 @@ final class Stage implements AutoCloseable {
             akka.cluster.failure-detector.acceptable-heartbeat-pause = 60s
             akka.coordinated-shutdown { run-by-actor-system-terminate = off, exit-jvm = off }
             swell.cluster.state-folder = null
+            # A new controller removes no actor for this time, and each stage has a new one.
+            swell.deployment-defaults.autoscaling.look-back-period = 3s
             swell.replica-host { resources.cpu = 1000 }
             """;
 
