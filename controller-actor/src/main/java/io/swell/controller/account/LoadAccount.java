@@ -20,6 +20,7 @@ import io.swell.controller.throughput.KeptTotals;
 import io.swell.controller.throughput.Totals;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import io.swell.shared.protocol.hosts.ActorUse;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,9 @@ public final class LoadAccount {
     private final QueueAge queueAge = new QueueAge();
     private final FirstWaits firstWaits = new FirstWaits();
     private final KeptTotals stepStart = new KeptTotals();
+
+    /** Null unless the replicas have been a router's actors. */
+    private @Nullable KeptTotals latestOfActors;
 
     private SlotConfig config;
     private Capacity capacity;
@@ -112,7 +116,7 @@ public final class LoadAccount {
     /** For which a request keeps an actor busy; 0 if that is not known. */
     public double actorSeconds() {
         double seconds = capacity instanceof ActorWindows windows
-                ? windows.messageSeconds()
+                ? windows.ownSeconds()
                 : calls.actor().seconds();
         // The pace of a stash includes the waits for callees.
         return calls.actor().kind() == ActorUse.Kind.INNER_QUEUE ? chain.own(seconds) : seconds;
@@ -213,6 +217,10 @@ public final class LoadAccount {
     private @Nullable Step advance(Totals now, long integralMicros) {
         hasQueue = now.queued() > 0;
         replicas = now.replicas();
+        if (calls.haveWindows()) {
+            latestOfActors = latestOfActors == null ? new KeptTotals() : latestOfActors;
+            latestOfActors.set(now);
+        }
         Step step = stepTo(now);
         if (step != null) {
             long ofStalledReplicas = stall.isOn()
@@ -364,6 +372,11 @@ public final class LoadAccount {
     public long usualCallMicros(long nowMicros) {
         double seconds = calls.usual().recentSeconds();
         return bottleneck.recent(nowMicros).isPresent() && Double.isFinite(seconds) ? Math.round(1e6 * seconds) : 0;
+    }
+
+    /** The totals before the present decision. Only for actors that have windows. */
+    public Totals latestOfActors() {
+        return Objects.requireNonNull(latestOfActors).get();
     }
 
     /** That ran at the latest decision. */

@@ -2,11 +2,13 @@ package io.swell.controller.autoscaling;
 
 import io.swell.controller.account.ChainLoad;
 import io.swell.controller.account.LoadAccount;
+import io.swell.controller.autoscaling.adaptive.ActorSizing;
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
 import io.swell.controller.autoscaling.adaptive.Facts;
 import io.swell.controller.autoscaling.adaptive.Hold;
 import io.swell.controller.autoscaling.adaptive.Interval;
 import io.swell.controller.autoscaling.adaptive.Interval.Pace;
+import io.swell.controller.slots.ActorWindows;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.slots.Fullness;
 import io.swell.controller.slots.SlotConfig;
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * The policy {@code adaptive}, which chooses replicas so that few requests wait longer than {@code slo.wait}. It tells
  * {@link AdaptiveSizing} what happened since the previous evaluation. It evaluates when a report brings news, at most five times a
  * second, and shortly after the next report was due if none came.
+ *
+ * <p>A router's actors follow {@link ActorSizing} instead, at each report. The forecast then only says how many of them get nodes, and how
+ * many must run ahead of the load since they compute, start slowly or reserve much.
  */
 final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyOutlook {
 
@@ -31,6 +36,9 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     /** The reserve covers what measured slots lack of their reach beyond this share. */
     private static final double NEARLY = 0.8;
 
+    /** Swell's own work on the threads of actors that only wait. */
+    private static final double NEGLIGIBLE_REPLICAS = 0.1;
+
     /** Replicas for unproven slots stay until their throughput is measured. Their removal then shows whether calls wait for a lock. */
     private final Hold bridging = new Hold(20);
 
@@ -38,6 +46,12 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     private Facts facts = Facts.ofSlots(1);
 
     private @Nullable AdaptiveSizing sizing;
+    /** Null unless the replicas are a router's actors. */
+    private @Nullable ActorSizing actors;
+
+    /** Of the forecast's replicas, those that must run beside the actors for the open messages. */
+    private int aheadOfLoad;
+
     private boolean countsLate = true;
     private int minReplicas;
     private boolean sharesCpu;
@@ -72,6 +86,18 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     @Override
     public void watch(AutoscalingContext context) {
         facts = context.facts();
+        forecast(context);
+        if (account().capacity() instanceof ActorWindows windows) {
+            actors = actors == null ? new ActorSizing(context.target(), context.nowMicros()) : actors;
+            actors.observe(context.config(), facts);
+            boolean isCheap = actors.startsQuickly() && facts.hosts().areActorsLight();
+            aheadOfLoad = isCheap ? WholeReplicas.up(windows.cpuPart() * sized - NEGLIGIBLE_REPLICAS) : wanted;
+        } else {
+            actors = null;
+        }
+    }
+
+    private void forecast(AutoscalingContext context) {
         AdaptiveSizing its = sizing;
         boolean hasNewBound = maxReplicas != context.config().maxReplicas();
         maxReplicas = context.config().maxReplicas();
@@ -102,7 +128,24 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
 
     @Override
     public int lastingReplicas() {
-        return isBridging ? sized : Integer.MAX_VALUE;
+        return isBridging || actors != null ? sized : Integer.MAX_VALUE;
+    }
+
+    @Override
+    public int forOpenMessages() {
+        return actors == null ? 0 : actors.needed();
+    }
+
+    @Override
+    public boolean startsActorsAtOnce() {
+        return actors != null && actors.startsQuickly();
+    }
+
+    @Override
+    public double replicasOfCpu() {
+        return account().capacity() instanceof ActorWindows windows
+                ? windows.cpuPart() * sized
+                : Double.POSITIVE_INFINITY;
     }
 
     @Override
@@ -302,12 +345,13 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     /** Without requests, the last replica is removed after the delay for the step to zero. */
     @Override
     public double desiredReplicas(AutoscalingContext context) {
-        boolean toZero = wanted <= 1
+        int replicas = actors == null ? wanted : Math.max(actors.actors(), aheadOfLoad);
+        boolean toZero = replicas <= 1
                 && context.liveOngoing() == 0
                 && !hadArrivals
                 && !account().chain().isAwaited()
                 && context.config().minReplicas() == 0;
-        return toZero ? 0 : Math.max(0, wanted + context.assumedChange() / context.slots());
+        return toZero ? 0 : Math.max(0, replicas + context.assumedChange() / context.slots());
     }
 
     @Override
@@ -338,7 +382,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
 
     @Override
     public long dueMicros() {
-        return dueMicros;
+        return actors == null ? dueMicros : Math.min(dueMicros, actors.dueMicros());
     }
 
     @Override
@@ -346,7 +390,12 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         AdaptiveSizing its = sizing;
         return its == null
                 ? ""
-                : sum() + "; " + its.startTime() + "; " + (countsLate ? its.lateShare() : "waits are not measured");
+                : sum() + (followsOpenMessages() ? "" : "; " + its.startTime()) + "; "
+                        + (countsLate ? its.lateShare() : "waits are not measured");
+    }
+
+    private boolean followsOpenMessages() {
+        return actors != null && actors.actors() >= aheadOfLoad;
     }
 
     /** Its number, and how it arrives at it; empty before the first one. */
@@ -355,11 +404,16 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         if (its == null) {
             return "";
         }
+        if (actors != null && followsOpenMessages()) {
+            return actors.result(maxReplicas) + SUM + actors.sum();
+        }
         int proven = account().capacity().proven();
-        boolean hasActors = account().calls().haveWindows();
+        boolean hasActors = actors != null;
         String unit = hasActors ? "message" : account().hasBacklog() ? "job" : "request";
-        return its.result(
-                        account().config().kind() == SlotConfig.Kind.SERVER ? "node" : hasActors ? "actor" : "replica")
+        String result = hasActors
+                ? resultForActors(its)
+                : its.result("the load", account().config().kind() == SlotConfig.Kind.SERVER ? "node" : "replica");
+        return result
                 + (wanted > sized
                         ? ", and " + wanted + " until more than " + proven
                                 + (proven == 1 ? " slot has proved itself" : " slots have proved themselves")
@@ -367,5 +421,12 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
                 + SUM
                 + its.sum(unit)
                 + (isIdle && seenArrivals > 0 ? ", as of the last " + unit : "");
+    }
+
+    private String resultForActors(AdaptiveSizing its) {
+        if (aheadOfLoad < wanted) {
+            return "the CPU time of its messages needs " + aheadOfLoad + " actors";
+        }
+        return its.result(its.work("message"), "actor");
     }
 }

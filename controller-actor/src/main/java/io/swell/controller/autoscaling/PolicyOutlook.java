@@ -12,9 +12,24 @@ public interface PolicyOutlook {
     /** That of a policy that does not plan ahead. */
     PolicyOutlook NONE = new PolicyOutlook() {};
 
-    /** The most replicas that it will want once measured slots have grown. */
+    /** The most replicas that it will want once measured slots have grown, or a surge of messages is over. */
     default int lastingReplicas() {
         return Integer.MAX_VALUE;
+    }
+
+    /** The replicas that waiting messages need now, though they may get no nodes; 0 unless it follows the open messages of actors. */
+    default int forOpenMessages() {
+        return 0;
+    }
+
+    /** Whether it also starts the substitutes of stuck actors, and the actors for the backlog of a stall. */
+    default boolean startsActorsAtOnce() {
+        return false;
+    }
+
+    /** The replicas whose declared CPU the load is expected to use. */
+    default double replicasOfCpu() {
+        return Double.POSITIVE_INFINITY;
     }
 
     /** The replicas that it would want if it did not keep to {@code max-replicas}; 0 unless they are more. */

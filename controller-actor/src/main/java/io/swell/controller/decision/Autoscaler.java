@@ -3,6 +3,7 @@ package io.swell.controller.decision;
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.PolicyLimit;
+import io.swell.controller.autoscaling.adaptive.ActorHosts;
 import io.swell.controller.autoscaling.metric.CustomMetrics;
 import io.swell.controller.autoscaling.metric.RecordedMetrics;
 import io.swell.controller.chain.Chains;
@@ -60,10 +61,20 @@ public final class Autoscaler {
     private final Set<DeploymentId> resized = new LinkedHashSet<>();
     private Set<DeploymentId> inUse = Set.of();
     private Set<DeploymentId> reconfigured = new LinkedHashSet<>();
+    private @Nullable Nodes nodes;
     private long wallOffsetMillis = UNKNOWN;
     private long distrustedBeforeMicros = Long.MIN_VALUE;
     private Coverage lastCoverage = Coverage.complete(0);
     private @Nullable Reporters lastReporters;
+
+    /** What the decisions for a router's actors ask about their nodes. */
+    public interface Nodes {
+
+        ActorHosts hostsOf(DeploymentId deployment);
+
+        /** The latest readings, which {@link #observeUse} may not have had yet. */
+        CallUse useOf(DeploymentId deployment);
+    }
 
     /** A target that changed. */
     public record Change(DeploymentId deployment, Decision decision) {}
@@ -76,6 +87,10 @@ public final class Autoscaler {
     public Autoscaler(ControllerSettings settings, LongSupplier nanoTime) {
         this.deployments = new ScaledDeployments(settings, load, PolicyLimit.of(settings.policyTimeLimit(), nanoTime));
         this.chains = new Chains(deployments::find);
+    }
+
+    public void setNodes(Nodes source) {
+        nodes = source;
     }
 
     /** The load of all deployments, which takes in the reports. */
@@ -244,6 +259,9 @@ public final class Autoscaler {
         if (scaled == null || !scaled.state.account().take(states, scaled.running)) {
             return false;
         }
+        if (nodes != null && states.haveWindows()) {
+            scaled.state.setHosts(nodes.hostsOf(deployment));
+        }
         deployments.touch(scaled);
         return true;
     }
@@ -366,6 +384,11 @@ public final class Autoscaler {
             next.state
                     .account()
                     .setCatchingUp(isCatchingUp || (load.isTakingOver(nowMicros) && next.load.queued() == 0));
+            if (nodes != null
+                    && next.load.queued() > 0
+                    && next.state.account().calls().haveWindows()) {
+                next.state.account().take(nodes.useOf(next.state.id()));
+            }
             next.state.watchCalls(next.load, next.running, nowMicros);
             noteSlots(next);
             Decision decision = next.state.decide(observe(next, nowMicros, oldestReportMicros));

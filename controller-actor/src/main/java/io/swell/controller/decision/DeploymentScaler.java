@@ -4,6 +4,7 @@ import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.autoscaling.PolicyOutlook;
+import io.swell.controller.autoscaling.adaptive.ActorHosts;
 import io.swell.controller.autoscaling.adaptive.Facts;
 import io.swell.controller.bottleneck.BottleneckWatch;
 import io.swell.controller.chain.Link;
@@ -50,6 +51,7 @@ public final class DeploymentScaler {
     private double replicaStartSeconds;
     private double nodeStartSeconds;
     private boolean awaitsNode;
+    private ActorHosts hosts = ActorHosts.UNLIMITED;
     private long changedMicros = Long.MIN_VALUE;
     private long backlogUnknownMicros = Long.MIN_VALUE;
     private long dueMicros = Long.MIN_VALUE;
@@ -106,7 +108,7 @@ public final class DeploymentScaler {
         if (account.countsActorTime() && !countedActorTime) { // the queue before the first replica ran says nothing
             window = LookBackWindow.of(config());
         }
-        overrides.observeActors(account, load.answers(), nowMicros);
+        overrides.observeActors(account, policy.outlook().startsActorsAtOnce(), load.answers(), nowMicros);
         if (slots() instanceof ServerNodes nodes) {
             nodes.countLate(load.lateWaits());
         }
@@ -202,7 +204,8 @@ public final class DeploymentScaler {
                 replicaStartSeconds,
                 nodeStartSeconds,
                 awaitsNode,
-                account.hasCheapReplicas() && now.config().minReplicas() > 0);
+                account.hasCheapReplicas() && now.config().minReplicas() > 0,
+                hosts);
     }
 
     private Decider decider(DecisionRules now, Observation seen, Reading load) {
@@ -410,6 +413,11 @@ public final class DeploymentScaler {
         return policy.outlook().burstRate();
     }
 
+    /** See {@link PolicyOutlook#replicasOfCpu}. */
+    public double replicasOfCpu() {
+        return policy.outlook().replicasOfCpu();
+    }
+
     /** See {@link PolicyOutlook#breach}. */
     public String breach() {
         return policy.outlook().breach();
@@ -509,7 +517,7 @@ public final class DeploymentScaler {
         if (latest == null || latest.target() != target) {
             return ReplicaNeed.exactly(target);
         }
-        int most = Math.max(account.replicas(), worthNodes());
+        int most = Math.max(Math.max(account.replicas(), policy.outlook().forOpenMessages()), worthNodes());
         ReplicaBounds bounds = overrides.rulesAt(latest.atMicros()).bounds();
         return latest.reason().waitsForReports()
                 ? ReplicaNeed.exactly(Math.min(target, bounds.clamp(most)))
@@ -538,6 +546,10 @@ public final class DeploymentScaler {
     public void observeNodeStart(double seconds, boolean isWaiting) {
         nodeStartSeconds = seconds == 0 ? slots().startSeconds() : seconds;
         awaitsNode = isWaiting;
+    }
+
+    void setHosts(ActorHosts ofActors) {
+        hosts = ofActors;
     }
 
     /** A start without any delay counts as a millisecond, since 0 stands for none. */

@@ -48,6 +48,7 @@ final class Overrides {
     /** Null while none is needed. */
     private @Nullable Substitutes substitutes;
 
+    private boolean startsActorsAtOnce;
     private long excusedUntilMicros = Long.MIN_VALUE;
 
     private long scheduledUntilMicros;
@@ -129,9 +130,16 @@ final class Overrides {
         }
     }
 
-    /** Notes the sick replicas. Those that a full callee holds up need no substitutes, which would only wait too. */
-    void observeActors(LoadAccount account, long answers, long nowMicros) {
-        ActorStates states = account.calls().states();
+    /**
+     * Notes the sick replicas. Those that a full callee holds up need no substitutes, which would only wait too.
+     *
+     * @param areStartedAtOnce see {@code PolicyOutlook.startsActorsAtOnce}
+     */
+    void observeActors(LoadAccount account, boolean areStartedAtOnce, long answers, long nowMicros) {
+        startsActorsAtOnce = areStartedAtOnce;
+        ActorStates states = areStartedAtOnce
+                ? account.calls().states().withStuckReplaced()
+                : account.calls().states();
         excusedUntilMicros = account.chain().isHeldUp() ? nowMicros + Substitutes.RECOVERY_MICROS : excusedUntilMicros;
         if (nowMicros < excusedUntilMicros) {
             substitutes = null;
@@ -196,6 +204,7 @@ final class Overrides {
         Decision decision = outcome.decision();
         if (!account.isStalled()
                 || decision.before() == 0
+                || (startsActorsAtOnce && !account.silence().isStall())
                 || !(decision.changesTarget() || account.silence().isLastingStall())) {
             return outcome;
         }

@@ -298,13 +298,16 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         int target = deployment.hang().limit(deployment.target());
         int replacements = Math.min(outdated, deployment.pending() - Math.max(0, target - placed)) - ending;
         boolean isStuck = deployment.count(replica -> Replica.LongStart.STUCK.is(replica, now)) > 0;
+        // Such actors are placed after the plan, also on a host that seems full.
+        boolean awaitsPlacement = placed > 0 && deployment.needsNoProcessors() && deployment.pending() == 0;
+        int toBuyFor = awaitsPlacement ? Math.min(needed, placed) : needed;
         ResourceAmounts declared =
                 deployment.trackRecord().withHeap(deployment.template().resources());
         return new Demand(
                 deployment.id(),
                 deployment.code(),
                 deployment.reserved(deployment.template()),
-                StartLimit.replicasToBuyFor(new StartLimit.Purchase(deployment, needed, placed, starting, outdated)),
+                StartLimit.replicasToBuyFor(new StartLimit.Purchase(deployment, toBuyFor, placed, starting, outdated)),
                 placed,
                 Math.max(fails && outdated > 0 && starting == 0 && placed >= needed ? 1 : 0, replacements),
                 outdated == 0

@@ -219,6 +219,11 @@ public final class ReplicaFleet {
         return state != null && state.isDeployed() && state.isLight();
     }
 
+    /** As of the latest plan. */
+    public SharedRoom sharing() {
+        return new SharedRoom(hosts, deployments, attention.unplaced());
+    }
+
     /** What the reachable hosts have measured. */
     public Map<ProcessId, HostUse> uses() {
         Map<ProcessId, HostUse> uses = new LinkedHashMap<>();

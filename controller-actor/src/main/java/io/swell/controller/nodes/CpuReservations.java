@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * deviations, and it needs no rule of its own in placement, since shares add up like any other resource.
  *
  * <p>Measured CPU alone would not do: it cannot rise while calls queue or the nodes are saturated, which is when a node is needed.
+ *
+ * <p>A router's actors are charged only with CPU that was measured, since a node runs far more of them than it has processors.
  */
 final class CpuReservations {
     private static final double RESERVED_PER_USED = 1.5;
@@ -65,10 +67,16 @@ final class CpuReservations {
 
     /** One deployment since the last update: its calls' time at replicas, and means. {@code rate} is of the calls that ended, per second. */
     private record Interval(
-            double seconds, double workedSeconds, double ongoing, double rate, CallUse measured, double unassignedCpu) {
+            double seconds,
+            double workedSeconds,
+            double ongoing,
+            double rate,
+            CallUse measured,
+            double unassignedCpu,
+            boolean isUnlisted) {
 
         Interval withOngoingTimes(double factor) {
-            return new Interval(seconds, workedSeconds, factor * ongoing, rate, measured, unassignedCpu);
+            return new Interval(seconds, workedSeconds, factor * ongoing, rate, measured, unassignedCpu, isUnlisted);
         }
     }
 
@@ -99,6 +107,11 @@ final class CpuReservations {
 
         /** The share is 2 to the power of {@code step / STEPS}. */
         double step = Double.NEGATIVE_INFINITY;
+
+        /** The {@link #idleStep} if its replicas reserve the least, and otherwise not a number. */
+        double restsAtStep = Double.NaN;
+
+        boolean computesElsewhere;
 
         /** What the latest reservation was made for. */
         @Nullable
@@ -194,8 +207,9 @@ final class CpuReservations {
                     ongoing,
                     rate,
                     calls,
-                    unassigned.getOrDefault(id, 0.0));
-            if (isUnlisted && !hosts.isEmpty()) {
+                    unassignedCpu(config, use, unassigned.getOrDefault(id, 0.0)),
+                    isUnlisted && !hosts.isEmpty());
+            if (interval.isUnlisted()) {
                 unlisted.add(new Unlisted(config, use, interval));
             } else {
                 reserve(config, use, interval, weight);
@@ -203,6 +217,16 @@ final class CpuReservations {
         }
         reserveWithinHostsUse(unlisted, hosts, weight);
         markSmallDeployments();
+    }
+
+    /** Actors are charged with the rest of their JVM only once that has used up their hosts, as their own threads or child processes can. */
+    private double unassignedCpu(DeploymentConfig config, Use use, double cpu) {
+        if (!hasActors(config)) {
+            return cpu;
+        }
+        use.computesElsewhere = cpu > CallUse.COMPUTING
+                && (use.computesElsewhere || fleet.processors(config.id()).hasBusyHosts());
+        return use.computesElsewhere ? cpu : 0;
     }
 
     private void reserve(DeploymentConfig config, Use use, Interval latest, double weight) {
@@ -255,12 +279,12 @@ final class CpuReservations {
 
     @SuppressWarnings("ReferenceEquality") // each change brings another object
     private boolean hasChanged(DeploymentConfig config, Use use) {
-        return use.config != config || use.shares != shares(config);
+        return use.config != config || use.shares != shares(config, use);
     }
 
     /** Whether it reserves the least, and nothing has happened that could change that. */
     private boolean staysIdle(DeploymentConfig config, Use use, DeploymentLoad load, long nowMicros) {
-        return use.step == idleStep
+        return use.restsAtStep == idleStep
                 && use.latestCpu + use.latestDemand + use.demandAtTarget == 0
                 && load.ongoing() == 0
                 && load.ends() == use.ends
@@ -290,13 +314,14 @@ final class CpuReservations {
         CallUse calls = latest.measured();
         double assumed = calls.calls() > 0
                 ? Math.min(calls.cpu() + latest.unassignedCpu(), running * cpuOfSlot(config))
-                : running * cpuOfCall(config, use);
+                : latest.isUnlisted() || !awaitsMeasurement(config, use) ? running * cpuOfCall(config, use) : 0;
         use.latestCpu = Math.max(calls.cpu(), assumed);
         use.meanCpu += weight * (use.latestCpu - use.meanCpu);
         use.dailyCpuSeconds =
                 Math.exp(-latest.seconds() / DAY_SECONDS) * use.dailyCpuSeconds + use.latestCpu * latest.seconds();
         double unhindered = calls.calls() > 0 ? Math.max(0, 1 - calls.waitingForCpu() / calls.calls()) : 1;
         if (unhindered > UNHINDERED
+                && !hasActors(config)
                 && fleet.warming(config.id()) == 0
                 && !isStalled(config)
                 && !chainOf(config).isHindered()) {
@@ -315,7 +340,7 @@ final class CpuReservations {
         use.slots = slots;
         if ((isSteady || use.measuredCalls == 0) && calls.calls() > 0 && running > 0) {
             double described = isSteady ? running : Math.min(running, calls.calls());
-            use.measuredCpu += weight * ((reservesAhead(config) ? use.latestCpu : calls.cpu()) - use.measuredCpu);
+            use.measuredCpu += weight * (use.latestCpu - use.measuredCpu);
             use.measuredCalls += weight * (unhindered * chainOf(config).own(described) - use.measuredCalls);
             use.measuredRate += weight * (latest.rate() - use.measuredRate);
         }
@@ -338,9 +363,8 @@ final class CpuReservations {
     private double demand(DeploymentConfig config, Use use, double measured, int replicas) {
         double ongoing =
                 chainOf(config).demand(measured) + chainOf(config).held().concurrency();
-        boolean awaitsMeasurement = use.measuredCalls == 0 && !reservesAhead(config);
         if (ongoing == 0
-                || awaitsMeasurement
+                || awaitsMeasurement(config, use)
                 || isStalled(config)
                 || (replicas <= 1 && fleet.running(config.id()) == 0)) {
             return 0;
@@ -349,10 +373,17 @@ final class CpuReservations {
                 * Math.min(
                         ongoing,
                         (double) replicas * autoscaler.of(config.id()).slots().present());
+        if (hasActors(config) && !use.computesElsewhere) { // a batch is over before a node could start
+            bySlots = Math.min(bySlots, autoscaler.of(config.id()).replicasOfCpu() * Packing.cpu(config.resources()));
+        }
         // Thousands of short calls that wait may be done in a second.
         return use.measuredRate > 0
                 ? Math.min(bySlots, use.latestCpu + ongoing * use.measuredCpu / use.measuredRate)
                 : bySlots;
+    }
+
+    private boolean awaitsMeasurement(DeploymentConfig config, Use use) {
+        return use.measuredCalls == 0 && hasActors(config);
     }
 
     private ChainLoad chainOf(DeploymentConfig config) {
@@ -375,26 +406,33 @@ final class CpuReservations {
 
     private Reservation reservation(DeploymentConfig config, Use use, double presentDemand, int replicas) {
         use.config = config;
-        use.shares = shares(config);
+        use.shares = shares(config, use);
         if (!use.shares || (replicas > 1 && use.crowding.harms())) {
             return Reservation.FULL;
         }
         double headroom = autoscaler.of(config.id()).account().headroom().factor();
         // Replicas that may never find room must not relieve those that run.
-        int sharing = Math.max(1, Math.min(replicas, fleet.observedTarget(config.id()) + 1));
+        boolean waits = hasActors(config) && (use.measuredCalls == 0 || cpuOfCall(config, use) < CallUse.COMPUTING);
+        int sharing = Math.max(1, waits ? replicas : Math.min(replicas, fleet.observedTarget(config.id()) + 1));
         double reserved = Math.max(
                 Math.max(presentDemand, forBursts(config, use)) / Math.max(1, replicas),
                 RESERVED_PER_USED * headroom * use.meanCpu / Math.max(LEAST_SEEN, 1 - unseen) / sharing);
-        double wanted = stepOf(reserved / Packing.cpu(config.resources()));
+        boolean expectsLoad = autoscaler.of(config.id()).expectsLoad(observedMicros);
+        if (expectsLoad && hasPools && use.measuredCalls > 0) {
+            reserved = Math.max(reserved, cpuOfCall(config, use));
+        }
+        // All idle actors of a deployment count as one replica.
+        double leastStep =
+                idleStep - (hasActors(config) ? STEPS * Math.getExponent((double) Math.max(1, replicas)) : 0);
+        double wanted = Math.max(leastStep, stepOf(reserved / Packing.cpu(config.resources())));
         // Tiny shares need no fine steps.
-        double stride = wanted < stepOf(IDLE_SHARE) ? STEPS : 1;
-        if (wanted == 0 || wanted == idleStep || Math.abs(wanted - use.step) >= stride) {
+        double stride = wanted < Math.max(idleStep, stepOf(IDLE_SHARE)) ? STEPS : 1;
+        if (wanted == 0 || wanted == leastStep || Math.abs(wanted - use.step) >= stride) {
             use.step = stride * Math.rint(wanted / stride);
         }
-        int least = autoscaler.of(config.id()).expectsLoad(observedMicros)
-                ? replicas
-                : config.autoscaling().minReplicas();
-        return new Reservation(true, Math.pow(2, use.step / STEPS), least > 1 ? least : 0);
+        use.restsAtStep = use.step == leastStep ? idleStep : Double.NaN;
+        int least = expectsLoad ? replicas : config.autoscaling().minReplicas();
+        return new Reservation(true, Math.pow(2, use.step / STEPS), waits, least > 1 ? least : 0);
     }
 
     /** Replicas that are kept for the next burst are of no use without their nodes. */
@@ -404,23 +442,23 @@ final class CpuReservations {
                 - (RESERVED_PER_USED - 1) * Math.max(0, meanCpuOfAll - use.meanCpu);
     }
 
-    private double stepOf(double share) {
-        return Math.max(idleStep, STEPS * Math.log(Math.max(0, Math.min(1, share))) / Math.log(2));
-    }
-
-    /** An override or a schedule provides nodes for load that has not come yet. A server may use its whole node. */
-    private boolean shares(DeploymentConfig config) {
-        return config.autoscaling().overlays().shareWhenQuiet()
-                && Packing.cpu(config.resources()) > 0
-                && !config.resources().amounts().containsKey(ResourceAmounts.SERVER)
-                && !(autoscaler.of(config.id()).expectsLoad(observedMicros) && reservesAhead(config));
+    private static double stepOf(double share) {
+        return STEPS * Math.log(Math.max(0, Math.min(1, share))) / Math.log(2);
     }
 
     /**
-     * Whether it reserves CPU that its calls have not been seen to use, so that a node comes in time. A node runs far more actors than it has
-     * CPUs, so without a pool that would only keep them from starting.
+     * An override or a schedule provides nodes for load that has not come yet. For actors, it provides the CPU that they use when busy, if
+     * that is known. A server may use its whole node.
      */
-    private boolean reservesAhead(DeploymentConfig config) {
-        return hasPools || !autoscaler.of(config.id()).account().calls().haveWindows();
+    private boolean shares(DeploymentConfig config, Use use) {
+        boolean reservesAhead = !hasActors(config) || (hasPools && use.measuredCalls == 0);
+        return config.autoscaling().overlays().shareWhenQuiet()
+                && Packing.cpu(config.resources()) > 0
+                && !config.resources().amounts().containsKey(ResourceAmounts.SERVER)
+                && !(autoscaler.of(config.id()).expectsLoad(observedMicros) && reservesAhead);
+    }
+
+    private boolean hasActors(DeploymentConfig config) {
+        return autoscaler.of(config.id()).account().calls().haveWindows();
     }
 }

@@ -320,11 +320,20 @@ public final class NodeScaler {
         if (config == null || !config.hosted()) {
             return 0;
         }
-        int needed = need(id, limitsOnNodes);
+        return Math.min(need(id, limitsOnNodes), worthNodes(id));
+    }
+
+    /** Replicas that only bridge a surge, or the growth of the slots, are gone before they could move to a new node. */
+    private int worthNodes(DeploymentId id) {
         DeploymentScaler scaler = autoscaler.of(id);
-        // Replicas that only bridge the growth of the slots are gone before they could move to a new node.
         int placed = Math.max(scaler.need().least(), fleet.running(id) - fleet.outgrown(id));
-        return Math.min(needed, Math.max(placed, scaler.worthNodes()));
+        return Math.max(placed, scaler.worthNodes());
+    }
+
+    private int worthOutsideNodes(DeploymentId id) {
+        boolean hasActors =
+                specs.config(id) != null && autoscaler.of(id).account().calls().haveWindows();
+        return hasActors ? Math.min(fleet.target(id), worthNodes(id)) : fleet.target(id);
     }
 
     /** The number for an outside scaler of a cluster without pools. It is not 0 while load could go unseen without a node. */
@@ -332,7 +341,7 @@ public final class NodeScaler {
         if (planner.hasPools()) {
             return NodeDemand.known(fleet.stayingHosts(), fleet.stayingHosts()); // each pool has a number of its own
         }
-        FleetSnapshot needs = servers.snapshot(fleet::target, id -> true);
+        FleetSnapshot needs = servers.snapshot(this::worthOutsideNodes, id -> true);
         Reporters reporters = autoscaler.load().reporters();
         boolean isBlind = reporters.fresh() < reporters.known()
                 || !unread(needs, pool -> true, nowMicros).isEmpty();

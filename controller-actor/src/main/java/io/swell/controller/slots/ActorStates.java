@@ -16,6 +16,10 @@ public record ActorStates(boolean haveWindows, int stuck, int suspect, int stuck
         return Math.max(0, running - stuck - stuckReplaced);
     }
 
+    public ActorStates withStuckReplaced() {
+        return new ActorStates(haveWindows, 0, suspect, stuck + stuckReplaced);
+    }
+
     /** Whether a running one is stuck. */
     public boolean anyIsStuck() {
         return stuck + stuckReplaced > 0;

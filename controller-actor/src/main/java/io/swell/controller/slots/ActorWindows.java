@@ -35,6 +35,9 @@ public final class ActorWindows implements Capacity {
 
     private static final int LEAST_OVERLOAD = 10;
 
+    /** Of the CPU's part, as of the cost of a call. */
+    private static final double MEMORY_SECONDS = 30;
+
     private final SlotConfig config;
     private final MeasuredCalls calls;
     private int slots;
@@ -51,6 +54,11 @@ public final class ActorWindows implements Capacity {
 
     private double byBound;
     private double byCpu;
+
+    /** Fading sums of the replicas that were full, and that were full by their CPU. */
+    private double busySum;
+
+    private double cpuSum;
 
     /** Means of the latest step. */
     private double open;
@@ -102,8 +110,21 @@ public final class ActorWindows implements Capacity {
         double ownCpu = Math.max(Math.min(use().cpu(), byActor), use().cpu() - rate * OVERHEAD_SECONDS);
         byCpu = ownCpu == 0 ? 0 : ownCpu / use().cpu() * calls.busyByCpu(Math.max(byActor, open), config.cpu());
 
+        byActor *= unhinderedShare();
+        if (busy() > 0) {
+            double kept = Math.max(0, 1 - window.seconds() / MEMORY_SECONDS);
+            busySum = kept * busySum + busy();
+            cpuSum = kept * cpuSum + calls.headroom().factor() * byCpu;
+        }
         followOverload(step, rate);
         followSlots(actor, window.seconds());
+    }
+
+    /** The wait for a CPU is no load: each further actor would lengthen it. */
+    private double unhinderedShare() {
+        return use().calls() == 0
+                ? 1
+                : Math.max(Math.min(1, use().cpu() / use().calls()), 1 - use().waitingForCpu() / use().calls());
     }
 
     private void followOverload(Step step, double rate) {
@@ -174,9 +195,14 @@ public final class ActorWindows implements Capacity {
         return busy() == byActor ? Part.ACTOR : busy() == byBound ? Part.LIMIT : Part.CPU;
     }
 
-    /** For which a message keeps an actor busy; 0 until that is known. */
-    public double messageSeconds() {
-        return messageSeconds;
+    /** For which a message keeps an actor busy, without waits for a CPU; 0 until that is known. */
+    public double ownSeconds() {
+        return unhinderedShare() * messageSeconds;
+    }
+
+    /** The share of the full replicas that their CPU use alone would fill, from 0 to 1. */
+    public double cpuPart() {
+        return busySum == 0 ? 0 : cpuSum / busySum;
     }
 
     /** The replicas that so many messages in flight would fill. */

@@ -29,6 +29,9 @@ public record CallUse(
 
     public static final CallUse NONE = new CallUse(0, 0, 0, 0, 0);
 
+    /** A call computes if it uses this share of a processor. */
+    public static final double COMPUTING = 0.2;
+
     /** A pool limits the calls if this share of them waits for it, and at least one. */
     private static final double CROWDED_POOL = 0.1;
 
@@ -41,6 +44,11 @@ public record CallUse(
     public CallUse withHeapOfReplica(double fill, double itsCalls) {
         return new CallUse(
                 cpu, calls, waitingForCpu, new CallHeap.Reading(fill, itsCalls, 1), measuredSlots, poolSlots, actor);
+    }
+
+    /** The share of a processor that a running call uses while it need not wait for one. */
+    public double cpuOfCall() {
+        return cpu == 0 ? 0 : cpu / Math.max(cpu, calls - waitingForCpu);
     }
 
     public CallUse withActor(ActorUse its) {
@@ -59,6 +67,16 @@ public record CallUse(
                         ? (int) Math.max(1, Math.ceil((share.calls() - share.waitingForPool()) / share.replicas()))
                         : 0,
                 share.actor().orElse(ActorUse.NONE));
+    }
+
+    /** Of one deployment on these hosts. */
+    public static CallUse of(DeploymentId deployment, Collection<HostUse> hosts) {
+        return hosts.stream()
+                .flatMap(host -> host.deployments().stream()
+                        .filter(share -> share.deployment().equals(deployment))
+                        .map(share -> of(host, share)))
+                .reduce(CallUse::plus)
+                .orElse(NONE);
     }
 
     /** By deployment; those that use next to nothing are missing. */

@@ -58,6 +58,7 @@ public final class Turn {
         this.nodes = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, diagnoses, nowMicros);
         this.verdicts = new VerdictKeeper(autoscaler, nodes.advice(), diagnoses);
         this.slots = new SlotOrders(specs, autoscaler, fleet);
+        autoscaler.setNodes(new NodesOfActors(fleet));
         examination.cures().setRollouts(nodes::rolloutOf);
         nodes.setReplacementTimeout(settings.replicaHost().replacementTimeout());
     }

@@ -131,7 +131,7 @@ final class ActorWindowsTest {
         tax.use = new ActorUse(Kind.MANY, 0, 10e-6, true);
         tax.play(seconds).use = doStay ? guess : tax.use;
 
-        assertThat(tax.play(15).target()).isEqualTo(doStay ? bought : 1);
+        assertThat(tax.play(30).target()).isEqualTo(doStay ? bought : 1);
     }
 
     @Test

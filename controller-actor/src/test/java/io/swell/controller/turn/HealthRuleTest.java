@@ -75,8 +75,7 @@ final class HealthRuleTest {
         assertThat(wanted).isBetween(5, 7);
         assertThat(advice(tax)).isEqualTo("raise max-replicas from 2 to " + wanted);
         assertThat(tax.status().reason())
-                .startsWith("holds 2: the load needs " + wanted + " actors, but max-replicas allows 2; sum: ")
-                .contains(" messages/s need ");
+                .startsWith("holds 2: 10 messages wait, of 25 ms each, but max-replicas allows 2; sum: ");
     }
 
     @ParameterizedTest

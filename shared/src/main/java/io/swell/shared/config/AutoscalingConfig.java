@@ -1,5 +1,6 @@
 package io.swell.shared.config;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -369,10 +370,14 @@ public record AutoscalingConfig(
 
         /** The values of {@code reference.conf}. */
         public static final MoreSettings DEFAULT =
-                new MoreSettings(new Keys(OptionalInt.empty(), Map.of(), Duration.ofMinutes(3)));
+                new MoreSettings(new Keys(OptionalInt.empty(), Map.of(), Duration.ofMinutes(3), false));
 
         /** An applied configuration saves each component under its name with hyphens, which must be its key. */
-        private record Keys(OptionalInt maxConnections, Map<String, Object> policyConfig, Duration keepAfterPeak) {
+        private record Keys(
+                OptionalInt maxConnections,
+                Map<String, Object> policyConfig,
+                Duration keepAfterPeak,
+                @JsonIgnore boolean isKeepWritten) {
             Keys {
                 new Require()
                         .atLeast(1, "max-connections", maxConnections.orElse(1))
@@ -395,10 +400,12 @@ public record AutoscalingConfig(
         }
 
         static MoreSettings read(ConfigSection autoscaling) {
+            Duration keep = autoscaling.duration("keep-after-peak");
             return new MoreSettings(new Keys(
                     autoscaling.optionalWholeNumber("max-connections"),
                     autoscaling.section("policy-config").freeForm().unwrapped(),
-                    autoscaling.duration("keep-after-peak")));
+                    keep,
+                    !autoscaling.isFromReference("keep-after-peak") || !keep.equals(DEFAULT.keepAfterPeak())));
         }
 
         /** The settings of a custom policy. */
@@ -409,6 +416,11 @@ public record AutoscalingConfig(
         /** How long the policy {@code adaptive} keeps the replicas that a peak has needed. */
         public Duration keepAfterPeak() {
             return keys.keepAfterPeak();
+        }
+
+        /** Whether the user has written {@code keep-after-peak}. Otherwise actors that start quickly go sooner. */
+        public boolean hasWrittenKeepAfterPeak() {
+            return keys.isKeepWritten();
         }
 
         /** The connections to databases that all nodes of the deployment may open together. */

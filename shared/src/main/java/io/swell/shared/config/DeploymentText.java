@@ -58,6 +58,7 @@ public final class DeploymentText {
             .build();
 
     private static final String AUTOSCALING = "autoscaling";
+    private static final String KEEP = "keep-after-peak";
 
     /** Swell's defaults. {@code ConfigFactory.defaultReference()} would add the system properties of this process. */
     private static final Config REFERENCE = ConfigFactory.defaultReferenceUnresolved()
@@ -95,7 +96,11 @@ public final class DeploymentText {
         if (!config.hasDefaultSlots()) { // once it is written, even the default value limits an actor
             differing.putIfAbsent("max-ongoing-requests", config.maxOngoingRequests());
         }
-        differing.putIfAbsent(AUTOSCALING, Map.of()); // else the number of replicas would be fixed
+        differing.putIfAbsent(AUTOSCALING, new LinkedHashMap<>()); // else the number of replicas would be fixed
+        if (config.autoscaling().more().hasWrittenKeepAfterPeak()) { // even the default value then keeps actors
+            section(differing, AUTOSCALING)
+                    .put(KEEP, section(values, AUTOSCALING).get(KEEP));
+        }
         return ConfigValueFactory.fromMap(differing).render(ConfigRenderOptions.concise());
     }
 

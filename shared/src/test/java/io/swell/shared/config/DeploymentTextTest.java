@@ -224,6 +224,24 @@ class DeploymentTextTest {
     }
 
     @Test
+    void aWrittenKeepAfterPeakStaysWrittenEvenWithTheDefaultValue() {
+        for (String written : List.of(
+                "",
+                "swell.deployment-defaults.autoscaling.keep-after-peak = 3m",
+                "swell.deployments.echo.autoscaling.keep-after-peak = 10s")) {
+            DeploymentConfig config = SwellSettings.fromConfig(ConfigFactory.load(
+                            ConfigFactory.parseString("swell.deployments.echo.autoscaling {}\n" + written)))
+                    .deployments()
+                    .get(0);
+
+            assertThat(config.autoscaling().more().hasWrittenKeepAfterPeak())
+                    .as(written)
+                    .isEqualTo(!written.isEmpty());
+            assertThat(DeploymentText.read(ECHO, DeploymentText.of(config))).isEqualTo(config);
+        }
+    }
+
+    @Test
     void aWrittenDefaultOfSlotsStaysWrittenAndIsNoDifference() {
         for (String written : List.of(
                 "",

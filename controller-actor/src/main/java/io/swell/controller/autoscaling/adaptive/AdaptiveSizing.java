@@ -257,9 +257,16 @@ public final class AdaptiveSizing {
         return need.words(unit);
     }
 
+    /** For example "a load of 120 messages/s, of 20 ms each,". */
+    public String work(String unit) {
+        return need.rate() < 0.05
+                ? "the work under way"
+                : "a load of " + need.perSecond(unit) + ", of " + ActorReason.time(cost.callSeconds()) + " each,";
+    }
+
     /** For example "the load needs 2 nodes", and why the target differs from that. */
-    public String result(String noun) {
-        String needs = "the load needs " + needed() + " " + noun + (needed() == 1 ? "" : "s");
+    public String result(String load, String noun) {
+        String needs = load + " needs " + needed() + " " + noun + (needed() == 1 ? "" : "s");
         int kept = target();
         if (forExpectedCalls() > kept) {
             return needs + ", and " + forExpectedCalls() + " for the calls that it expects";

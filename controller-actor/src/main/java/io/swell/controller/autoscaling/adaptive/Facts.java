@@ -11,13 +11,25 @@ import io.swell.controller.slots.SlotConfig;
  * @param nodeStartSeconds of a node for it; 0 if no nodes are added for it
  * @param awaitsNode whether some of its replicas fit on no node now
  * @param hasCheapReplicas whether spare replicas need no further nodes, and may be kept
+ * @param hosts of a router's actors
  */
 public record Facts(
         LoadAccount account,
         double replicaStartSeconds,
         double nodeStartSeconds,
         boolean awaitsNode,
-        boolean hasCheapReplicas) {
+        boolean hasCheapReplicas,
+        ActorHosts hosts) {
+
+    /** Of replicas that are no router's actors. */
+    public Facts(
+            LoadAccount account,
+            double replicaStartSeconds,
+            double nodeStartSeconds,
+            boolean awaitsNode,
+            boolean hasCheapReplicas) {
+        this(account, replicaStartSeconds, nodeStartSeconds, awaitsNode, hasCheapReplicas, ActorHosts.UNLIMITED);
+    }
 
     /** Outside of a controller, only the slots of a replica are known. */
     public static Facts ofSlots(int slots) {

@@ -26,13 +26,15 @@ record Need(double rate, double load, double rise, double catchUp, double reserv
         long withRise = Math.round(10 * (load + rise));
         long withQueue = Math.round(10 * (load + rise + catchUp));
         long all = Math.max(Math.round(10 * sum()), replicas() > 1 ? 10L * replicas() - 9 : 0);
-        return (rate < 0.05
-                        ? ""
-                        : String.format(Locale.ROOT, rate < 10 ? "%.1f" : "%,.0f", rate) + " " + unit + "s/s need ")
+        return (rate < 0.05 ? "" : perSecond(unit) + " need ")
                 + (ofLoad == 0 ? "under 0.1" : tenths(ofLoad)) + " busy"
                 + (withRise > ofLoad ? " + " + tenths(withRise - ofLoad) + " trend" : "")
                 + (withQueue > withRise ? " + " + tenths(withQueue - withRise) + " queue" : "")
                 + (all > withQueue ? " + " + tenths(all - withQueue) + " reserve" : "");
+    }
+
+    String perSecond(String unit) {
+        return String.format(Locale.ROOT, rate < 10 ? "%.1f" : "%,.0f", rate) + " " + unit + "s/s";
     }
 
     private static String tenths(long tenths) {

@@ -344,6 +344,16 @@ public final class DeploymentState {
                         == 0;
     }
 
+    /** Whether a missing replica needs no free processors, since it mostly waits. A replica that must move does. */
+    public boolean needsNoProcessors() {
+        return reservation.mayOverbook()
+                && misfit.isEmpty()
+                && count(replica -> replica.isServing()
+                                && isCurrent(replica)
+                                && !replica.host().isVacated())
+                        < target();
+    }
+
     /** The target as it was set. */
     public int fullTarget() {
         return target;

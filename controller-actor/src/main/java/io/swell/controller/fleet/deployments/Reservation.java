@@ -11,11 +11,16 @@ import java.util.Map;
  *
  * @param mayShare whether the share follows the deployment's use
  * @param share of the declared {@code cpu}; above 0 and at most 1
+ * @param mayOverbook whether further replicas start on a host whose processors are all reserved, since they mostly wait
  * @param redundant its {@code min-replicas} or ordered replicas if there are several, and otherwise 0. Small shares must not put all of them on one node
  */
-public record Reservation(boolean mayShare, double share, int redundant) {
+public record Reservation(boolean mayShare, double share, boolean mayOverbook, int redundant) {
     /** Of a deployment that never shares. */
     public static final Reservation FULL = new Reservation(false, 1, 0);
+
+    public Reservation(boolean mayShare, double share, int redundant) {
+        this(mayShare, share, false, redundant);
+    }
 
     ResourceAmounts of(ResourceAmounts declared) {
         if (share == 1 || Packing.cpu(declared) == 0) {

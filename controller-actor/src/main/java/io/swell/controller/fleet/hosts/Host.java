@@ -449,7 +449,12 @@ public final class Host implements NodeFilter.Node<HostNeed> {
 
     /** Whether the replica would fit if these resources were free in addition. */
     public boolean hasCapacityFor(HostNeed need, Map<String, Double> released) {
-        return fits(need.reserved(), free(), released);
+        return wouldFit(need.reserved(), released);
+    }
+
+    /** The same for a replica that reserves so much. */
+    public boolean wouldFit(ResourceAmounts reserved, Map<String, Double> released) {
+        return fits(reserved, free(), released);
     }
 
     private boolean fits(ResourceAmounts need, Map<String, Double> available, Map<String, Double> more) {

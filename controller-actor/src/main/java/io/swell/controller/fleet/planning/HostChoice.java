@@ -66,10 +66,20 @@ final class HostChoice {
     }
 
     /**
-     * A host for a replica that found none, if no node can be added. Suspects then mix with others and a guessed size is ignored. If that does
+     * A host for a replica that found none. An actor that waits overbooks the processors of one. Other replicas get one only if no node can be
+     * added. Suspects then mix with others and a guessed size is ignored. If that does
      * not help, the first replica of a deployment that shares processors overbooks them.
      */
     Optional<Host> lastResort(DeploymentState deployment, ReplicaTemplate template, long now) {
+        if (template.equals(deployment.template()) && deployment.needsNoProcessors()) {
+            HostNeed usual = need(deployment, template, hosts);
+            HostNeed waiting = usual.relaxed(Reservation.withoutCpu(usual.reserved()), usual.sharing());
+            return placement(deployment, waiting, now).choose().or(() -> withoutNewNode(deployment, template, now));
+        }
+        return withoutNewNode(deployment, template, now);
+    }
+
+    private Optional<Host> withoutNewNode(DeploymentState deployment, ReplicaTemplate template, long now) {
         if (hosts.supply()
                 .mayGrowFor(
                         deployment.trackRecord().withHeap(template.resources()), template.codeOf(deployment.id()))) {

@@ -46,7 +46,10 @@ class AdaptiveSizingPropertyTest {
                             account, any(random), 100 * random.nextInt(2), random.nextBoolean(), random.nextBoolean()));
             assertThat(target).as("interval %d", i).isBetween(1, MOST);
         }
-        assertThat(sizing.result("replica") + sizing.sum("request") + sizing.startTime() + sizing.lateShare())
+        assertThat(sizing.result("the load", "replica")
+                        + sizing.sum("request")
+                        + sizing.startTime()
+                        + sizing.lateShare())
                 .doesNotContain("NaN")
                 .doesNotContain("Infinity");
     }

@@ -47,7 +47,7 @@ class RuleTest {
     void aDecisionIsASum() {
         load(600, 1.6);
 
-        assertThat(sizing.result("node")).isEqualTo("the load needs 3 nodes");
+        assertThat(sizing.result("the load", "node")).isEqualTo("the load needs 3 nodes");
         assertThat(sizing.sum("request")).isEqualTo("80 requests/s need 1.6 busy + 0.5 reserve");
     }
 
@@ -57,7 +57,8 @@ class RuleTest {
         load(300, 3);
 
         load(100, 0.3);
-        assertThat(sizing.result("node")).matches("the load needs 1 node, but 4 stay for another \\d+ s, after a peak");
+        assertThat(sizing.result("the load", "node"))
+                .matches("the load needs 1 node, but 4 stay for another \\d+ s, after a peak");
 
         load(100, 0.3);
         assertThat(load(3_600, 0.3)).isOne();
@@ -87,7 +88,7 @@ class RuleTest {
         sizing.restore(saved);
 
         load(900, 0.3);
-        assertThat(sizing.result("node"))
+        assertThat(sizing.result("the load", "node"))
                 .matches(".*, but 4 stay for another \\d+ min, since bursts that fill .* have come back");
         assertThat(sizing.burstRate()).isBetween(135.0, 150.0);
 
@@ -136,7 +137,7 @@ class RuleTest {
 
         load(600, 5.2);
         load(600, 4.7);
-        assertThat(sizing.result("node"))
+        assertThat(sizing.result("the load", "node"))
                 .endsWith("needs 5 nodes, but 6 stay, since it is close to needing them again");
 
         load(600, 4.4);

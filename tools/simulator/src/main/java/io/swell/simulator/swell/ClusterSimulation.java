@@ -61,6 +61,7 @@ public final class ClusterSimulation {
     private final Map<DeploymentId, PlayedDeployment> deployments = new LinkedHashMap<>();
     private final Map<String, String> troubles = new TreeMap<>();
     private final List<PlayedDeployment> servers;
+    private final List<PlayedDeployment> withActors;
     private final SimulatedPusher pusher;
     final PlayedController controller;
     private final Agenda agenda = new Agenda();
@@ -82,6 +83,9 @@ public final class ClusterSimulation {
             DeploymentId id = load.deployment().id();
             deployments.put(id, new PlayedDeployment(load, pusher, agenda));
         }
+        this.withActors = deployments.values().stream()
+                .filter(each -> each.actor.hasWindow())
+                .toList();
         this.servers = deployments.values().stream()
                 .filter(each -> each.config.isServer())
                 .toList();
@@ -192,6 +196,9 @@ public final class ClusterSimulation {
         agenda.playUntil(now);
         for (PlayedDeployment each : servers) {
             each.servers.sample(now, each.reservedNodes::contains, controller.autoscaler);
+        }
+        for (PlayedDeployment each : withActors) {
+            each.checkAlarm(now);
         }
         boolean isReportDue = pusher.dueAt() <= now;
         if (isReportDue) {

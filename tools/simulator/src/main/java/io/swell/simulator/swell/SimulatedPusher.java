@@ -69,6 +69,13 @@ final class SimulatedPusher {
         }
     }
 
+    /** Messages wait for a router's actors. */
+    void waitsForActors(DeploymentId deployment, double now) {
+        if (reports.noteWaiting(deployment)) {
+            schedule(nanos(now));
+        }
+    }
+
     /** Makes a report urgent, unless the controller knows the deployment's load. */
     void hurry(DeploymentId deployment, double now) {
         if (reports.noteUrgency(deployment, nanos(now))) {

@@ -72,7 +72,7 @@ final class SwellScaler extends MeteredCalls {
     public double dueAt() {
         return Math.min(
                 Math.min(newsAt, isServer ? sampling.dueAt() : measureAt),
-                Math.min(pusher.dueAt(), nextTickMicros / 1e6));
+                Math.min(Math.min(pusher.dueAt(), alarmAt()), nextTickMicros / 1e6));
     }
 
     @Override
@@ -81,6 +81,7 @@ final class SwellScaler extends MeteredCalls {
         if (isServer && sampling.strikes(now)) {
             servers.sample(now, node -> true, autoscaler);
         }
+        checkAlarm(now);
         if (pusher.dueAt() <= now) {
             pusher.push(now, autoscaler.load());
         }

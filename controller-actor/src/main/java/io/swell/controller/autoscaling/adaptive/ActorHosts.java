@@ -1,0 +1,23 @@
+package io.swell.controller.autoscaling.adaptive;
+
+/** What the nodes offer to one deployment's actors. Each answer is worked out when it is asked for. */
+public interface ActorHosts {
+
+    /** Outside of a cluster, each actor has processors of its own. */
+    ActorHosts UNLIMITED = new ActorHosts() {};
+
+    /** Of all nodes that take its actors. */
+    default double processors() {
+        return Double.POSITIVE_INFINITY;
+    }
+
+    /** Whether an actor takes next to nothing of a node but the CPU that it uses. */
+    default boolean areActorsLight() {
+        return true;
+    }
+
+    /** Whether replicas of another deployment lack room that its actors hold. */
+    default boolean keepNeighbourOut() {
+        return false;
+    }
+}

@@ -1,0 +1,57 @@
+package io.swell.controller.autoscaling.adaptive;
+
+import java.util.Locale;
+
+/**
+ * Why a deployment has needed a number of actors.
+ *
+ * @param wanted actors, without any limit
+ * @param waiting messages that have no actor; 0 if the actors are for the usual load
+ * @param busy actors, on average
+ * @param messageSeconds for which a message keeps an actor busy; 0 if that is not known
+ * @param stop why it gets fewer than it wants
+ */
+record ActorReason(int wanted, int waiting, double busy, int stuck, double messageSeconds, Stop stop) {
+
+    static final ActorReason NONE = new ActorReason(1, 0, 0, 0, 0, Stop.NONE);
+
+    enum Stop {
+        NONE(""),
+        UNMEASURED(", and their CPU use is not measured yet"),
+        PROCESSORS(", but more actors would find no CPU"),
+        THROUGHPUT(", but the throughput does not justify more actors yet"),
+        CALLEE(", but more actors would only wait for the deployment that they call"),
+        FAILURES(", but most actors fail");
+
+        final String words;
+
+        Stop(String words) {
+            this.words = words;
+        }
+    }
+
+    /** Such as "340 messages wait, of 200 ms each". */
+    String words(boolean isPast) {
+        String cause;
+        if (waiting > 0) {
+            cause = String.format(Locale.ROOT, "%,d", waiting)
+                    + (waiting == 1 ? " message " : " messages ")
+                    + (isPast ? "waited" : waiting == 1 ? "waits" : "wait")
+                    + (messageSeconds > 0 ? ", of " + time(messageSeconds) + (waiting == 1 ? "" : " each") : "");
+        } else if (busy >= 0.05) {
+            cause = "messages" + (messageSeconds > 0 ? " of " + time(messageSeconds) : "")
+                    + (isPast ? " kept " : " keep ") + String.format(Locale.ROOT, "%.1f", busy) + " actors busy";
+        } else {
+            cause = isPast ? "no message waited" : "no message waits";
+        }
+        String verb = stuck == 1 ? (isPast ? " actor was" : " actor is") : (isPast ? " actors were" : " actors are");
+        return stuck == 0 ? cause : stuck + verb + " stuck" + (waiting > 0 ? ", and " + cause : "");
+    }
+
+    static String time(double seconds) {
+        if (seconds >= 1) {
+            return String.format(Locale.ROOT, seconds < 10 ? "%.1f s" : "%.0f s", seconds);
+        }
+        return seconds >= 0.001 ? Math.round(1e3 * seconds) + " ms" : "under 1 ms";
+    }
+}

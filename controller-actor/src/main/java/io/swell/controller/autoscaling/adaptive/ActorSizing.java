@@ -1,0 +1,355 @@
+package io.swell.controller.autoscaling.adaptive;
+
+import io.swell.controller.account.LoadAccount;
+import io.swell.controller.autoscaling.WholeReplicas;
+import io.swell.controller.autoscaling.adaptive.ActorReason.Stop;
+import io.swell.controller.slots.ActorStates;
+import io.swell.controller.throughput.KeptTotals;
+import io.swell.controller.throughput.Totals;
+import io.swell.shared.config.AutoscalingConfig;
+import io.swell.shared.load.Patience;
+import io.swell.shared.protocol.hosts.ActorUse;
+import java.util.Locale;
+
+/**
+ * The rule of the policy {@code adaptive} for a router's actors: as many run as the open messages need.
+ *
+ * <pre>
+ * need     so many that the last open message begins in time ({@link Patience}), and one for each stuck actor
+ *          at least those for the usual peak of open messages
+ * growth   stops at the processors ({@link ProcessorLimit}), and when the throughput does not rise ({@link ThroughputLimit})
+ * target   the highest need of 30 s, or of a written keep-after-peak
+ * </pre>
+ *
+ * It forecasts nothing, since an actor starts sooner than a load could be measured. Times are in seconds.
+ */
+public final class ActorSizing {
+
+    /** With a shorter time, a steady random load would start an actor every few seconds. */
+    private static final double HOLD_SECONDS = 30;
+
+    private static final double MEAN_SECONDS = 10;
+
+    /** Random arrivals keep the open messages within so many standard deviations for 99.9 % of the time. */
+    private static final double DEVIATIONS = 3;
+
+    /** Fuller actors work off a queue too slowly. */
+    private static final double FULLEST = 0.9;
+
+    /** Shorter messages mostly wait for their sender or the network, so they get actors only while those are busy. */
+    private static final double QUICK_SECONDS = 0.001;
+
+    private static final double IDLE_SHARE = 0.4;
+
+    /** So much of a turn may be cold code, or Swell's own work. The forecast sizes actors with shorter turns by their CPU use. */
+    private static final double OVERHEAD_SECONDS = 100e-6;
+
+    /** Of the tolerated wait. A handle reports a message when it has waited for half, and again after as long. */
+    private static final double OVERDUE_SHARE = 0.4;
+
+    /** Times the usual time of a message. */
+    private static final double LONGER = 1.5;
+
+    /** Under load, actors go only once the need has fallen below this share of them, since it scatters. */
+    private static final double STILL_NEEDED = 0.8;
+
+    /** Hosts report an actor within this time, unless it does next to nothing. */
+    private static final double GUESS_SECONDS = 4;
+
+    /** The starts within this time are compared. The first loads classes, and many at once wait for each other. */
+    private static final double STARTS_SECONDS = 60;
+
+    private final ThroughputLimit throughput = new ThroughputLimit();
+    private final ProcessorLimit processors = new ProcessorLimit();
+    private final Hold held = new Hold(HOLD_SECONDS);
+    /** Callers that wait for their answers have no peaks. */
+    private final Hold mostOpen = new Hold(2 * HOLD_SECONDS);
+
+    private final KeptTotals seen = new KeptTotals();
+
+    private Patience patience = new Patience(0, 0);
+    private double now;
+    private double latestStart;
+    private boolean isStartRepeated;
+    private double quickestStart;
+    private double quickestStartAt = Double.NEGATIVE_INFINITY;
+    private double meanBusy;
+
+    /** Messages that ended per second, up to the latest report. */
+    private double rate;
+
+    private double endedAt = Double.NEGATIVE_INFINITY;
+
+    /** The actors for messages that have waited too long at the latest report. */
+    private int forOverdue;
+
+    private double overdueMessageSeconds;
+
+    /** The most messages that were open before a host had shown how the actor works. */
+    private int mostOpenOnGuess;
+
+    private double guessedAt;
+
+    private int needed = 1;
+    private int actors;
+    private ActorReason reason = ActorReason.NONE;
+    private ActorReason ofHighest = ActorReason.NONE;
+
+    /** Keeps the present actors, like those of a peak. */
+    public ActorSizing(int actors, long nowMicros) {
+        now = nowMicros / 1e6;
+        this.actors = Math.max(1, actors);
+        held.add(this.actors, now);
+    }
+
+    /** Takes in the load before a decision. */
+    public void observe(AutoscalingConfig config, Facts facts) {
+        LoadAccount account = facts.account();
+        Totals totals = account.latestOfActors();
+        double seconds = totals.atMicros() / 1e6 - now;
+        now += seconds;
+        followStart(facts.replicaStartSeconds());
+        patience = new Patience(config.slo().longestWait().orElseThrow().toNanos() / 1e9, quickestStart);
+        processors.observe(account.calls().use());
+        followReports(totals, account);
+        double busy = account.fullness(0).busyReplicas();
+        meanBusy += Math.min(1, seconds / MEAN_SECONDS) * (busy - meanBusy);
+
+        size(config, facts, totals, busy);
+        hold(config, facts, totals);
+    }
+
+    private void followStart(double start) {
+        if (start != latestStart && (start < quickestStart || now - quickestStartAt > STARTS_SECONDS)) {
+            quickestStart = start;
+            quickestStartAt = now;
+        }
+        isStartRepeated |= latestStart > 0 && start != latestStart;
+        latestStart = start;
+    }
+
+    private void followReports(Totals totals, LoadAccount account) {
+        Totals before = seen.get();
+        if (seen.isEmpty() || account.isCatchingUp()) {
+            seen.set(totals);
+            forOverdue = 0;
+        } else if (totals.hasNewsSince(before) || totals.waitedMicros() != before.waitedMicros()) {
+            seen.set(totals);
+            Progress step = progress(before, totals, account);
+            endedAt = step.ended() > 0 ? now : endedAt;
+            rate = step.seconds() > 0 ? step.ended() / step.seconds() : rate;
+            throughput.observe(step, before.queued() > 0 ? reason.wanted() : 0);
+            forOverdue = account.lacksProcess() ? 0 : forOverdue(step, totals, account);
+        } else if (totals.queued() == 0) {
+            forOverdue = 0;
+        }
+    }
+
+    private static Progress progress(Totals from, Totals to, LoadAccount account) {
+        double seconds = (to.atMicros() - from.atMicros()) / 1e6;
+        int actors = Math.max(from.replicas(), to.replicas());
+        double failed = (double) (to.failures() - from.failures());
+        return new Progress(
+                seconds,
+                Math.min(actors * seconds, (to.workedMicros() - from.workedMicros()) / 1e6),
+                (double) (to.answers() - from.answers())
+                        + failed * (1 - account.outcomes().timeoutShare()),
+                Math.min(to.working(), to.replicas()));
+    }
+
+    /** Messages are overdue if those ahead of them are longer than usual. Only the latest step shows how long. */
+    private int forOverdue(Progress step, Totals totals, LoadAccount account) {
+        int serving = account.calls().states().serving(totals.replicas());
+        double messageSeconds = step.actorSeconds() / (step.ended() + 0.5);
+        boolean areLonger = messageSeconds > LONGER * account.calls().actor().seconds();
+        double mostSeconds = (areLonger ? OVERDUE_SHARE : 1) * patience.seconds(serving);
+        long overdue = account.queueAge().olderThan(mostSeconds, totals.atMicros());
+        double twiceSeen = Math.min(messageSeconds, overdueMessageSeconds); // one long step may be a pause of the JVM
+        overdueMessageSeconds = overdue == 0 ? 0 : messageSeconds;
+        if (overdue == 0
+                || messageSeconds < QUICK_SECONDS
+                || !startsQuickly()
+                || takesAnyNumber(account.calls().actor())) {
+            return 0;
+        }
+        double forAll = patience.actorsFor(serving + totals.queued(), twiceSeen, 1);
+        return Math.max(serving + 1, WholeReplicas.up(forAll));
+    }
+
+    /** Such an actor is given ever more messages at a time, without any further actor. */
+    private static boolean takesAnyNumber(ActorUse actor) {
+        return actor.kind() == ActorUse.Kind.MANY && actor.lanes() == 0;
+    }
+
+    private void size(AutoscalingConfig config, Facts facts, Totals totals, double busy) {
+        LoadAccount account = facts.account();
+        ActorUse actor = account.calls().actor();
+        int stuck = startsQuickly() ? account.calls().states().stuck() : 0;
+        double usualBusy = Math.min(busy, meanBusy);
+        int forWaiting = Math.max(forOverdue, forOpen(actor, totals));
+        mostOpen.add(totals.queued() + totals.working(), now);
+        int forUsual = forUsualPeak(actor, usualBusy);
+        int working = Math.max(1, Math.max(forWaiting, forUsual));
+        int wanted = stuck == 0 ? working : Math.max(config.minReplicas(), working) + stuck;
+
+        needed = Math.min(wanted, config.maxReplicas());
+        Stop stop = needed > 1 ? limitGrowth(facts, totals, stuck) : Stop.NONE;
+        int waiting = forWaiting > Math.max(1, forUsual) || wanted > needed
+                ? Math.max(totals.queued(), open(actor, totals) - totals.replicas())
+                : 0;
+        reason = new ActorReason(wanted, waiting, usualBusy, stuck, actor.showsItsKind() ? actor.seconds() : 0, stop);
+    }
+
+    /** Messages inside an actor wait there only if it has lanes, as with a stash or a few children. */
+    private static int open(ActorUse actor, Totals totals) {
+        return totals.queued() + (actor.lanes() > 0 ? totals.working() : Math.min(totals.working(), totals.replicas()));
+    }
+
+    private int forOpen(ActorUse actor, Totals totals) {
+        if (actor.kind() == ActorUse.Kind.MANY && actor.slots() > 0) {
+            return WholeReplicas.up((double) (totals.queued() + totals.working()) / actor.slots());
+        }
+        if (actor.lanes() == 0 && totals.queued() == 0) {
+            return 0;
+        }
+        int open = open(actor, totals);
+        // The first start has loaded classes, so a second one is tried before it counts as slow.
+        Patience ofNone = new Patience(patience.goalSeconds(), 0);
+        int forTrial = isStartRepeated ? 0 : Math.min(totals.replicas() + 1, actorsFor(open, actor, ofNone));
+        return Math.max(forTrial, actorsFor(open, actor, patience));
+    }
+
+    private int actorsFor(int open, ActorUse actor, Patience within) {
+        return actorsFor(open, actor.showsItsKind() ? actor.seconds() : throughput.messageSeconds(), actor, within);
+    }
+
+    private int actorsFor(int open, double seconds, ActorUse actor, Patience within) {
+        double wanted = within.actorsFor(open, seconds, Math.max(1, actor.lanes()));
+        return WholeReplicas.up(
+                seconds < QUICK_SECONDS ? Math.min(wanted, rate * (seconds - OVERHEAD_SECONDS) / IDLE_SHARE) : wanted);
+    }
+
+    private int forUsualPeak(ActorUse actor, double busy) {
+        int lanes = Math.max(1, actor.lanes());
+        double open = lanes * busy + DEVIATIONS * Math.sqrt(lanes * busy);
+        double ifRandom = Math.max(busy / FULLEST, patience.actorsFor(open, actor.seconds(), lanes));
+        return WholeReplicas.up(Math.min(ifRandom, (double) mostOpen.highest() / lanes));
+    }
+
+    /** Lowers the need. Actors beyond the throughput's limit stay while messages wait, since they do no harm. */
+    private Stop limitGrowth(Facts facts, Totals totals, int stuck) {
+        LoadAccount account = facts.account();
+        ActorStates states = account.calls().states();
+        int present = Math.max(1, Math.min(actors, totals.replicas()));
+        // In a stall, each substitute would be stuck too.
+        long substitutes = now - endedAt < 1 ? stuck : 0;
+        Stop stop = lower(Math.max(present, throughput.actors() + substitutes), Stop.THROUGHPUT, Stop.NONE);
+        stop = lower(
+                (long) processors.actors(facts.hosts().processors()) + stuck,
+                processors.isMeasured() ? Stop.PROCESSORS : Stop.UNMEASURED,
+                stop);
+        if (account.chain().isHeldUp()) {
+            stop = lower(present, Stop.CALLEE, stop);
+        }
+        // More of them would only use up a backlog sooner.
+        return 2 * states.suspect() > totals.replicas() ? lower(present, Stop.FAILURES, stop) : stop;
+    }
+
+    private Stop lower(long most, Stop why, Stop otherwise) {
+        if (most >= needed) {
+            return otherwise;
+        }
+        needed = (int) most;
+        return why;
+    }
+
+    private void hold(AutoscalingConfig config, Facts facts, Totals totals) {
+        boolean isWritten = config.more().hasWrittenKeepAfterPeak();
+        held.setSeconds(isWritten ? (double) config.more().keepAfterPeak().toSeconds() : HOLD_SECONDS);
+        if (!isWritten) {
+            correctGuess(
+                    facts.account().calls().actor(),
+                    totals,
+                    config.initialReplicas().orElse(1));
+        }
+        if (!isWritten && actors > needed && facts.hosts().keepNeighbourOut()) {
+            keepAtMost(needed);
+        }
+        held.add(needed, now);
+        ofHighest = needed == held.highest() ? reason : ofHighest;
+        boolean isClose = held.highest() >= STILL_NEEDED * actors && needed > 1 && !isWritten;
+        actors = Math.min(config.maxReplicas(), isClose ? Math.max(actors, held.highest()) : held.highest());
+    }
+
+    /** The first messages seem long, since they load classes, or their actor has not shown yet that it takes many at a time. */
+    private void correctGuess(ActorUse actor, Totals totals, int least) {
+        if (!actor.showsItsKind() && reason.waiting() > 0) {
+            mostOpenOnGuess = Math.max(mostOpenOnGuess, open(actor, totals));
+            guessedAt = now;
+        } else if (mostOpenOnGuess > 0
+                && (actor.showsItsKind() || (now - guessedAt > GUESS_SECONDS && totals.working() == 0))) {
+            int measured = Math.max(least, actorsFor(mostOpenOnGuess, actor.seconds(), actor, patience));
+            keepAtMost(2 * measured < actors ? measured : actors);
+            mostOpenOnGuess = 0;
+        }
+    }
+
+    private void keepAtMost(int most) {
+        if (actors > most) {
+            actors = most;
+            held.clear();
+            held.add(most, now);
+        }
+    }
+
+    /** Whether a message that waits for a new actor is still on time. */
+    public boolean startsQuickly() {
+        return quickestStart <= patience.goalSeconds();
+    }
+
+    /** The number of actors that there should be. */
+    public int actors() {
+        return actors;
+    }
+
+    /** Those of them that the open messages need now. */
+    public int needed() {
+        return needed;
+    }
+
+    /** When actors are removed, unless a report comes first. */
+    public long dueMicros() {
+        double due = mostOpenOnGuess > 0 ? Math.min(held.until(), now + 1) : held.until();
+        return actors > 1 ? (long) Math.ceil(1e6 * due) + 1_000 : Long.MAX_VALUE;
+    }
+
+    /** For example "340 messages wait, of 200 ms each", and why the target differs from their need. */
+    public String result(int maxReplicas) {
+        if (actors() <= needed) {
+            boolean isAtMaximum = reason.stop() == Stop.NONE && reason.wanted() > maxReplicas;
+            return reason.words(false)
+                    + (isAtMaximum ? ", but max-replicas allows " + maxReplicas : reason.stop().words);
+        }
+        if (actors > held.highest()) {
+            return reason.words(false) + "; " + actors + " stay, since it is close to needing them again";
+        }
+        long left = (long) Math.ceil(held.until() - now);
+        String time = left < 120 ? left + " s" : Math.round(left / 60.0) + " min";
+        return reason.words(false) + "; " + actors() + " stay for another " + time + ", "
+                + (ofHighest.wanted() < actors()
+                        ? "since measuring has only begun"
+                        : ofHighest.waiting() + ofHighest.stuck() > 0
+                                ? "since " + ofHighest.words(true)
+                                : "after a peak");
+    }
+
+    /** The figures behind that. */
+    public String sum() {
+        return String.format(
+                Locale.ROOT,
+                "%.1f actors are busy on average; a further one starts %sif a message would wait %s",
+                meanBusy,
+                quickestStart > 0 ? "in " + ActorReason.time(quickestStart) + " " : "",
+                ActorReason.time(patience.seconds(actors())));
+    }
+}

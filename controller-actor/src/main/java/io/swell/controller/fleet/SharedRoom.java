@@ -1,0 +1,72 @@
+package io.swell.controller.fleet;
+
+import io.swell.controller.fleet.deployments.DeploymentState;
+import io.swell.controller.fleet.hosts.Host;
+import io.swell.controller.fleet.hosts.Hosts;
+import io.swell.controller.fleet.hosts.Packing;
+import io.swell.controller.fleet.hosts.Replica;
+import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.HostUse;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** What a deployment can use of the present hosts, and what it takes from others there. */
+public final class SharedRoom {
+
+    private final Hosts hosts;
+    private final Map<DeploymentId, DeploymentState> deployments;
+    private final Set<DeploymentId> lackingRoom;
+
+    /** @param lackingRoom the deployments with replicas that have found no host */
+    SharedRoom(Hosts hosts, Map<DeploymentId, DeploymentState> deployments, Set<DeploymentId> lackingRoom) {
+        this.hosts = hosts;
+        this.deployments = deployments;
+        this.lackingRoom = lackingRoom;
+    }
+
+    /** The processors of the hosts that take its replicas; at least one. */
+    public double processorsFor(DeploymentId id) {
+        DeploymentState deployment = deployments.get(id);
+        double sum = 0;
+        for (Host host : hosts.all()) {
+            if (deployment != null
+                    && deployment.isDeployed()
+                    && host.takesReplicas()
+                    && !host.rejects(deployment.code())) {
+                HostUse use = host.use();
+                sum += use == null ? Packing.cpu(host.resources()) : use.processors();
+            }
+        }
+        return Math.max(1, sum);
+    }
+
+    /** Whether a replica of another deployment has found no host, and would fit on one without this deployment's replicas. */
+    public boolean keepsNeighbourOut(DeploymentId id) {
+        DeploymentState own = deployments.get(id);
+        if (own == null || lackingRoom.stream().allMatch(id::equals)) {
+            return false;
+        }
+        Map<Host, Map<String, Double>> held = new HashMap<>();
+        for (Replica replica : own.replicas(Replica::isServing)) {
+            Map<String, Double> there = held.computeIfAbsent(replica.host(), first -> new HashMap<>());
+            replica.held().amounts().forEach((kind, amount) -> there.merge(kind, amount, Double::sum));
+        }
+        return lackingRoom.stream()
+                .filter(other -> !other.equals(id))
+                .map(deployments::get)
+                .filter(other -> other != null && other.isDeployed())
+                .anyMatch(other ->
+                        held.entrySet().stream().anyMatch(each -> isKeptOut(other, each.getKey(), each.getValue())));
+    }
+
+    private static boolean isKeptOut(DeploymentState other, Host host, Map<String, Double> held) {
+        ResourceAmounts need = other.reserved(other.template());
+        boolean lacksHeap = host.isHeapFull() && held.containsKey(Packing.MEMORY);
+        return host.takesReplicas()
+                && !host.rejects(other.code())
+                && (lacksHeap || !host.wouldFit(need, Map.of()))
+                && host.wouldFit(need, held);
+    }
+}
