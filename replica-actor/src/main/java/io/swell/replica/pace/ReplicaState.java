@@ -55,6 +55,9 @@ public final class ReplicaState {
     /** For a report, a decision and the start of actors. */
     private static final long SHARING_NANOS = 150_000_000;
 
+    /** With only one, a message that is never answered, such as a broadcast, would hold up the next. */
+    private static final int FIRST_OF_BURST = 2;
+
     private static final int FEW_TURNS = 8;
 
     private final ActorPace pace;
@@ -437,13 +440,13 @@ public final class ReplicaState {
     private int mostOpen(int allowed, long nowNanos) {
         boolean stashes = stashed.size() > 0 || pace.stash.isQueue();
         int most = stashes ? open() + stashed.room(replies.isOneDue(), nowNanos) : replies.most(nowNanos);
-        most = isFirstOfBurst(nowNanos) ? Math.min(1, most) : most;
+        most = isFirstOfBurst(nowNanos) ? Math.min(FIRST_OF_BURST, most) : most;
         int lanes = pace.children.lanes();
         return Math.min(allowed, lanes == 0 ? most : Math.min(most, open() + lanes - replies.atChildren()));
     }
 
     /**
-     * An actor that may have an unseen queue takes a single message at the start of a burst. Further actors have started before it takes
+     * An actor that may have an unseen queue takes few messages at the start of a burst. Further actors have started before it takes
      * more, and get their share.
      */
     private boolean isFirstOfBurst(long nowNanos) {

@@ -275,6 +275,8 @@ final class WindowTest {
     @Test
     void anActorThatRepliesLaterLeavesTheStartOfItsFirstBurstToOthers() {
         leaveOpen(Until.FOUND_REPLY);
+        assertThat(state.room(ANY, now)).isOne();
+        leaveOpen(Until.FOUND_REPLY);
         assertThat(state.room(ANY, now)).isZero();
 
         pass(200);
@@ -289,6 +291,7 @@ final class WindowTest {
         state.ends(answered, false, 0, now += MILLI);
         pass(500);
 
+        state.turnEnds(begin(Until.FOUND_REPLY), 0, now += 60 * MILLI);
         state.turnEnds(begin(Until.FOUND_REPLY), 0, now += 60 * MILLI);
 
         assertThat(state.room(ANY, now)).isPositive();

@@ -248,7 +248,7 @@ public final class ActorSizing {
                 (long) processors.actors(facts.hosts().processors()) + stuck,
                 processors.isMeasured() ? Stop.PROCESSORS : Stop.UNMEASURED,
                 stop);
-        if (account.chain().isHeldUp()) {
+        if (account.chain().explainsWaits()) {
             stop = lower(present, Stop.CALLEE, stop);
         }
         // More of them would only use up a backlog sooner.
