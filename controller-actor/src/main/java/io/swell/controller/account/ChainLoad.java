@@ -36,8 +36,14 @@ public final class ChainLoad {
      * @param share of their time at the replicas; 0 while that counts as its own cost
      * @param offered the requests that would run if none waited anywhere
      * @param isMainWait whether that, and the queue which it causes, has lately been most of their wait
+     * @param isBehindFullOne whether they wait for a deployment that can get no more replicas
      */
-    public record Blocked(double share, double offered, boolean isMainWait) {
+    public record Blocked(double share, double offered, boolean isMainWait, boolean isBehindFullOne) {
+
+        public Blocked(double share, double offered, boolean isMainWait) {
+            this(share, offered, isMainWait, false);
+        }
+
         public static final Blocked NONE = new Blocked(0, 0, false);
 
         /** Whether it is most of their time. Further replicas would then only wait too. */
@@ -82,6 +88,11 @@ public final class ChainLoad {
     /** See {@link Blocked#holdsUp}. */
     public boolean isHeldUp() {
         return blocked.holdsUp();
+    }
+
+    /** Whether its requests wait for a deployment that can get no more replicas. */
+    public boolean isBehindFullOne() {
+        return blocked.isBehindFullOne();
     }
 
     /** Whether no reserve of its own would have saved its late requests. */

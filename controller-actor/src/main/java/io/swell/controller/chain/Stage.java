@@ -136,7 +136,11 @@ final class Stage {
         waitsForItself.add(((queuesForCallee ? 0 : flow.latestQueued()) + ownWaitsInReplicas()) * seconds, age);
         boolean isMainWait =
                 blocked.holdsUp() || (flow.hasRequests() && waitsForCallees.at(age) > waitsForItself.at(age));
-        blocked = new Blocked(share, blocked.holdsUp() ? flow.arrivalRate() * ownSeconds() : 0, isMainWait);
+        blocked = new Blocked(
+                share,
+                blocked.holdsUp() ? flow.arrivalRate() * ownSeconds() : 0,
+                isMainWait,
+                isBehindFullOne && share > 0);
     }
 
     /** A request's time beyond the usual one that no callee explains, such as a wait for a connection. */
@@ -218,7 +222,8 @@ final class Stage {
         Held held = new Held(heldCalls, toDrain(), chain.held().arrivals() + heldGrowth, concurrency);
         heldCalls = 0;
         heldGrowth = 0;
-        return chain.set(held, isExcused() ? blocked : new Blocked(0, 0, blocked.isMainWait()));
+        return chain.set(
+                held, isExcused() ? blocked : new Blocked(0, 0, blocked.isMainWait(), blocked.isBehindFullOne()));
     }
 
     /** If only some requests wait for a callee, further slots do help: they serve the others, as long as all that wait could get one. */

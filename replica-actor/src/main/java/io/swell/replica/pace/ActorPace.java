@@ -115,13 +115,18 @@ public final class ActorPace {
         }
     }
 
+    /** As from a cache. To hold messages back from it would mostly delay those that need not wait. */
+    private boolean answersMostAtOnce() {
+        return hasWindow && turn.samples() >= CREDIT && answeredShare.value() > 0.5;
+    }
+
     private int lanes() {
         return queue == null || stash.isQueue() ? 0 : queue.lanes();
     }
 
     /** The replies that one actor may have open. One more than its lanes goes on testing their number. */
     int mostOpen() {
-        return lanes() > 0 ? lanes() + 1 : credit;
+        return lanes() > 0 ? lanes() + 1 : answersMostAtOnce() ? MOST_OPEN : credit;
     }
 
     /** From one reply to the next in a lane, or else from a turn to its reply. */
@@ -144,6 +149,7 @@ public final class ActorPace {
                 ? laterReply.value() > Math.max(AHEAD_NANOS, turn.value())
                 : turn.value() < ReplicaPace.MOST_AHEAD_NANOS;
         return leavesOpen
+                && !answersMostAtOnce()
                 && worksLater
                 && !stash.isQueue()
                 && children.lanes() == 0
@@ -263,7 +269,7 @@ public final class ActorPace {
             int slots = behind.lanes() * depthFor(nanos + behind.requestNanos());
             return ActorUse.of(Kind.INNER_QUEUE, slots, Math.max(nanos, behind.laneNanos() / behind.lanes()));
         }
-        Kind kind = behind.hasSeenOverlaps() && !hasBusyChildren
+        Kind kind = (behind.hasSeenOverlaps() || (answersMostAtOnce() && nanos < SLOW_NANOS)) && !hasBusyChildren
                 ? Kind.MANY
                 : behind.mayHaveOneLane() ? Kind.ONE_SO_FAR : Kind.UNKNOWN;
         return ActorUse.of(kind, 0, nanos);

@@ -285,6 +285,25 @@ final class WindowTest {
     }
 
     @Test
+    void anActorThatAnswersMostFromItsCacheStaysOpenWhileItsLoadsAreSlow() {
+        Deque<Visit> loads = new ArrayDeque<>();
+        for (int i = 0; i < 1_000; i++) {
+            assertThat(state.room(ANY, now)).as("at message %d", i).isPositive();
+            if (i % 5 == 4) {
+                loads.add(leaveOpen(Until.FOUND_REPLY));
+            } else {
+                work(1, 0);
+            }
+            pass(50);
+            if (loads.size() > (i < 200 ? 0 : 40)) {
+                state.ends(loads.remove(), false, 0, now);
+            }
+        }
+
+        assertThat(pace.read().kind()).isEqualTo(ActorUse.Kind.MANY);
+    }
+
+    @Test
     void anActorThatWorksInItsTurnIsNotHeldUpByAMissingReply() {
         Visit answered = begin(Until.FOUND_REPLY);
         state.turnEnds(answered, 0, now += 60 * MILLI);

@@ -47,6 +47,9 @@ public final class ActorSizing {
     /** Of the tolerated wait. A handle reports a message when it has waited for half, and again after as long. */
     private static final double OVERDUE_SHARE = 0.4;
 
+    /** The same for the very first messages, of what a single actor tolerates. */
+    private static final double COLD_SHARE = 0.7;
+
     /** Times the usual time of a message. */
     private static final double LONGER = 1.5;
 
@@ -78,6 +81,7 @@ public final class ActorSizing {
     /** Messages that ended per second, up to the latest report. */
     private double rate;
 
+    private double behindFullCalleeAt = Double.NEGATIVE_INFINITY;
     private double endedAt = Double.NEGATIVE_INFINITY;
 
     /** The actors for messages that have waited too long at the latest report. */
@@ -111,6 +115,8 @@ public final class ActorSizing {
         followStart(facts.replicaStartSeconds());
         patience = new Patience(config.slo().longestWait().orElseThrow().toNanos() / 1e9, quickestStart);
         processors.observe(account.calls().use());
+        // It scatters from second to second, and growth takes less.
+        behindFullCalleeAt = account.chain().isBehindFullOne() ? now : behindFullCalleeAt;
         followReports(totals, account);
         double busy = account.fullness(0).busyReplicas();
         meanBusy += Math.min(1, seconds / MEAN_SECONDS) * (busy - meanBusy);
@@ -162,7 +168,10 @@ public final class ActorSizing {
         int serving = account.calls().states().serving(totals.replicas());
         double messageSeconds = step.actorSeconds() / (step.ended() + 0.5);
         boolean areLonger = messageSeconds > LONGER * account.calls().actor().seconds();
-        double mostSeconds = (areLonger ? OVERDUE_SHARE : 1) * patience.seconds(serving);
+        boolean mayBeCold = !account.calls().actor().isKnown() && mostOpenOnGuess == 0;
+        double mostSeconds = mayBeCold
+                ? COLD_SHARE * patience.seconds(1)
+                : (areLonger ? OVERDUE_SHARE : 1) * patience.seconds(serving);
         long overdue = account.queueAge().olderThan(mostSeconds, totals.atMicros());
         double twiceSeen = Math.min(messageSeconds, overdueMessageSeconds); // one long step may be a pause of the JVM
         overdueMessageSeconds = overdue == 0 ? 0 : messageSeconds;
@@ -209,7 +218,9 @@ public final class ActorSizing {
         if (actor.kind() == ActorUse.Kind.MANY && actor.slots() > 0) {
             return WholeReplicas.up((double) (totals.queued() + totals.working()) / actor.slots());
         }
-        if (actor.lanes() == 0 && totals.queued() == 0) {
+        // A few first messages may only wait for the loading of classes.
+        boolean mayBeCold = !actor.showsItsKind() && mostOpenOnGuess == 0 && totals.queued() <= totals.replicas() + 1;
+        if (mayBeCold || (actor.lanes() == 0 && totals.queued() == 0)) {
             return 0;
         }
         int open = open(actor, totals);
@@ -248,7 +259,7 @@ public final class ActorSizing {
                 (long) processors.actors(facts.hosts().processors()) + stuck,
                 processors.isMeasured() ? Stop.PROCESSORS : Stop.UNMEASURED,
                 stop);
-        if (account.chain().explainsWaits()) {
+        if (account.chain().isHeldUp() || now - behindFullCalleeAt < MEAN_SECONDS) {
             stop = lower(present, Stop.CALLEE, stop);
         }
         // More of them would only use up a backlog sooner.
