@@ -181,7 +181,8 @@ final class Decider {
     private DecisionReason doubt(int direction) {
         Coverage coverage = seen.coverage();
         boolean isFewer = direction < 0;
-        if (isFewer && !coverage.watched()) {
+        // The rule for actors needs no window, and itself keeps those that it finds.
+        if (isFewer && !coverage.watched() && !policy.outlook().startsActorsAtOnce()) {
             return DecisionReason.NOT_WATCHED_YET;
         }
         if (isFewer && coverage.controllerLagging()) {

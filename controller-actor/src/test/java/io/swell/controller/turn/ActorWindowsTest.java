@@ -55,6 +55,17 @@ final class ActorWindowsTest {
     }
 
     @Test
+    void aNewControllerRemovesActorsBeforeALookBackPeriodIsOver() {
+        PlayedActors tax = new PlayedActors(README + "\nautoscaling.keep-after-peak = 2s", false);
+        tax.use = new ActorUse(Kind.LONG_TURNS, 1, 0.15, true);
+        tax.rate = 30;
+        int peak = tax.play(5).target();
+        tax.rate = 1;
+
+        assertThat(tax.play(15).target()).isLessThan(peak);
+    }
+
+    @Test
     void actorsThatComputeStillNeedAnotherNode() {
         PlayedActors tax = new PlayedActors(README);
         tax.use = new ActorUse(Kind.LONG_TURNS, 1, 0.15, true);
@@ -126,7 +137,7 @@ final class ActorWindowsTest {
         tax.trip = 0.7;
         tax.use = guess;
         int bought = tax.play(60).target();
-        assertThat(bought).isGreaterThan(2);
+        assertThat(bought).isGreaterThan(1);
 
         tax.use = new ActorUse(Kind.MANY, 0, 10e-6, true);
         tax.play(seconds).use = doStay ? guess : tax.use;

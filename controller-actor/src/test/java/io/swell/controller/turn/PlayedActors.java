@@ -121,6 +121,11 @@ final class PlayedActors implements Effects {
 
     /** With ten replicas at most. */
     PlayedActors(String deployment) {
+        this(deployment, true);
+    }
+
+    /** @param isNewNode false if the node is older than the controller */
+    PlayedActors(String deployment, boolean isNewNode) {
         SwellSettings settings = SwellSettings.fromConfig(
                 ConfigFactory.parseString("swell.deployments.tax { autoscaling.max-replicas = 10\n" + deployment + "}")
                         .withFallback(ConfigFactory.defaultReference()));
@@ -132,7 +137,7 @@ final class PlayedActors implements Effects {
         turn = new Turn(settings, specs, autoscaler, fleet, 0);
         board = new StatusBoard(new Term(1, 1), autoscaler, fleet, turn, new AppliedPools(List.of()), specs, 0);
         autoscaler.deploy(config, 0);
-        autoscaler.load().admit(NODE, true, true);
+        autoscaler.load().admit(NODE, true, isNewNode);
         deploy("1");
         fleet.hostsExpected(Set.of(NODE));
     }
