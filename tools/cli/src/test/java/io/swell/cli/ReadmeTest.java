@@ -31,7 +31,7 @@ class ReadmeTest {
                 .jvmFlags("-Dakka.remote.artery.canonical.port=0", "-Dswell.management.port=0")
                 .start("hello")) {
             assertThat(node.awaitLine("workers scaled 1", Duration.ofMinutes(2)))
-                    .containsPattern("the load needs \\d+ actors");
+                    .containsPattern("\\d+ messages? waits?|messages of .* keep .* busy|the load needs \\d+ actors");
         }
     }
 

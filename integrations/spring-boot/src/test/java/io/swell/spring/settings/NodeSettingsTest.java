@@ -75,9 +75,10 @@ class NodeSettingsTest {
     @Test
     void allDefaultsWrittenAsYamlChangeNothing() throws IOException {
         Config defaults = ConfigFactory.defaultReference().withOnlyPath("swell");
-        // A timeout for draining becomes exact once it is written, and a number of slots a limit for actors.
+        // Once written, a timeout for draining becomes exact, and slots and keep-after-peak apply to actors.
         yaml(defaults.withoutPath("swell.cluster")
                 .withoutPath("swell.longest-job")
+                .withoutPath("swell.deployment-defaults.autoscaling.keep-after-peak")
                 .withoutPath("swell.deployment-defaults.max-ongoing-requests")
                 .withoutPath("swell.deployment-defaults.graceful-shutdown-timeout")
                 .root()
