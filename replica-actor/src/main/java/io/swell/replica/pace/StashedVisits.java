@@ -99,7 +99,7 @@ final class StashedVisits {
         if (pace.isQueue() || !isOverdue(nowNanos)) {
             return List.of();
         }
-        if (size() >= pace.limit()) {
+        if (size() >= limit()) {
             pace.hasHeldBack();
         }
         waitingSinceNanos = nowNanos;
@@ -107,6 +107,10 @@ final class StashedVisits {
         released += all.size();
         visits.clear();
         return all;
+    }
+
+    private int limit() {
+        return pace.isUntried() && isBehindOne() ? 1 : pace.limit();
     }
 
     private boolean isOverdue(long nowNanos) {
@@ -122,8 +126,7 @@ final class StashedVisits {
     int room(boolean isWorking, long nowNanos) {
         boolean wouldWait =
                 isWorking && pace.isSlowQueue() && nowNanos - begunNanos < NEARLY_DONE * pace.messageNanos();
-        int most = wouldWait ? 0 : pace.isUntried() && isBehindOne() ? 1 : pace.limit();
-        int room = most - size();
+        int room = (wouldWait ? 0 : limit()) - size();
         return pace.isQueue() && isOverdue(nowNanos) ? Math.max(1, room) : room;
     }
 

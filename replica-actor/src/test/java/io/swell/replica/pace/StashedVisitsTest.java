@@ -81,6 +81,16 @@ final class StashedVisitsTest {
     }
 
     @Test
+    void anActorThatStashesUntilALaterMessageOfTheSameClassGetsIt() {
+        deliver(false);
+        assertThat(fillStash()).isOne();
+
+        pass(Habits.FIRST_REPLY_NANOS / MILLI + 1);
+
+        assertThat(fillStash()).isGreaterThan(1);
+    }
+
+    @Test
     void aBatchOfOneShowsNoQueue() {
         deliver(true);
         pass(800);
