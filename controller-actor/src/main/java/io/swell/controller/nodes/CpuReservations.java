@@ -225,7 +225,8 @@ final class CpuReservations {
             return cpu;
         }
         use.computesElsewhere = cpu > CallUse.COMPUTING
-                && (use.computesElsewhere || fleet.processors(config.id()).hasBusyHosts());
+                && (use.computesElsewhere
+                        || !fleet.processors(config.id()).usedUp().isEmpty());
         return use.computesElsewhere ? cpu : 0;
     }
 
