@@ -40,7 +40,7 @@
     <profile>
       <id>with-swell</id>
       <dependencies>
-        <dependency><groupId>io.swell</groupId><artifactId>swell</artifactId><version>0.11.0-SNAPSHOT</version></dependency>
+        <dependency><groupId>io.swell</groupId><artifactId>swell</artifactId><version>0.12.0-SNAPSHOT</version></dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Assumptions;
 public final class ReleasedVersion {
 
     /** Nodes of this version and of the present one must work together in one cluster. */
-    private static final String VERSION = "0.10";
+    private static final String VERSION = "0.11";
 
     private static final String SCRIPT = ".ci/released";
 
