@@ -3,6 +3,7 @@ package io.swell.handle.directory;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
+import io.swell.handle.routing.BusyLimit;
 import io.swell.handle.routing.CallHistory;
 import io.swell.handle.routing.ReplicaLoad;
 import io.swell.handle.routing.RunningReplicas;
@@ -288,7 +289,7 @@ final class DeploymentTable {
                 state.availability(),
                 state.availability() == Availability.UNKNOWN ? state.detail() + hintIfUnknown.get() : state.detail(),
                 state.limits(),
-                routable,
+                state.limits().mostBusyActors() > 0 ? BusyLimit.inOrder(routable) : routable,
                 line,
                 history,
                 trialNow == null || tried.isEmpty() ? null : new Tried(tried, trialNow.share()));

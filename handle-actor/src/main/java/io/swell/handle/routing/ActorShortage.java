@@ -24,10 +24,12 @@ final class ActorShortage {
         if (first == null || actors.isEmpty() || goal.isEmpty()) {
             return OptionalLong.empty();
         }
+        int most = ongoing.replicas().limits().mostBusyActors();
+        int inUse = most == 0 ? actors.size() : Math.min(most, actors.size());
         // The actors may be busy with the messages of other processes.
-        int open = Math.max(ongoing.counted(), actors.size() + ongoing.waiting());
+        int open = Math.max(ongoing.counted(), inUse + ongoing.waiting());
         QueueAlarm.Queue queue = new QueueAlarm.Queue(
-                actors.size(), open, turnNanos(actors), first.call().arrivedNanos());
+                inUse, open, turnNanos(actors), first.call().arrivedNanos());
         if (alarm.rings(queue, Nanos.of(goal.get()), nowNanos)) {
             ongoing.listener.needsActors();
         }

@@ -40,6 +40,10 @@ final class ReplicaPicker {
     private final Call call;
     private final long nowNanos;
     private final RandomGenerator random;
+
+    /** Those of the running replicas that the {@link BusyLimit} leaves to the call. */
+    private final List<ReplicaLoad> candidates;
+
     private final int max;
     private final boolean hasOutliers;
     private final boolean hasActors;
@@ -61,6 +65,7 @@ final class ReplicaPicker {
         this.call = call;
         this.nowNanos = nowNanos;
         this.random = random;
+        this.candidates = candidates(running, call);
         this.hasOutliers = running.history().hasOutliers();
         this.hasActors = call.isMessage() || running.history().isOfActors();
         int spare = call.chain().spareSlots();
@@ -73,6 +78,21 @@ final class ReplicaPicker {
                         .orElse(null)
                 : null;
         this.sparedNode = spared != null && RetryPolicy.mayEndNodes(call) ? spared.node() : null;
+    }
+
+    /** A message in a cycle may be what the busy actors wait for. One that was refused may have no other replica than its keeper. */
+    private static List<ReplicaLoad> candidates(RunningReplicas running, Call call) {
+        int most = running.limits().mostBusyActors();
+        if (most == 0 || call.addressee() != null || call.chain().spareSlots() > 0) {
+            return running.replicas();
+        }
+        List<ReplicaLoad> allowed = BusyLimit.allowed(running.replicas(), most, call::mayGoTo);
+        MessageOrder order = call.order();
+        ReplicaLoad keeper = order == null ? null : order.keeperOf(call);
+        if (keeper != null && !allowed.contains(keeper) && running.replicas().contains(keeper)) {
+            allowed.add(keeper);
+        }
+        return allowed;
     }
 
     /** Never picks a replica that drains, has just refused a request, cannot be reached or has had an attempt of the call. */
@@ -103,19 +123,19 @@ final class ReplicaPicker {
             chosen = choice.reserve(max, it -> fits(it) && isSound(it));
         }
         if (chosen == null && hasActors) {
-            chosen = reserve(running.replicas(), it -> isProbeDue(it) && fits(it));
+            chosen = reserve(candidates, it -> isProbeDue(it) && fits(it));
         }
         if (chosen == null) {
-            chosen = reserve(running.replicas(), it -> fits(it) && isSound(it));
+            chosen = reserve(candidates, it -> fits(it) && isSound(it));
         }
         if (chosen == null && prefersWarm) {
-            chosen = reserve(running.replicas(), it -> fits(it) && isBetterThanWaiting(it));
+            chosen = reserve(candidates, it -> fits(it) && isBetterThanWaiting(it));
         }
         if (chosen == null && hasOutliers) {
             chosen = outlier();
         }
         if (chosen == null && hasActors) {
-            chosen = reserve(running.replicas(), it -> it.isSuspect() && !isAvoided(it) && fits(it));
+            chosen = reserve(candidates, it -> it.isSuspect() && !isAvoided(it) && fits(it));
         }
         if (chosen == null) {
             MessageOrder order = call.order();
@@ -141,7 +161,7 @@ final class ReplicaPicker {
     private @Nullable ReplicaLoad outlier() {
         boolean canWait = running.workingFor(call, nowNanos).findAny().isPresent();
         ReplicaLoad outlier = reserve(
-                running.replicas(),
+                candidates,
                 replica -> fits(replica)
                         && isAvoided(replica)
                         && (!canWait
@@ -176,9 +196,7 @@ final class ReplicaPicker {
     private boolean mayHaveMore(ReplicaLoad suspect) {
         MessageOrder order = call.order();
         return (order != null && order.keeperOf(call) == suspect)
-                || running.history()
-                        .suspects()
-                        .allows(suspect, call.ageNanos(nowNanos), running.replicas(), this::mayUse);
+                || running.history().suspects().allows(suspect, call.ageNanos(nowNanos), candidates, this::mayUse);
     }
 
     private boolean isAvoided(ReplicaLoad replica) {
@@ -189,7 +207,7 @@ final class ReplicaPicker {
         String key = call.key();
         if (Double.isNaN(lot)) {
             lot = key == null ? random.nextDouble() : KeyedChoice.lot(key);
-            prefersWarm = running.replicas().stream()
+            prefersWarm = candidates.stream()
                     .anyMatch(it -> !it.isWarming()
                             && it.isUsable()
                             && it.takesMessages()

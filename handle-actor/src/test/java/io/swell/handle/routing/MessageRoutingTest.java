@@ -9,6 +9,7 @@ import io.swell.shared.protocol.runs.ReplicaPace;
 import io.swell.shared.protocol.runs.RunReceipt;
 import io.swell.shared.trace.CallContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -103,6 +104,53 @@ class MessageRoutingTest {
 
         assertThat(story.sent).map(Loads::numbersIn).containsExactly(List.of(0, 1), List.of(2), List.of(3, 4));
         assertThat(story.sent).map(run -> run.call().context().requestId()).containsExactly("", "own", "");
+    }
+
+    @Test
+    void aLimitOnBusyActorsPassesOverStuckAndSuspectOnes() {
+        Story story = new Story(STUCK_IN_STASH, suspect(SECOND), serving(SECOND), serving(SECOND), serving(SECOND));
+
+        assertThat(story.limitedTo(2).play(1, 100, 0).got).containsExactly(0, 0, 50, 50, 0);
+    }
+
+    @Test
+    void underALimitSuspectsGetMessagesIfNoActorIsSound() {
+        Story story = new Story(suspect(SECOND), suspect(SECOND), suspect(SECOND));
+
+        assertThat(story.limitedTo(2).play(1, 100, 0).got).containsExactly(50, 50, 0);
+    }
+
+    @Test
+    void actorsThatWereBusyBeforeALimitCountUntilTheyAreDone() {
+        Story story = new Story(serving(MILLI * 200), serving(SECOND));
+        story.send(2);
+
+        story.limitedTo(1).play(1, 1, 0);
+
+        assertThat(story.got).containsExactly(2, 1);
+        assertThat(story.waits.get(2)).isGreaterThan(900 * MILLI);
+    }
+
+    @Test
+    void aBroadcastAlsoReachesActorsBeyondALimit() {
+        Story story = new Story(serving(SECOND), serving(SECOND), serving(SECOND)).limitedTo(1);
+        story.broadcast(0);
+
+        assertThat(story.play(1, 2, 0).got).containsExactly(3, 1, 1);
+    }
+
+    @Test
+    void allProcessesSpreadALimitOverTheSameNodes() {
+        List<ReplicaLoad> actors = IntStream.range(0, 5)
+                .mapToObj(i -> new ReplicaLoad(Loads.replica(i).replica(), i < 3 ? "a" : "b"))
+                .toList();
+        List<ReplicaLoad> reversed = new ArrayList<>(actors);
+        Collections.reverse(reversed);
+
+        assertThat(BusyLimit.inOrder(reversed))
+                .isEqualTo(BusyLimit.inOrder(actors))
+                .map(ReplicaLoad::node)
+                .containsExactly("a", "b", "a", "b", "a");
     }
 
     @Test
@@ -317,6 +365,22 @@ class MessageRoutingTest {
                     null,
                     now,
                     now);
+        }
+
+        Story limitedTo(int mostBusy) {
+            RunningReplicas all = ongoing.replicas();
+            route(
+                    new RunningReplicas(
+                            2,
+                            all.availability(),
+                            "",
+                            all.limits().withMostBusyActors(mostBusy),
+                            replicas,
+                            all.line(),
+                            all.history(),
+                            null),
+                    now);
+            return this;
         }
 
         void broadcast(int number) {

@@ -80,9 +80,26 @@ public sealed interface DirectoryCommand {
      * @param maxOngoingRequests per replica
      * @param maxQueuedRequests per handle; -1 for no limit
      * @param sloWait requests that wait longer count as late
+     * @param mostBusyActors that may have messages of routers at a time; 0 for no limit
      */
     record RoutingLimits(
-            int maxOngoingRequests, int maxQueuedRequests, Optional<Duration> sloWait, RoutingConfig routing) {
+            int maxOngoingRequests,
+            int maxQueuedRequests,
+            Optional<Duration> sloWait,
+            RoutingConfig routing,
+            int mostBusyActors) {
+
+        /** Limits under which all actors may be busy. */
+        public RoutingLimits(
+                int maxOngoingRequests, int maxQueuedRequests, Optional<Duration> sloWait, RoutingConfig routing) {
+            this(maxOngoingRequests, maxQueuedRequests, sloWait, routing, 0);
+        }
+
+        public RoutingLimits withMostBusyActors(int most) {
+            return most == mostBusyActors
+                    ? this
+                    : new RoutingLimits(maxOngoingRequests, maxQueuedRequests, sloWait, routing, most);
+        }
 
         /** Limits with the default routing. */
         public RoutingLimits(int maxOngoingRequests, int maxQueuedRequests, Optional<Duration> sloWait) {

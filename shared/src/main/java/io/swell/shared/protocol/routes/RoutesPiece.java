@@ -2,6 +2,7 @@ package io.swell.shared.protocol.routes;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -38,13 +39,14 @@ public final class RoutesPiece {
      *
      * @param warming the rows of the added replicas that warm up; a third CBOR value if there are any
      */
-    record Content(RoutesColumns columns, RoutingConfig routing, BitSet warming) {}
+    record Content(RoutesColumns columns, RoutingLimits limits, BitSet warming) {}
 
     /**
      * A second CBOR value after the columns, left out if it is the default and the last. Older nodes would refuse further columns.
      *
      * @param hedgePercentile 0 for none
      * @param batchSize 0 for none
+     * @param mostBusyActors 0 for no limit; nodes of 0.11 ignore it
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Trailer(
@@ -54,9 +56,11 @@ public final class RoutesPiece {
             boolean avoidOutliers,
             int batchSize,
             long batchWaitNanos,
-            boolean http) {
+            boolean http,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) int mostBusyActors) {
 
-        static Trailer of(RoutingConfig routing) {
+        static Trailer of(RoutingLimits limits) {
+            RoutingConfig routing = limits.routing();
             return new Trailer(
                     routing.idempotent(),
                     routing.retryBudget(),
@@ -64,7 +68,8 @@ public final class RoutesPiece {
                     routing.avoidOutliers(),
                     routing.batch().maxSize().orElse(0),
                     routing.batch().maxWait().toNanos(),
-                    routing.http());
+                    routing.http(),
+                    limits.mostBusyActors());
         }
 
         RoutingConfig routing() {
@@ -108,8 +113,8 @@ public final class RoutesPiece {
             for (int row = 0; row < added.size(); row++) {
                 warming.set(row, added.get(row).warming());
             }
-            if (!limits.routing().equals(RoutingConfig.DEFAULT) || !warming.isEmpty()) {
-                CBOR.writeValue(bytes, Trailer.of(limits.routing()));
+            if (!limits.routing().equals(RoutingConfig.DEFAULT) || limits.mostBusyActors() > 0 || !warming.isEmpty()) {
+                CBOR.writeValue(bytes, Trailer.of(limits));
             }
             if (!warming.isEmpty()) {
                 CBOR.writeValue(bytes, warming.toByteArray());
@@ -129,11 +134,12 @@ public final class RoutesPiece {
     public Content content() {
         try (JsonParser values = CBOR.createParser(cbor)) {
             RoutesColumns columns = CBOR.readValue(values, RoutesColumns.class);
+            Trailer trailer = values.nextToken() == null ? null : CBOR.readValue(values, Trailer.class);
             return new Content(
                     columns,
-                    values.nextToken() == null
-                            ? RoutingConfig.DEFAULT
-                            : CBOR.readValue(values, Trailer.class).routing(),
+                    trailer == null
+                            ? columns.limits(RoutingConfig.DEFAULT)
+                            : columns.limits(trailer.routing()).withMostBusyActors(trailer.mostBusyActors()),
                     values.nextToken() == null ? new BitSet() : BitSet.valueOf(values.getBinaryValue()));
         } catch (IOException e) {
             throw new IllegalArgumentException("routes cannot be read", e);

@@ -56,7 +56,7 @@ public final class RoutesReader {
                 columns.deployment(),
                 columns.availability(),
                 columns.detail(),
-                columns.limits(content.routing()),
+                content.limits(),
                 columns.complete(),
                 added,
                 removed);

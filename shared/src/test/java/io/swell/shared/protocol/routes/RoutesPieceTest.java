@@ -30,8 +30,17 @@ class RoutesPieceTest {
 
     @Test
     void carriesTheRouting() {
-        assertThat(piece(ROUTING).content().routing()).isEqualTo(ROUTING);
-        assertThat(piece(RoutingConfig.DEFAULT).content().routing()).isEqualTo(RoutingConfig.DEFAULT);
+        assertThat(piece(ROUTING).content().limits().routing()).isEqualTo(ROUTING);
+        assertThat(piece(RoutingConfig.DEFAULT).content().limits().routing()).isEqualTo(RoutingConfig.DEFAULT);
+    }
+
+    @Test
+    void carriesTheMostBusyActors() {
+        RoutingLimits limits = new RoutingLimits(7, -1, Optional.empty()).withMostBusyActors(5);
+        RoutesPiece piece =
+                RoutesPiece.of(new DeploymentId("echo"), Availability.DEPLOYED, "", limits, true, List.of(), List.of());
+
+        assertThat(piece.content().limits()).isEqualTo(limits);
     }
 
     @Test
