@@ -11,6 +11,7 @@ import io.swell.shared.protocol.ControllerCommand.HostedReplica;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.MessageFindings;
+import io.swell.shared.protocol.hosts.RouteeTraits;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import io.swell.shared.protocol.routes.ReplicaPlace.Parent;
 import java.util.HashMap;
@@ -111,6 +112,7 @@ public final class HostBook {
                 replica.hasWindow() || replica.hasWindowForCalls(),
                 replica.sickness(),
                 replica.findings().orElse(MessageFindings.NONE),
-                replica.ofRouters() || replica.hasWindow());
+                replica.ofRouters() || replica.hasWindow(),
+                replica.routee().orElse(RouteeTraits.PLAIN));
     }
 }

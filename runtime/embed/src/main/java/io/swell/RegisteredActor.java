@@ -1,5 +1,6 @@
 package io.swell;
 
+import io.swell.node.routers.ReplacedPools;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.RequestHandlerFactory;
@@ -25,7 +26,8 @@ final class RegisteredActor<M> implements RequestHandlerFactory {
 
     @Override
     public RequestHandler<?, ?> create(ReplicaContext replica) {
-        return new RouteeHandler<>(messageType, () -> routee, replica.system());
+        int poolSize = ReplacedPools.sizeOf(replica.replica().deployment(), replica.system());
+        return new RouteeHandler<>(messageType, () -> routee, poolSize, replica.system());
     }
 
     /** A node that runs no replica must read the replies too. */

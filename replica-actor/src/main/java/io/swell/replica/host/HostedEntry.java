@@ -9,6 +9,7 @@ import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.hosts.MessageFindings;
+import io.swell.shared.protocol.hosts.RouteeTraits;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.text.ShortText;
@@ -249,6 +250,7 @@ public final class HostedEntry {
                 sickness,
                 findings,
                 gauge.isOfRouters(),
-                hasWindow && !gauge.isOfRouters());
+                hasWindow && !gauge.isOfRouters(),
+                Optional.of(gauge.routee()).filter(traits -> !traits.equals(RouteeTraits.PLAIN)));
     }
 }

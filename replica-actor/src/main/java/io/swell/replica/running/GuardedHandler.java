@@ -13,6 +13,7 @@ import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.streams.StreamTypes;
 import io.swell.replica.threads.SpareThreads;
 import io.swell.shared.protocol.JsonCall;
+import io.swell.shared.protocol.hosts.RouteeTraits;
 import io.swell.shared.protocol.payload.DeclaredType;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.protocol.payload.UnreadableRequest;
@@ -169,6 +170,10 @@ final class GuardedHandler {
     /** Whether it takes the messages of routers. */
     boolean isRoutee() {
         return (Object) handler instanceof RouteeHandler<?>;
+    }
+
+    RouteeTraits routeeTraits() {
+        return (Object) handler instanceof RouteeHandler<?> routee ? routee.traits() : RouteeTraits.PLAIN;
     }
 
     /** Whether the handler has a health check. */

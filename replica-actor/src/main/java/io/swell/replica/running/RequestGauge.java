@@ -7,6 +7,7 @@ import io.swell.replica.processors.ChildActors;
 import io.swell.replica.processors.ThreadGauge;
 import io.swell.replica.processors.WaitGauge;
 import io.swell.shared.balancing.NodeLoads;
+import io.swell.shared.protocol.hosts.RouteeTraits;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
@@ -50,6 +51,7 @@ public final class RequestGauge {
     private volatile boolean obeysLimits = true;
     private volatile boolean isActor;
     private volatile boolean isOfRouters;
+    private volatile RouteeTraits routee = RouteeTraits.PLAIN;
     private volatile int measuredSlots;
     private volatile Runnable whenAllowedMore = () -> {};
     private volatile long oldestNanos;
@@ -209,6 +211,7 @@ public final class RequestGauge {
 
     void setHandler(GuardedHandler handler) {
         isActor = handler.asActor() != null;
+        routee = handler.routeeTraits();
         isOfRouters = handler.isRoutee();
     }
 
@@ -225,6 +228,11 @@ public final class RequestGauge {
     /** Whether its handler is an actor to which routers send. Known once it has started. */
     public boolean isOfRouters() {
         return isOfRouters;
+    }
+
+    /** Known once it has started. */
+    public RouteeTraits routee() {
+        return routee;
     }
 
     /** 0 for a fixed {@code max-ongoing-requests}. */

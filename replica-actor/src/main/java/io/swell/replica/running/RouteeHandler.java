@@ -16,6 +16,7 @@ import io.swell.replica.pace.Visit.Until;
 import io.swell.replica.running.Delivery.Letter;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.ReplicaCommand.Routed;
+import io.swell.shared.protocol.hosts.RouteeTraits;
 import io.swell.shared.protocol.payload.UnreadableRequest;
 import io.swell.shared.protocol.runs.MessageRun;
 import io.swell.shared.transport.ReplyRef;
@@ -45,6 +46,7 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     private final Routee<M> routee;
     private final HostedActor<M> actor;
     private final ActorSystem<?> system;
+    private final int poolSize;
 
     private volatile boolean isRegistered;
 
@@ -55,15 +57,25 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     private volatile @Nullable RouteeReplies repliesToOldRouters;
 
     public RouteeHandler(Class<? extends M> messageType, Routee<M> routee, ActorSystem<?> system) {
-        this(messageType, () -> routee, system);
+        this(messageType, () -> routee, 0, system);
     }
 
-    /** If {@code latest} changes, the actor starts anew with that behavior before its next message. */
-    public RouteeHandler(Class<? extends M> messageType, Supplier<Routee<M>> latest, ActorSystem<?> system) {
+    /**
+     * If {@code latest} changes, the actor starts anew with that behavior before its next message.
+     *
+     * @param poolSize see {@link RouteeTraits}
+     */
+    public RouteeHandler(
+            Class<? extends M> messageType, Supplier<Routee<M>> latest, int poolSize, ActorSystem<?> system) {
         this.messageType = MethodType.methodType(messageType).wrap().returnType();
         this.routee = latest.get();
         this.actor = new HostedActor<>(latest);
         this.system = system;
+        this.poolSize = poolSize;
+    }
+
+    RouteeTraits traits() {
+        return new RouteeTraits(poolSize, routee.stopMessage().isPresent());
     }
 
     @Override

@@ -28,6 +28,14 @@ public record RouterEntry(String path, ConfigObject settings) {
 
     private static final String ROUTER = "router";
     private static final String DEPLOYMENT = "deployment";
+    private static final String SIZE = "nr-of-instances";
+    private static final String SIZE_IN_CLUSTER = "cluster.max-nr-of-instances-per-node";
+
+    /** The ceiling that is proposed for a small pool, and its multiple for a larger one: two nodes, each with a peak of twice the pool. */
+    private static final int LEAST_PROPOSED = 10;
+
+    private static final int PROPOSED_PER_ACTOR = 4;
+
     private static final Set<String> TRUE_IN_HOCON = Set.of("true", "on", "yes");
 
     /** In order of path. */
@@ -58,11 +66,37 @@ public record RouterEntry(String path, ConfigObject settings) {
 
     /** Whether Akka would put the pool or its routees on other nodes. */
     public boolean deploysRemotely() {
-        return settings.containsKey("remote")
-                || settings.containsKey("target")
-                || ConfigSection.find(settings, "cluster.enabled")
-                        .filter(value -> TRUE_IN_HOCON.contains(String.valueOf(value.unwrapped())))
-                        .isPresent();
+        return settings.containsKey("remote") || settings.containsKey("target") || isClusterAware();
+    }
+
+    private boolean isClusterAware() {
+        return ConfigSection.find(settings, "cluster.enabled")
+                .filter(value -> TRUE_IN_HOCON.contains(String.valueOf(value.unwrapped())))
+                .isPresent();
+    }
+
+    /** The actors that Akka would give the pool on each node. */
+    public int size(Config resolved) {
+        String key = isClusterAware() ? SIZE_IN_CLUSTER : SIZE;
+        return ConfigSection.find(settings, key)
+                .or(() -> ConfigSection.find(resolved.root(), SECTION + ".default." + key))
+                .flatMap(RouterEntry::count)
+                .orElse(1);
+    }
+
+    /** Empty for anything but a whole number, which {@link #problem} refuses. */
+    private static Optional<Integer> count(ConfigValue value) {
+        return Optional.of(String.valueOf(value.unwrapped()))
+                .filter(text -> text.matches("\\d{1,8}"))
+                .map(Integer::valueOf);
+    }
+
+    /** Whether the pool's size is 1 in writing, and not only by default. */
+    public boolean isWrittenAsOne() {
+        return !isClusterAware()
+                && ConfigSection.find(settings, SIZE)
+                        .flatMap(RouterEntry::count)
+                        .equals(Optional.of(1));
     }
 
     /** The path of the entry that Akka applies to a pool's routees. */
@@ -77,7 +111,7 @@ public record RouterEntry(String path, ConfigObject settings) {
     /** What is written for the pool and its routees, but only serves a pool of Akka. */
     public List<String> withoutEffect(Config resolved) {
         List<String> keys = new ArrayList<>(new TreeMap<>(settings).keySet());
-        keys.removeAll(Set.of(ROUTER, DEPLOYMENT));
+        keys.removeAll(isClusterAware() ? Set.of(ROUTER, DEPLOYMENT) : Set.of(ROUTER, DEPLOYMENT, SIZE));
         if (hasRouteesEntry(resolved)) {
             keys.add("the entry " + routeesPath());
         }
@@ -88,11 +122,11 @@ public record RouterEntry(String path, ConfigObject settings) {
     static List<ConfigProblem> problemsIn(Config resolved, Set<String> declared) {
         List<RouterEntry> all = allIn(resolved);
         return all.stream()
-                .flatMap(entry -> entry.problem(all, declared).stream())
+                .flatMap(entry -> entry.problem(resolved, all, declared).stream())
                 .toList();
     }
 
-    private Optional<ConfigProblem> problem(List<RouterEntry> all, Set<String> declared) {
+    private Optional<ConfigProblem> problem(Config resolved, List<RouterEntry> all, Set<String> declared) {
         String name = deployment();
         boolean isWritten = settings.containsKey(DEPLOYMENT);
         String key = SECTION + ".\"" + path + "\"." + DEPLOYMENT;
@@ -103,9 +137,18 @@ public record RouterEntry(String path, ConfigObject settings) {
                             ? new ConfigProblem(key, DeploymentId.RULE, name, origin)
                             : new ConfigProblem(key, "must be set, since the path ends in no name for it", "", origin));
         }
+        ConfigValue size = settings.get(SIZE);
+        if (size != null && count(size).isEmpty()) {
+            return Optional.of(new ConfigProblem(
+                    SECTION + ".\"" + path + "\"." + SIZE,
+                    "must be a whole number, and not negative",
+                    String.valueOf(size.unwrapped()),
+                    origin));
+        }
         if (!declared.contains(name)) {
+            int most = isWrittenAsOne() ? 1 : Math.max(LEAST_PROPOSED, PROPOSED_PER_ACTOR * size(resolved));
             String rule = "must be declared, since " + path + " has router = swell: write swell.deployments." + name
-                    + ".autoscaling { max-replicas = 10, slo.wait = 500ms }"
+                    + ".autoscaling { max-replicas = " + most + ", slo.wait = 500ms }"
                     + NearestKey.near(name, declared)
                             .map(nearest -> " (nearest: " + nearest + ")")
                             .orElse("");

@@ -20,6 +20,7 @@ import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
+import io.swell.shared.protocol.hosts.RouteeTraits;
 import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.text.ShortText;
 import io.swell.shared.transport.ServiceKeys;
@@ -184,6 +185,7 @@ public sealed interface ControllerCommand {
      * @param findings about its actor's messages; empty if there are none, and from a host of 0.10
      * @param ofRouters whether its actor takes the messages of routers; false from a host of 0.10
      * @param hasWindowForCalls as {@code hasWindow}, for the actor of handles; false from a host of 0.10
+     * @param routee of a router's actor; empty if it is plain, and from a host of 0.11
      */
     record HostedReplica(
             ReplicaId replica,
@@ -201,7 +203,8 @@ public sealed interface ControllerCommand {
             @JsonInclude(Include.NON_ABSENT) Optional<Sickness> sickness,
             @JsonInclude(Include.NON_ABSENT) Optional<MessageFindings> findings,
             @JsonInclude(Include.NON_DEFAULT) boolean ofRouters,
-            @JsonInclude(Include.NON_DEFAULT) boolean hasWindowForCalls) {
+            @JsonInclude(Include.NON_DEFAULT) boolean hasWindowForCalls,
+            @JsonInclude(Include.NON_ABSENT) Optional<RouteeTraits> routee) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
         public HostedReplica {}
@@ -235,7 +238,8 @@ public sealed interface ControllerCommand {
                     Optional.empty(),
                     Optional.empty(),
                     false,
-                    false);
+                    false,
+                    Optional.empty());
         }
     }
 

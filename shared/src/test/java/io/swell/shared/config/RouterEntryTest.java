@@ -41,6 +41,9 @@ class RouterEntryTest {
                     """
             /workers.router = swell                                | write swell.deployments.workers.autoscaling {
             /pricer.router = swell                                 | (nearest: pricers)
+            /w { router = swell, nr-of-instances = 20 }            | { max-replicas = 80,
+            /w { router = swell, nr-of-instances = 1 }             | { max-replicas = 1,
+            /pricers { router = swell, nr-of-instances = some }    | nr-of-instances must be a whole number
             "/office/*".router = swell                             | "/office/*".deployment must be set
             /a { router = swell, deployment = "No name" }          | was: No name
             /a/pricers.router = swell, /b/pricers.router = swell   | /b/pricers would have the same deployment
@@ -51,6 +54,22 @@ class RouterEntryTest {
                 .hasMessageContaining(problem);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            nr-of-instances = 7                                                                      | 7
+            nr-of-instances = "7"                                                                    | 7
+            optimal-size-exploring-resizer.enabled = on                                              | 1
+            nr-of-instances = 100, cluster { enabled = on, max-nr-of-instances-per-node = 3 }        | 3
+            """)
+    void theSizeIsThatOfAkkasPoolOnOneNode(String settings, int size) {
+        Config config = config("/pricers { router = swell, " + settings + " }");
+
+        assertThat(RouterEntry.allIn(config).get(0).size(config)).isEqualTo(size);
+    }
+
     @Test
     void allOtherSettingsOfThePoolAndItsRouteesHaveNoEffect() {
         Config config = config(
@@ -59,7 +78,6 @@ class RouterEntryTest {
                 "/a/*".dispatcher = blocking
                 """);
 
-        assertThat(RouterEntry.allIn(config).get(0).withoutEffect(config))
-                .containsExactly("nr-of-instances", "resizer", "the entry /a/*");
+        assertThat(RouterEntry.allIn(config).get(0).withoutEffect(config)).containsExactly("resizer", "the entry /a/*");
     }
 }

@@ -45,6 +45,7 @@ import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
+import io.swell.shared.protocol.hosts.RouteeTraits;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.protocol.payload.Payload;
@@ -506,7 +507,8 @@ final class WireSamples {
                 Optional.of(new MessageFindings(List.of("shop.Order (why)"), 2, List.of("shop.Ping")))
                         .filter(any -> blockedMillis > 0),
                 blockedMillis > 0,
-                blockedMillis > 0);
+                blockedMillis > 0,
+                Optional.of(new RouteeTraits(4, true)).filter(any -> blockedMillis > 0));
     }
 
     private static HostCommand.ReplicaSpec spec() {

@@ -7,6 +7,7 @@ import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
+import io.swell.shared.protocol.hosts.RouteeTraits;
 import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import java.util.List;
@@ -117,7 +118,8 @@ public record HostChanges(
             boolean hasWindow,
             Optional<Sickness> sickness,
             MessageFindings findings,
-            boolean isOfRouters) {
+            boolean isOfRouters,
+            RouteeTraits routee) {
 
         /** Of a handler that is no actor. */
         public ObservedReplica(
@@ -147,7 +149,8 @@ public record HostChanges(
                     false,
                     Optional.empty(),
                     MessageFindings.NONE,
-                    false);
+                    false,
+                    RouteeTraits.PLAIN);
         }
 
         /** Warm, and without a finding about local calls. */

@@ -3,6 +3,7 @@ package io.swell.node.routers;
 import akka.actor.AbstractExtensionId;
 import akka.actor.ActorPath;
 import akka.actor.ActorSystem;
+import akka.actor.ClassicActorSystemProvider;
 import akka.actor.Deploy;
 import akka.actor.Deployer;
 import akka.actor.ExtendedActorSystem;
@@ -19,8 +20,10 @@ import io.swell.Swell;
 import io.swell.handle.SpawnedRouter;
 import io.swell.node.NodeMain;
 import io.swell.node.NodeRoles;
+import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.RouterEntry;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.DeploymentId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,6 +77,16 @@ public final class ReplacedPools implements Extension {
         return ID.get(system);
     }
 
+    /** The actors that the deployment's pool has on this node; 0 if it replaces no pool. */
+    public static int sizeOf(DeploymentId deployment, ClassicActorSystemProvider system) {
+        Config config = system.classicSystem().settings().config();
+        return ID.get(system.classicSystem()).entries.stream()
+                .filter(entry -> entry.deployment().equals(deployment.name()))
+                .mapToInt(entry -> entry.size(config))
+                .max()
+                .orElse(0);
+    }
+
     private static Logger log() {
         return LoggerFactory.getLogger(ReplacedPools.class);
     }
@@ -89,8 +102,14 @@ public final class ReplacedPools implements Extension {
             log().warn("router = swell gives round-robin pools here, since akka.actor.provider is not cluster.");
             return;
         }
-        SwellSettings.fromConfig(config); // a mistake fails the system's creation, and does not end the JVM
-        entries.forEach(this::prepare);
+        // A mistake fails the system's creation, and does not end the JVM.
+        List<DeploymentConfig> deployments = SwellSettings.fromConfig(config).deployments();
+        for (RouterEntry entry : entries) {
+            prepare(entry);
+            deployments.stream()
+                    .filter(it -> it.id().name().equals(entry.deployment()))
+                    .forEach(it -> warnOfOrder(entry, it));
+        }
         if (config.getBoolean(STARTS) && !NodeMain.hasCreated(system.settings())) {
             Swell.node(system).start();
         }
@@ -116,6 +135,19 @@ public final class ReplacedPools implements Extension {
                             entry.path(),
                             entry.deployment(),
                             String.join(", ", unused));
+        }
+    }
+
+    /** A pool of one is a common way to keep messages in order. */
+    private static void warnOfOrder(RouterEntry entry, DeploymentConfig deployment) {
+        int most = deployment.autoscaling().maxReplicas();
+        if (entry.isWrittenAsOne() && most > 1) {
+            log().warn(
+                            "The pool {} has nr-of-instances = 1, but may get {} actors, so its messages can lose their order. If the"
+                                    + " order matters, set swell.deployments.{}.autoscaling.max-replicas = 1.",
+                            entry.path(),
+                            most,
+                            entry.deployment());
         }
     }
 

@@ -15,6 +15,7 @@ import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.hosts.MessageFindings;
+import io.swell.shared.protocol.hosts.RouteeTraits;
 import io.swell.simulator.Agenda;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -287,7 +288,8 @@ final class PlayedNode {
                 replica.deployment.actor.hasWindow(),
                 Optional.empty(),
                 MessageFindings.NONE,
-                replica.deployment.actor.hasWindow())));
+                replica.deployment.actor.hasWindow(),
+                RouteeTraits.PLAIN)));
         HostNode node = new HostNode(
                 pool.name(),
                 id,
