@@ -113,11 +113,16 @@ public final class ControlLoop {
         }
 
         @Override
+        public void needChanged(DeploymentId deployment) {
+            deployer.save(deployment, autoscaler.of(deployment).needed(), nowMicros);
+        }
+
+        @Override
         public void decided(List<Autoscaler.Change> changes) {
             for (Autoscaler.Change change : changes) {
                 log.info("{} {}", change.deployment(), state.status().sentence(change));
                 state.status().count(change.decision());
-                deployer.save(change.deployment(), change.decision().target(), nowMicros);
+                deployer.save(change.deployment(), change.decision().needed(), nowMicros);
             }
             memory.writeTargets();
             autoscaler.takePolicyStates(nowMicros).forEach(memory::save);

@@ -27,6 +27,11 @@ public interface PolicyOutlook {
         return false;
     }
 
+    /** The most actors of routers that may work at a time, since more would do harm; 0 for no limit. */
+    default int mostBusyActors() {
+        return 0;
+    }
+
     /** The replicas whose declared CPU the load is expected to use. */
     default double replicasOfCpu() {
         return Double.POSITIVE_INFINITY;

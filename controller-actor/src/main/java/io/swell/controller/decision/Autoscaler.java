@@ -14,6 +14,7 @@ import io.swell.controller.slots.ActorStates;
 import io.swell.controller.slots.ActorWindows;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.slots.Capacity;
+import io.swell.controller.slots.IdleTerms;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BudgetConfig;
@@ -60,6 +61,7 @@ public final class Autoscaler {
 
     private final PolicyStates policyStates = new PolicyStates();
     private final Set<DeploymentId> resized = new LinkedHashSet<>();
+    private final Set<DeploymentId> withOtherNeeds = new LinkedHashSet<>();
     private Set<DeploymentId> inUse = Set.of();
     private Set<DeploymentId> reconfigured = new LinkedHashSet<>();
     private @Nullable Nodes nodes;
@@ -150,6 +152,7 @@ public final class Autoscaler {
     public void withdraw(DeploymentId deployment) {
         chains.remove(deployment);
         reconfigured.remove(deployment);
+        withOtherNeeds.remove(deployment);
         Scaled gone = deployments.remove(deployment);
         if (gone != null && gone.keeper != null) {
             policyStates.forget(gone.keeper);
@@ -267,16 +270,6 @@ public final class Autoscaler {
         return true;
     }
 
-    /** Notes whether a second node has one of a router's actors, or room for one, and returns whether that changed. */
-    public boolean observeSecondNode(DeploymentId deployment, boolean isThere) {
-        Scaled scaled = deployments.find(deployment);
-        if (scaled == null || !scaled.state.setSecondNode(isThere)) {
-            return false;
-        }
-        deployments.touch(scaled);
-        return true;
-    }
-
     /** Notes how long a replica took from its command until it ran. It counts from the deployment's next decision on. */
     public void observeStart(DeploymentId deployment, Duration took) {
         Scaled scaled = deployments.find(deployment);
@@ -348,7 +341,33 @@ public final class Autoscaler {
         scaled.slots = slots.present();
     }
 
-    /** The deployments whose measured slots have changed since the last call. */
+    /** With idle actors, the need and the limits of a deployment may change while its target stays. */
+    private void noteActors(Scaled scaled) {
+        DeploymentScaler scaler = scaled.state;
+        if (scaled.idleTerms == null
+                && scaler.account().calls().states().counts().all() == 0) {
+            return;
+        }
+        IdleTerms terms = scaler.idleTerms();
+        if (scaled.needed != scaler.needed() || !terms.equals(scaled.idleTerms)) {
+            scaled.needed = scaler.needed();
+            scaled.idleTerms = terms;
+            withOtherNeeds.add(scaler.id());
+        }
+        if (scaled.mostBusyActors != scaler.mostBusyActors()) {
+            scaled.mostBusyActors = scaler.mostBusyActors();
+            resized.add(scaler.id());
+        }
+    }
+
+    /** The deployments of routers whose {@link DeploymentScaler#needed} or {@link DeploymentScaler#idleTerms} have changed since the last call. */
+    public List<DeploymentId> takeOtherNeeds() {
+        List<DeploymentId> taken = List.copyOf(withOtherNeeds);
+        withOtherNeeds.clear();
+        return taken;
+    }
+
+    /** The deployments whose measured slots, or most busy actors, have changed since the last call. */
     public List<DeploymentId> takeResized() {
         List<DeploymentId> taken = List.copyOf(resized);
         resized.clear();
@@ -413,15 +432,19 @@ public final class Autoscaler {
             if (decision.changesTarget()) {
                 changes.add(new Change(next.state.id(), decision));
             }
+            noteActors(next);
             deployments.decided(next, nowMicros);
             if (next.keeper != null) {
                 policyStates.decided(next.keeper, nowMicros);
             }
             budgets.decided(next);
         }
-        budgets.shareTouched((member, replicas, minimumsFit) -> member.state
-                .allot(replicas, minimumsFit, observe(member, nowMicros, oldestReportMicros))
-                .ifPresent(decision -> changes.add(new Change(member.state.id(), decision))));
+        budgets.shareTouched((member, replicas, minimumsFit) -> {
+            member.state
+                    .allot(replicas, minimumsFit, observe(member, nowMicros, oldestReportMicros))
+                    .ifPresent(decision -> changes.add(new Change(member.state.id(), decision)));
+            noteActors(member);
+        });
         return changes;
     }
 

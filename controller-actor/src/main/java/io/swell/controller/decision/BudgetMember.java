@@ -15,6 +15,13 @@ final class BudgetMember {
     private final String budget;
     private int wanted = NEVER_CLAIMED;
     private int minimum = NEVER_CLAIMED;
+
+    /** Of the wanted replicas, those that are no idle actors. */
+    private int needed;
+
+    /** Whether it has use for one more, which its floor of actors may lack. */
+    private boolean takesOneMore;
+
     private int room;
     private boolean minimumsFit = true;
 
@@ -36,6 +43,16 @@ final class BudgetMember {
         return minimum;
     }
 
+    /** What it claims in each round of the sharing. Idle actors get only what no deployment needs. */
+    int[] rounds() {
+        return new int[] {needed, wanted, takesOneMore ? wanted + 1 : wanted};
+    }
+
+    /** The most replicas that it was given. */
+    int room() {
+        return room;
+    }
+
     boolean isWaiting() {
         return pending != null;
     }
@@ -44,15 +61,21 @@ final class BudgetMember {
      * Claims what was decided. A deployment that is paused or only recommends claims exactly its present size.
      *
      * @param least replicas it must have
+     * @param mayAddIdle whether its floor may lack an actor
      * @param target replicas it has
      */
-    Decision claim(Decision decided, int least, int target) {
+    Decision claim(Decision decided, int least, boolean mayAddIdle, int target) {
         boolean isFixed =
                 decided.reason() == DecisionReason.PAUSED || decided.reason() == DecisionReason.RECOMMENDS_ONLY;
-        int needed = isFixed ? decided.target() : least;
-        if (wanted != decided.target() || minimum != needed) {
+        int fewest = isFixed ? decided.target() : least;
+        if (wanted != decided.target()
+                || minimum != fewest
+                || needed != decided.needed()
+                || takesOneMore != mayAddIdle) {
             wanted = decided.target();
-            minimum = needed;
+            minimum = fewest;
+            needed = decided.needed();
+            takesOneMore = mayAddIdle;
             pending = decided;
         }
         return cut(decided, target).between(target, target);

@@ -28,16 +28,28 @@ final class BudgetShares {
     /**
      * What one deployment claims of a budget.
      *
-     * @param wanted replicas it would have
-     * @param minimum replicas it must have; no more than {@code wanted} counts
+     * @param rounds replicas it would have, in rising order. All claims get those of one round before any gets more
+     * @param minimum replicas it must have; no more than the first round counts
      * @param weight a deployment with twice the weight gets twice as much; positive
      * @param priority a higher one is served before, beyond the minimums
      * @param costs of one replica, for each of the budget's totals; at least one of them positive, none negative
      */
-    record Claim(int wanted, int minimum, double weight, int priority, double[] costs) {
+    record Claim(int[] rounds, int minimum, double weight, int priority, double[] costs) {
+
+        Claim(int wanted, int minimum, double weight, int priority, double[] costs) {
+            this(new int[] {wanted}, minimum, weight, priority, costs);
+        }
+
+        int wanted() {
+            return rounds[0];
+        }
+
+        int wantedIn(int round) {
+            return rounds[Math.min(round, rounds.length - 1)];
+        }
 
         int needed() {
-            return Math.max(0, Math.min(minimum, wanted));
+            return Math.max(0, Math.min(minimum, wanted()));
         }
     }
 
@@ -72,13 +84,24 @@ final class BudgetShares {
     }
 
     private int[] shareOut() {
+        int rounds =
+                claims.stream().mapToInt(claim -> claim.rounds().length).max().orElse(0);
+        for (int round = 0; round < rounds; round++) {
+            shareOut(round);
+        }
+        return replicas;
+    }
+
+    private void shareOut(int round) {
         PriorityQueue<Turn> turns = new PriorityQueue<>();
         for (int i = 0; i < claims.size(); i++) {
-            turns.add(turn(i));
+            if (replicas[i] < claims.get(i).wantedIn(round)) {
+                turns.add(turn(i));
+            }
         }
         for (Turn next = turns.poll(); next != null; next = turns.poll()) {
             int claim = next.claim;
-            if (replicas[claim] < claims.get(claim).wanted()) {
+            if (replicas[claim] < claims.get(claim).wantedIn(round)) {
                 give(claim, 1);
                 if (isWithinTotals()) {
                     turns.add(turn(claim));
@@ -87,7 +110,6 @@ final class BudgetShares {
                 }
             }
         }
-        return replicas;
     }
 
     /** When a deployment gets its next replica; of equals the first one comes first. */

@@ -35,7 +35,7 @@ final class Budgets {
             BudgetMember member = scaled.state.budget();
             return member == null || member.wanted() < 0
                     ? new Claim(0, 0, weight, priority, costs)
-                    : new Claim(member.wanted(), member.minimum(), weight, priority, costs);
+                    : new Claim(member.rounds(), member.minimum(), weight, priority, costs);
         }
     }
 

@@ -87,6 +87,20 @@ public record Decision(int before, int target, DecisionReason reason, Basis basi
         return basis.wanted().desired();
     }
 
+    /** The part of the target that is no idle actors. */
+    public int needed() {
+        if (overridden == null
+                || !(reason.keepsIdleActors() || !overridden.budget().isEmpty())) {
+            return target;
+        }
+        return Math.min(target, overridden.decision().needed());
+    }
+
+    /** The decision to which this one only adds idle actors; itself if it adds none. */
+    Decision withoutIdleActors() {
+        return overridden != null && reason.keepsIdleActors() ? overridden.decision() : this;
+    }
+
     public boolean changesTarget() {
         return before != target;
     }

@@ -80,7 +80,16 @@ public enum DecisionReason {
     SUBSTITUTES,
 
     /** One actor would do, but a second one runs on another node, in case the first node is lost. */
-    SECOND_NODE;
+    SECOND_NODE,
+    /** Fewer actors would do, but each node keeps the size of the pool that they replace. */
+    POOL_SIZE,
+    /** Fewer actors would do, but stopping the others would free nothing. */
+    IDLE_ACTORS_STAY;
+
+    /** Whether the target has idle actors, beyond that of the decision which it overrides. */
+    boolean keepsIdleActors() {
+        return this == SECOND_NODE || this == POOL_SIZE || this == IDLE_ACTORS_STAY;
+    }
 
     /** Whether the target stays, however high the load is. */
     boolean freezesTarget() {

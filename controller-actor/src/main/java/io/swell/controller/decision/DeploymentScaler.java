@@ -11,8 +11,10 @@ import io.swell.controller.chain.Link;
 import io.swell.controller.decision.Evaluation.Memory;
 import io.swell.controller.decision.LookBackWindow.Reading;
 import io.swell.controller.load.DeploymentLoad;
+import io.swell.controller.slots.ActorCounts;
 import io.swell.controller.slots.AutoSlots;
 import io.swell.controller.slots.Capacity;
+import io.swell.controller.slots.IdleTerms;
 import io.swell.controller.slots.ServerNodes;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.controller.throughput.Totals;
@@ -194,7 +196,11 @@ public final class DeploymentScaler {
         if (budget == null) {
             return carryOut(decision.between(target, decision.target()));
         }
-        latest = budget.claim(decision, now.bounds().lower(), target);
+        ActorCounts actors = account.calls().states().counts();
+        boolean mayAddIdle = actors.all() > 0
+                && IdleTerms.of(config(), 0).hasFloor()
+                && decision.target() < now.bounds().upper();
+        latest = budget.claim(decision, now.bounds().lower(), mayAddIdle, target);
         return budget.isWaiting() ? latest : carryOut(latest);
     }
 
@@ -477,14 +483,28 @@ public final class DeploymentScaler {
         return overrides.limitNodes(most);
     }
 
-    /** Notes whether a second node has one of its router's actors, or room for one. Returns whether a decision is due. */
-    boolean setSecondNode(boolean isThere) {
-        return overrides.setSecondNode(isThere);
+    /** The part of its target that is no idle actors. */
+    public int needed() {
+        return latest == null || latest.target() != target ? target : latest.needed();
     }
 
-    /** Whether one of its two replicas only runs since a second node is there anyway. */
-    public boolean hasSpareActor() {
-        return latest != null && latest.reason() == DecisionReason.SECOND_NODE;
+    /** Which of its actors beyond {@link #needed} may stay. */
+    public IdleTerms idleTerms() {
+        if (latest == null) {
+            return IdleTerms.of(config(), config().maxReplicas());
+        }
+        int most =
+                switch (limit()) {
+                    case BUDGET, OPERATOR, BOTTLENECK -> target;
+                    default ->
+                        Math.min(mostReplicas(), budget == null ? Integer.MAX_VALUE : Math.max(target, budget.room()));
+                };
+        return IdleTerms.of(config(), most);
+    }
+
+    /** See {@link PolicyOutlook#mostBusyActors}. */
+    public int mostBusyActors() {
+        return policy.outlook().mostBusyActors();
     }
 
     /** The target that it would have without {@code recommend-only}. */
@@ -495,7 +515,7 @@ public final class DeploymentScaler {
 
     /** Whether the target says nothing about the present load. */
     public boolean isFrozen() {
-        return latest == null || latest.reason().freezesTarget();
+        return latest == null || latest.withoutIdleActors().reason().freezesTarget();
     }
 
     /** What keeps it from getting more replicas than its target. */
@@ -532,11 +552,13 @@ public final class DeploymentScaler {
         if (latest == null || latest.target() != target) {
             return ReplicaNeed.exactly(target);
         }
+        int needed = latest.needed();
+        Decision ofLoad = latest.withoutIdleActors();
         int most = Math.max(Math.max(account.replicas(), policy.outlook().forOpenMessages()), worthNodes());
         ReplicaBounds bounds = overrides.rulesAt(latest.atMicros()).bounds();
-        return latest.reason().waitsForReports()
-                ? ReplicaNeed.exactly(Math.min(target, bounds.clamp(most)))
-                : ReplicaNeed.of(latest, target, bounds, budget != null).atMost(most);
+        return ofLoad.reason().waitsForReports()
+                ? ReplicaNeed.exactly(Math.min(needed, bounds.clamp(most)))
+                : ReplicaNeed.of(ofLoad, needed, bounds, budget != null).atMost(most);
     }
 
     /**

@@ -6,7 +6,9 @@ import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.bottleneck.Limit;
 import io.swell.controller.decision.Decision.Delay;
 import io.swell.controller.decision.Decision.Overridden;
+import io.swell.controller.slots.ActorCounts;
 import io.swell.controller.slots.ActorStates;
+import io.swell.controller.slots.IdleTerms;
 import io.swell.shared.config.FallbackConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * schedule         other bounds, before the decision
  * stall            the target stays; one more replica is tried for stuck requests
  * sick replicas    further ones in their place; see {@link Substitutes}
- * second node      a second actor of a router, unless min-replicas is written
  * unknown size     a minimum of nodes, if their idle CPU cannot be counted on
  * fallback         a minimum of replicas, when there has been no data for too long
+ * idle actors      those of a router that stay; see {@link IdleTerms}
  * bottleneck       a maximum of replicas, with stop-at-bottleneck
  * manual order     paused, or a number of replicas
  * max-connections  a maximum of a server's nodes
@@ -50,7 +52,7 @@ final class Overrides {
     private @Nullable Substitutes substitutes;
 
     private boolean startsActorsAtOnce;
-    private boolean hasSecondNode;
+
     private long excusedUntilMicros = Long.MIN_VALUE;
 
     private long scheduledUntilMicros;
@@ -86,13 +88,6 @@ final class Overrides {
     boolean limitNodes(int most) {
         boolean isNews = most != mostNodes;
         mostNodes = most;
-        return isNews;
-    }
-
-    /** Whether that is news. */
-    boolean setSecondNode(boolean isThere) {
-        boolean isNews = isThere != hasSecondNode;
-        hasSecondNode = isThere;
         return isNews;
     }
 
@@ -175,13 +170,10 @@ final class Overrides {
         if (substitutes != null && needed > 0) {
             outcome = atLeast(needed + substitutes.count(), DecisionReason.SUBSTITUTES, outcome);
         }
-        if (hasSecondNode
-                && rules.config().minReplicas() == 1
-                && !rules.config().more().hasWrittenMinimumOfOne()) {
-            outcome = atLeast(2, DecisionReason.SECOND_NODE, outcome);
-        }
+
         outcome = atLeast(account.withTrials(needed), DecisionReason.TRIES_ONE_MORE, outcome);
         outcome = fallBack(atLeast(account.capacity().keptForUnknownSize(), DecisionReason.SIZE_UNKNOWN, outcome));
+        outcome = withIdleActors(outcome, account.calls().states().counts());
         Decision decision = outcome.decision();
         long now = decision.atMicros();
         ScalingOrder held = order(now);
@@ -200,6 +192,19 @@ final class Overrides {
         return rules.config().overlays().stopAtBottleneck()
                 ? within(account.bottleneck().limit(), outcome, target)
                 : outcome;
+    }
+
+    private Evaluation withIdleActors(Evaluation outcome, ActorCounts actors) {
+        if (actors.all() == 0) {
+            return outcome;
+        }
+        IdleTerms terms = IdleTerms.of(rules.config(), scheduled.bounds().upper());
+        int floor = terms.floor(actors);
+        if (terms.keepsAll(actors) && actors.all() > floor) {
+            return atLeast(actors.all(), DecisionReason.IDLE_ACTORS_STAY, outcome);
+        }
+        return atLeast(
+                floor, actors.ofPools() >= floor ? DecisionReason.POOL_SIZE : DecisionReason.SECOND_NODE, outcome);
     }
 
     private Evaluation withinConnections(Evaluation outcome) {

@@ -45,7 +45,7 @@ public record ReplicaNeed(int replicas, int least) {
                     TRIES_FEWER,
                     AT_BOTTLENECK,
                     TRIES_MORE -> replicas = target;
-            case SECOND_NODE -> replicas = 1;
+
             case WAITS_FOR_UPSCALE_DELAY -> replicas = hasBudget ? target : wanted;
             case WAITS_FOR_DOWNSCALE_DELAY, WAITS_BETWEEN_CHANGES, NOT_WATCHED_YET ->
                 replicas = Math.min(target, bounds.clamp(WholeReplicas.up(latest.desired())));

@@ -9,6 +9,7 @@ import io.swell.controller.chain.Link;
 import io.swell.controller.decision.Budgets.SharedBudget;
 import io.swell.controller.load.ClusterLoad;
 import io.swell.controller.load.DeploymentLoad;
+import io.swell.controller.slots.IdleTerms;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.id.DeploymentId;
@@ -57,6 +58,15 @@ final class ScaledDeployments {
         PolicyStates.@Nullable Keeper keeper;
 
         int running;
+
+        /** What the fleet and the routers were last told of its actors. The terms are null until it has had any. */
+        int needed;
+
+        int mostBusyActors;
+
+        @Nullable
+        IdleTerms idleTerms;
+
         int slots;
         private boolean isDirty;
         private boolean isPostponed;

@@ -152,7 +152,7 @@ public final class Deployer {
             if (entry.target() > target || !Objects.equals(order, entry.orderAt(wallMillis.getAsLong()))) {
                 newer.add(name);
             } else {
-                memory.noteTarget(id, target, order);
+                memory.noteTarget(id, autoscaler.of(id).needed(), order);
             }
         }
         if (adopted) {
@@ -182,7 +182,7 @@ public final class Deployer {
         if (before == null || before.hosted() != config.hosted()) {
             autoscaler.limit(id, config.hosted() ? QueueLimits.NONE : QueueLimits.NO_TARGET);
             int target = autoscaler.target(id);
-            turn.place(id, target);
+            turn.place(id);
             // later than what another node may have saved for a removed deployment of this name
             memory.noteTarget(id, target, autoscaler.of(id).order(nowMicros), wallMillis.getAsLong());
         }
@@ -210,9 +210,9 @@ public final class Deployer {
         specs.budgets().stream().filter(budget -> budget.has(member)).forEach(this::share);
     }
 
-    /** Sets a deployment's target: its replicas are started or drained accordingly, and the target is saved. */
+    /** Carries out a target that was adopted between turns: replicas are started or drained accordingly, and the target is saved. */
     public void grant(DeploymentId deployment, int target, long nowMicros) {
-        turn.place(deployment, target);
+        turn.place(deployment);
         save(deployment, target, nowMicros);
     }
 

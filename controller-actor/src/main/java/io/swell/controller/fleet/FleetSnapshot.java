@@ -12,13 +12,13 @@ import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.HostKind;
 import io.swell.controller.fleet.hosts.Hosts;
 import io.swell.controller.fleet.hosts.Neighbours;
+import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.fleet.hosts.Replica;
 import io.swell.controller.fleet.planning.StartLimit;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
-import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hosts and deployments at an instant, for the node planner.
+ * Hosts and deployments at an instant, for the node planner. Idle actors are left out of open hosts, so they neither buy nor keep a node.
  *
  * @param hosts in order of process
  * @param allReported whether every member that may run replicas is among them
@@ -158,11 +158,15 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
 
         public static final Occupancy NONE = new Occupancy(Neighbours.ORDINARY, false, 0, 0);
 
+        /** As if its idle actors had given way. */
         static Occupancy of(Host host) {
-            double grown = host.heap()
-                    .map(heap -> (double) (heap.liveMib() - heap.ownMib()) * HostHeap.MIB - host.startedBytes())
-                    .orElse(0.0);
-            return new Occupancy(host.neighbours(), host.isHeapFull(), host.unreservedBytes(), Math.max(0, grown));
+            double freed = host.idle() == 0 ? 0 : host.heldByIdle().getOrDefault(Packing.MEMORY, 0.0);
+            double grownOfIdle = freed - host.idleBytes();
+            return new Occupancy(
+                    host.idle() == host.size() ? Neighbours.ORDINARY : host.neighbours(),
+                    host.spareHeap() + freed <= 0,
+                    Math.max(0, host.unreservedBytes() - grownOfIdle),
+                    Math.max(0, host.grownBytes() - grownOfIdle));
         }
     }
 
@@ -346,10 +350,15 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
     private static HostState state(Host host, HostKind kind, Map<String, HostDoubt> doubts, long now) {
         List<Held> held = new ArrayList<>(host.size());
         for (Replica replica : host.replicas()) {
+            if (replica.isIdle() && !replica.drainsStuck() && !host.isVacated()) {
+                continue;
+            }
             held.add(new Held(
                     replica.id().deployment(),
                     replica.held(),
-                    replica.isServing() && (doubts.isEmpty() || !isAttempt(replica, doubts.get(replica.version())))));
+                    replica.isServing()
+                            && !replica.isIdle()
+                            && (doubts.isEmpty() || !isAttempt(replica, doubts.get(replica.version())))));
         }
         return new HostState(
                 host.id(),

@@ -53,8 +53,8 @@ public record FleetView(
     static FleetView of(DeploymentState deployment, Hosts hosts, Permit permit, boolean isAdvised, long now) {
         OptionalLong arrival = arrival(deployment, hosts);
         List<ProcessId> serving = deployment.isServer() ? serving(deployment, hosts) : List.of();
-        int starting = deployment.count(Replica::isStarting);
-        int running = deployment.count(Replica::isRunning);
+        int starting = deployment.countWithIdle(Replica::isStarting);
+        int running = deployment.countWithIdle(Replica::isRunning);
         return new FleetView(
                 deployment.target(),
                 starting,
@@ -233,7 +233,7 @@ public record FleetView(
 
     /** Oldest first. */
     private static List<Replica> slowStarts(DeploymentState deployment, long now) {
-        return deployment.replicas(replica -> LongStart.SLOW.is(replica, now));
+        return deployment.withIdle(replica -> LongStart.SLOW.is(replica, now));
     }
 
     private static String leaving(DeploymentState deployment) {
@@ -280,14 +280,14 @@ public record FleetView(
     }
 
     private static String onlyLocal(DeploymentState deployment) {
-        return deployment.replicas(replica -> !replica.onlyLocal().isEmpty()).stream()
+        return deployment.withIdle(replica -> !replica.onlyLocal().isEmpty()).stream()
                 .map(replica -> "a call works only within one process: " + replica.onlyLocal())
                 .min(Comparator.naturalOrder())
                 .orElse("");
     }
 
     private static String cycle(DeploymentState deployment) {
-        List<Replica> inCycles = deployment.replicas(
+        List<Replica> inCycles = deployment.withIdle(
                 replica -> replica.isRunning() && !replica.cycle().isEmpty());
         return inCycles.isEmpty()
                 ? ""

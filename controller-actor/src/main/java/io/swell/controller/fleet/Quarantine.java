@@ -225,7 +225,7 @@ public final class Quarantine {
                 return OptionalLong.empty();
             }
             long longest = 0;
-            for (Replica replica : deployment.replicas(
+            for (Replica replica : deployment.withIdle(
                     each -> each.version().equals(code.version()) && each.host().isReachable())) {
                 if (replica.life() instanceof ReplicaLife.Running running) {
                     longest = Math.max(longest, now - Math.max(sinceMicros, running.sinceMicros()));

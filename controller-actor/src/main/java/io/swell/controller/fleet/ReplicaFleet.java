@@ -21,12 +21,14 @@ import io.swell.controller.fleet.hosts.Micros;
 import io.swell.controller.fleet.hosts.NodeSupply;
 import io.swell.controller.fleet.hosts.Replica;
 import io.swell.controller.fleet.planning.DeploymentReconciler;
+import io.swell.controller.fleet.planning.IdleActors;
 import io.swell.controller.fleet.planning.Observations;
 import io.swell.controller.fleet.planning.OrderBook;
 import io.swell.controller.fleet.planning.RollingUpdate;
 import io.swell.controller.fleet.planning.Spreading;
 import io.swell.controller.fleet.planning.StartLines;
 import io.swell.controller.slots.ActorStates;
+import io.swell.controller.slots.IdleTerms;
 import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -74,7 +76,7 @@ public final class ReplicaFleet {
     private final Hosts hosts;
     private final DeploymentReconciler reconciler;
     private final HostEvents events;
-    private final SecondHosts secondHosts;
+    private final FloorReviews floors;
     private final Set<DeploymentId> forgoing = new HashSet<>();
 
     private BiFunction<DeploymentId, Integer, Reservation> reservations = (deployment, target) -> Reservation.FULL;
@@ -97,12 +99,12 @@ public final class ReplicaFleet {
         this.random = random;
         this.latestMicros = nowMicros;
         this.hosts = new Hosts(Micros.of(settle), nowMicros);
-        this.reconciler = new DeploymentReconciler(hosts, lines, timing, suffixes);
+        this.reconciler = new DeploymentReconciler(hosts, lines, timing, suffixes, this::state, attention);
         reconciler.setStartOneFirst(settings.startOneFirst());
         Observations observations = new Observations(this::state, reconciler, timing, attention);
         this.events = new HostEvents(
                 hosts, deployments, this::state, attention, reconciler, observations, quarantine, spreading);
-        this.secondHosts = new SecondHosts(hosts, reconciler, attention, this::sharing);
+        this.floors = new FloorReviews(reconciler);
     }
 
     /** Keeps deployments apart that may crash nodes. */
@@ -183,6 +185,14 @@ public final class ReplicaFleet {
         }
     }
 
+    /** Sets which of a router's actors beyond the target stay. Until this is called, none does. */
+    public void setIdleTerms(DeploymentId deployment, IdleTerms terms) {
+        DeploymentState state = deployments.get(deployment);
+        if (state != null && state.setIdleTerms(terms)) {
+            attention.touch(deployment);
+        }
+    }
+
     /**
      * Gives up replicas that found no room and that only a delay keeps in the target. They are started once they are needed again.
      *
@@ -224,11 +234,6 @@ public final class ReplicaFleet {
     /** As of the latest plan. */
     public SharedRoom sharing() {
         return new SharedRoom(hosts, deployments, attention.unplaced());
-    }
-
-    /** The deployments of routers for which a second host has an actor, or room for one. A change is among {@link #takeRoutingChanges}. */
-    public Set<DeploymentId> withSecondHost() {
-        return secondHosts.having();
     }
 
     /** What the reachable hosts have measured. */
@@ -416,8 +421,10 @@ public final class ReplicaFleet {
             reconciler.startMissing(changed, latestMicros);
             changed.forEach(deployment -> finish(deployment, orders));
             lines.advance(latestMicros);
+            if (attention.isEmpty()) {
+                floors.review(events.news(), latestMicros);
+            }
         } while (spread() || !attention.isEmpty());
-        secondHosts.reviewIfDue(events.news(), latestMicros);
         return orders.all();
     }
 
@@ -452,7 +459,7 @@ public final class ReplicaFleet {
             spreading.begunUrgently(deployment.id());
             attention.touch(deployment.id());
         }
-        secondHosts.review(deployment, latestMicros);
+        floors.planned(deployment);
         if (!deployment.isDeployed() && deployment.isEmpty()) {
             attention.forget(deployment.id());
             spreading.forget(deployment.id());
@@ -487,7 +494,7 @@ public final class ReplicaFleet {
     /** When {@link #plan} is due though nothing happens; {@link Long#MAX_VALUE} for never. */
     public long dueMicros() {
         long due = Math.min(spreading.dueMicros(), hosts.settledAtMicros());
-        due = Math.min(due, Math.min(events.dueMicros(), secondHosts.dueMicros()));
+        due = Math.min(due, Math.min(events.dueMicros(), floors.dueMicros()));
         due = Math.min(due, Math.min(lines.dueMicros(latestMicros), began ? quarantine.dueMicros() : Micros.NEVER));
         return attention.isEmpty() ? Math.min(attention.dueMicros(), due) : latestMicros;
     }
@@ -520,19 +527,21 @@ public final class ReplicaFleet {
     public ActorStates actors(DeploymentId deployment) {
         DeploymentState state = deployments.get(deployment);
         if (state == null
-                || state.count(replica ->
-                                replica.hasWindow() || replica.sickness().isPresent())
+                || state.countWithIdle(replica -> replica.hasWindow()
+                                || replica.isOfRouters()
+                                || replica.sickness().isPresent())
                         == 0) {
             return ActorStates.NONE;
         }
         Predicate<Replica> runs = replica -> replica.isRunning() && !state.isTried(replica);
         Predicate<Replica> stays = replica -> replica.flaw().isEmpty() && !replica.mustMove();
         return new ActorStates(
-                state.count(runs.and(Replica::hasWindow)) > 0,
-                state.count(runs.and(stays).and(Replica::isStuck)),
-                state.count(runs.and(stays).and(Replica::isSuspect)),
-                state.count(runs.and(stays.negate()).and(Replica::isStuck)),
-                state.count(runs.and(Replica::hasWindow).and(Replica::isOfRouters)) > 0);
+                state.countWithIdle(runs.and(Replica::hasWindow)) > 0,
+                state.countWithIdle(runs.and(stays).and(Replica::isStuck)),
+                state.countWithIdle(runs.and(stays).and(Replica::isSuspect)),
+                state.countWithIdle(runs.and(stays.negate()).and(Replica::isStuck)),
+                state.countWithIdle(runs.and(Replica::hasWindow).and(Replica::isOfRouters)) > 0,
+                IdleActors.count(state));
     }
 
     /** Running ones first, and those that have been sick for longest. */
@@ -541,7 +550,7 @@ public final class ReplicaFleet {
         return state == null
                 ? List.of()
                 : state
-                        .replicas(replica -> replica.drainsStuck()
+                        .withIdle(replica -> replica.drainsStuck()
                                 || (replica.isRunning() && replica.sickness().isPresent()))
                         .stream()
                         .sorted(Comparator.comparing(Replica::isDraining).thenComparingLong(Replica::sickSinceMicros))
@@ -559,7 +568,7 @@ public final class ReplicaFleet {
         DeploymentState state = deployments.get(deployment);
         return state == null
                 ? MessageFindings.NONE
-                : state.replicas(replica -> !replica.findings().equals(MessageFindings.NONE)).stream()
+                : state.withIdle(replica -> !replica.findings().equals(MessageFindings.NONE)).stream()
                         .map(Replica::findings)
                         .reduce(MessageFindings.NONE, MessageFindings::plus);
     }
@@ -567,7 +576,7 @@ public final class ReplicaFleet {
     /** Running replicas whose code is still slow. */
     public int warming(DeploymentId deployment) {
         DeploymentState state = deployments.get(deployment);
-        return state == null ? 0 : state.count(Replica::isWarming);
+        return state == null ? 0 : state.countWithIdle(Replica::isWarming);
     }
 
     public boolean hasWorkers(DeploymentId deployment) {
@@ -586,7 +595,13 @@ public final class ReplicaFleet {
             return size;
         }
         DeploymentState state = deployments.get(deployment);
-        return state == null ? 0 : state.count(replica -> replica.isRunning() && !state.isTried(replica));
+        return state == null ? 0 : state.countWithIdle(replica -> replica.isRunning() && !state.isTried(replica));
+    }
+
+    /** Of the running replicas, the actors that the load does not need. */
+    public int idle(DeploymentId deployment) {
+        DeploymentState state = deployments.get(deployment);
+        return state == null ? 0 : state.countWithIdle(replica -> replica.isRunning() && replica.isIdle());
     }
 
     /** The same numbers as in {@link #of}, at less cost. */

@@ -53,7 +53,7 @@ public final class SharedRoom {
             return false;
         }
         Map<Host, Map<String, Double>> held = new HashMap<>();
-        for (Replica replica : own.replicas(Replica::isServing)) {
+        for (Replica replica : own.withIdle(Replica::isServing)) {
             Map<String, Double> there = held.computeIfAbsent(replica.host(), first -> new HashMap<>());
             replica.held().amounts().forEach((kind, amount) -> there.merge(kind, amount, Double::sum));
         }

@@ -288,7 +288,11 @@ public final class NodeScaler {
 
     /** Replicas that piled up at a bottleneck while they reserved little get no nodes when they reserve more. */
     private int worthKeeping(DeploymentId id) {
-        return fleet.running(id) - (usefulBeforeBottleneck(id) == Integer.MAX_VALUE ? 0 : fleet.outgrown(id));
+        return runningAndNeeded(id) - (usefulBeforeBottleneck(id) == Integer.MAX_VALUE ? 0 : fleet.outgrown(id));
+    }
+
+    private int runningAndNeeded(DeploymentId id) {
+        return fleet.running(id) - fleet.idle(id);
     }
 
     /** A bottleneck behind the handler needs no room beyond the replicas that fill it. */
@@ -326,7 +330,7 @@ public final class NodeScaler {
     /** Replicas that only bridge a surge, or the growth of the slots, are gone before they could move to a new node. */
     private int worthNodes(DeploymentId id) {
         DeploymentScaler scaler = autoscaler.of(id);
-        int placed = Math.max(scaler.need().least(), fleet.running(id) - fleet.outgrown(id));
+        int placed = Math.max(scaler.need().least(), runningAndNeeded(id) - fleet.outgrown(id));
         return Math.max(placed, scaler.worthNodes());
     }
 

@@ -9,7 +9,6 @@ import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,11 +93,8 @@ final class ServingNodes {
             int replicas = advised.contains(id) ? scaler.recommended() : needed.applyAsInt(id);
             return scaler.isFrozen() ? Math.max(replicas, serving - spareNodes(id)) : replicas;
         };
-        Set<DeploymentId> keepingNoNode = new HashSet<>(advised);
-        fleet.withSecondHost().stream()
-                .filter(id -> specs.config(id) != null && autoscaler.of(id).hasSpareActor())
-                .forEach(keepingNoNode::add);
-        return fleet.snapshot(corrected, hasOwnReserve).withoutSurplusOf(keepingNoNode);
+
+        return fleet.snapshot(corrected, hasOwnReserve).withoutSurplusOf(advised);
     }
 
     private int spareNodes(DeploymentId server) {

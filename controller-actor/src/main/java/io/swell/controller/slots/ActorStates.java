@@ -7,10 +7,12 @@ package io.swell.controller.slots;
  * @param stuck running replicas that are not being replaced, as are the {@code suspect} ones
  * @param stuckReplaced stuck replicas that run until their replacement does
  * @param areOfRouters whether those windows are for the messages of routers
+ * @param counts of the actors of routers, with or without windows
  */
-public record ActorStates(boolean haveWindows, int stuck, int suspect, int stuckReplaced, boolean areOfRouters) {
+public record ActorStates(
+        boolean haveWindows, int stuck, int suspect, int stuckReplaced, boolean areOfRouters, ActorCounts counts) {
 
-    public static final ActorStates NONE = new ActorStates(false, 0, 0, 0, false);
+    public static final ActorStates NONE = new ActorStates(false, 0, 0, 0, false, ActorCounts.NONE);
 
     /** Of so many running replicas, those that take messages. */
     public int serving(int running) {
@@ -18,7 +20,7 @@ public record ActorStates(boolean haveWindows, int stuck, int suspect, int stuck
     }
 
     public ActorStates withStuckReplaced() {
-        return new ActorStates(haveWindows, 0, suspect, stuck + stuckReplaced, areOfRouters);
+        return new ActorStates(haveWindows, 0, suspect, stuck + stuckReplaced, areOfRouters, counts);
     }
 
     /** Whether a running one is stuck. */

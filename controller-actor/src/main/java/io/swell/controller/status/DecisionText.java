@@ -119,6 +119,8 @@ public final class DecisionText {
             case CUT_BY_BUDGET -> some + "; " + rest;
             case MINIMUMS_BEYOND_BUDGET -> some + ", and not for all minimums; " + rest;
             case STALLED, WAITS_FOR_CALLEE -> because();
+            case IDLE_ACTORS_STAY -> rest; // the policy names the key, also while it still wants all of them
+            case POOL_SIZE -> rest + "; " + because();
             case SUBSTITUTES,
                     SECOND_NODE,
                     TRIES_ONE_MORE,
@@ -216,6 +218,8 @@ public final class DecisionText {
                 "its jobs mostly wait for a deployment that they call, so further replicas would only wait too";
             case SUBSTITUTES -> "it has substitutes for actors that were stuck or suspect in the last 3 min";
             case SECOND_NODE -> "it keeps actors on two nodes, in case one is lost";
+            case POOL_SIZE -> "each node keeps the actors of its pool (nr-of-instances), unless min-replicas is set";
+            case IDLE_ACTORS_STAY -> "idle actors stay";
             case TRIES_ONE_MORE -> unit() + "s got stuck or piled up, so a further " + noun() + " is tried";
             case SIZE_UNKNOWN ->
                 "the size of the nodes is unknown, and fewer would each need more CPU than one has used so far";

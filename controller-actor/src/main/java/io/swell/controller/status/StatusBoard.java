@@ -263,7 +263,8 @@ public final class StatusBoard {
                 deployment,
                 DeploymentStatuses.availability(view),
                 tellsWhy ? view.detail() : "",
-                specs.limits(config, autoscaler.of(deployment).slots().present()),
+                specs.limits(config, autoscaler.of(deployment).slots().present())
+                        .withMostBusyActors(autoscaler.of(deployment).mostBusyActors()),
                 located(deployment));
     }
 

@@ -14,10 +14,13 @@ import java.util.List;
  */
 public interface Effects {
 
+    /** A deployment of routers may need another number of its actors, though its target stays. */
+    default void needChanged(DeploymentId deployment) {}
+
     /** The turn has made its decisions, and these targets have changed; often none. Their commands follow. */
     default void decided(List<Autoscaler.Change> changes) {}
 
-    /** Callers may now send so many concurrent calls to each replica of the deployment. */
+    /** Callers may now send so many concurrent calls to each replica of the deployment, or keep another number of its actors busy. */
     default void resized(DeploymentId deployment, int slots) {}
 
     /** A command for a host that still reports another number of slots. */

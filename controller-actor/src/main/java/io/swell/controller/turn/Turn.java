@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.swell.controller.cure.CureFinder;
 import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.diagnosis.Diagnoses;
 import io.swell.controller.diagnosis.Examination;
 import io.swell.controller.fleet.DeployedSpecs;
@@ -101,16 +102,21 @@ public final class Turn {
     private void decide(long nowMicros, Effects out) {
         if (!hasTargets) {
             hasTargets = true;
-            specs.ids().forEach(id -> place(id, autoscaler.target(id)));
+            specs.ids().forEach(this::place);
         }
         List<Autoscaler.Change> changes = autoscaler.decide(nowMicros);
+        List<DeploymentId> otherNeeds = autoscaler.takeOtherNeeds();
+        otherNeeds.forEach(out::needChanged);
         out.decided(changes);
-        changes.forEach(change -> place(change.deployment(), change.decision().target()));
+        changes.forEach(change -> place(change.deployment()));
+        otherNeeds.forEach(this::place);
     }
 
     /** Gives the fleet a deployment's target. A scale target has no replicas on hosts. */
-    public void place(DeploymentId deployment, int target) {
-        fleet.setTarget(deployment, requireNonNull(specs.config(deployment)).hosted() ? target : 0);
+    public void place(DeploymentId deployment) {
+        DeploymentScaler scaler = autoscaler.of(deployment);
+        fleet.setIdleTerms(deployment, scaler.idleTerms());
+        fleet.setTarget(deployment, requireNonNull(specs.config(deployment)).hosted() ? scaler.needed() : 0);
     }
 
     /** Tells the autoscaler what the fleet has seen, and returns whether that needs new decisions. */
@@ -123,8 +129,6 @@ public final class Turn {
             autoscaler.observeWarming(changed, fleet.warming(changed));
             hasChanged |= autoscaler.observeRunning(changed, fleet.running(changed));
             hasChanged |= autoscaler.observeActors(changed, fleet.actors(changed));
-            hasChanged |=
-                    autoscaler.observeSecondNode(changed, fleet.withSecondHost().contains(changed));
         }
         return hasChanged;
     }

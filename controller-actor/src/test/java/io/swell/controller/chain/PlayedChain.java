@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.load.Receipt;
+import io.swell.controller.slots.ActorCounts;
 import io.swell.controller.slots.ActorStates;
 import io.swell.controller.slots.CallUse;
 import io.swell.shared.config.DeploymentConfig;
@@ -140,7 +141,7 @@ final class PlayedChain {
             }
             autoscaler.observeRunning(config.id(), running);
             boolean haveWindows = (isSerial || stashes) && config.measuresSlots();
-            autoscaler.observeActors(config.id(), new ActorStates(haveWindows, 0, 0, 0, false));
+            autoscaler.observeActors(config.id(), new ActorStates(haveWindows, 0, 0, 0, false, ActorCounts.NONE));
             replicaSeconds += TICK * target;
             meanOpen += TICK / 2 * (open - meanOpen);
             dispatch();

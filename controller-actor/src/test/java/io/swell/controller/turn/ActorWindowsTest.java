@@ -1,5 +1,6 @@
 package io.swell.controller.turn;
 
+import static io.swell.controller.turn.PlayedActors.GOING;
 import static io.swell.controller.turn.PlayedActors.README;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -165,7 +166,7 @@ final class ActorWindowsTest {
 
     @Test
     void actorsThatStayAfterALaterPeakAreNotExplainedByAnEarlierQueue() {
-        PlayedActors tax = new PlayedActors(README);
+        PlayedActors tax = new PlayedActors(GOING);
         tax.play(10).rate = 600;
         tax.play(1).rate = 100;
         tax.play(15).rate = 1;

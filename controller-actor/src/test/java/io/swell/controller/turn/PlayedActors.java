@@ -34,6 +34,7 @@ import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.hosts.MessageFindings;
+import io.swell.shared.protocol.hosts.RouteeTraits;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.hosts.Sickness;
 import java.time.Duration;
@@ -51,6 +52,9 @@ import java.util.function.Predicate;
 final class PlayedActors implements Effects {
 
     static final String README = "max-ongoing-requests = auto, autoscaling.slo.wait = 500ms";
+
+    /** The same for actors that may be stopped when they are idle. */
+    static final String GOING = README + ", autoscaling.keep-after-peak = 30s";
 
     private static final DeploymentId ID = new DeploymentId("tax");
     private static final ProcessId NODE = new ProcessId("a:2551", 1);
@@ -82,7 +86,8 @@ final class PlayedActors implements Effects {
                     true,
                     Optional.of(new Sickness(state, "it is played")).filter(any -> state.isSick()),
                     MessageFindings.NONE,
-                    true);
+                    true,
+                    RouteeTraits.PLAIN);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.swell.controller.turn;
 
+import static io.swell.controller.turn.PlayedActors.GOING;
 import static io.swell.controller.turn.PlayedActors.README;
 import static io.swell.shared.protocol.hosts.ServingState.SERVING;
 import static io.swell.shared.protocol.hosts.ServingState.STUCK;
@@ -22,7 +23,7 @@ final class SickActorsTest {
     private static final String HANGS = "it hangs";
 
     @ParameterizedTest
-    @ValueSource(strings = {README, "", "autoscaling.policy = target-tracking"})
+    @ValueSource(strings = {GOING, "", "autoscaling.policy = target-tracking"})
     void aHangStartsTwoReplicasInAllAndItsMessageMayFinish(String settings) {
         PlayedActors tax = quiet(settings);
         Actor hung = tax.oneBecomes(STUCK);
@@ -90,7 +91,7 @@ final class SickActorsTest {
 
     @Test
     void aSubstituteGoesForGoodOnceACalleeTurnsOutToBeTheCause() {
-        PlayedActors tax = quiet(README);
+        PlayedActors tax = quiet(GOING);
         Actor waiting = tax.oneBecomes(STUCK);
         assertThat(tax.play(1).target()).isEqualTo(2);
 
@@ -127,7 +128,7 @@ final class SickActorsTest {
     @ParameterizedTest
     @EnumSource(names = {"STUCK", "SUSPECT"})
     void aSickReplicaIsNamedAndGoesFirst(ServingState state) {
-        PlayedActors tax = quiet(README + ", autoscaling.initial-replicas = 3");
+        PlayedActors tax = quiet(README + ", autoscaling { initial-replicas = 3, keep-after-peak = 2m }");
         Actor sick = tax.oneBecomes(state);
 
         assertThat(tax.play(12).status().degraded()).isTrue();

@@ -12,6 +12,7 @@ import io.swell.controller.fleet.hosts.Neighbours;
 import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.fleet.hosts.Replica;
 import io.swell.controller.fleet.hosts.ReplicaLife;
+import io.swell.controller.slots.IdleTerms;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The target of one deployment and the state of its replicas. Those on {@link Host#isAbsent absent} hosts are only in {@link #allReplicas},
- * so no rule counts them or drains them.
+ * so no rule counts them or drains them. {@linkplain Replica#isIdle Idle} ones are left out too, except by {@link #withIdle}, until they drain.
  */
 public final class DeploymentState {
 
@@ -66,6 +67,7 @@ public final class DeploymentState {
     /** Replicas of the target that found no room and that the load does not need; they are not started. */
     private int forgone;
 
+    private IdleTerms idleTerms = IdleTerms.NONE;
     private Reservation reservation = Reservation.FULL;
     private int pending;
     private String shortage = "";
@@ -116,7 +118,7 @@ public final class DeploymentState {
 
     /** Takes the largest size that the hosts of its running replicas have measured. It is not lowered while one of them still measures. */
     public void measureHeap() {
-        double bytes = replicas(Replica::isRunning).stream()
+        double bytes = withIdle(Replica::isRunning).stream()
                 .mapToDouble(each -> each.host().heapOf(id))
                 .max()
                 .orElse(0);
@@ -144,7 +146,7 @@ public final class DeploymentState {
         trackRecord.retain(version -> isInUse(version) || version.equals(template.version()));
         reconfiguration.restart();
         endTrial();
-        replicas.forEach(replica -> replica.hold(reserved(templateOf(replica.version()))));
+        replicas.forEach(replica -> replica.hold(reservedBy(replica)));
         attention.touchUnplaced(); // they may hold less now
         backoff.reset();
         roomOwed = 0;
@@ -264,6 +266,32 @@ public final class DeploymentState {
         target = replicaCount;
     }
 
+    public IdleTerms idleTerms() {
+        return idleTerms;
+    }
+
+    /** Returns whether that is a change. */
+    public boolean setIdleTerms(IdleTerms terms) {
+        boolean isChange = !terms.equals(idleTerms);
+        idleTerms = terms;
+        return isChange;
+    }
+
+    /** Marks an actor as idle, or as needed again. */
+    public void setIdle(Replica replica, boolean isIdle) {
+        replica.setIdle(isIdle);
+        replica.hold(reservedBy(replica));
+        if (isIdle) {
+            mover = replica.equals(mover) ? null : mover;
+            attention.touchUnplaced();
+        }
+    }
+
+    /** The idle actors that start or run. */
+    public List<Replica> idle() {
+        return withIdle(replica -> replica.isIdle() && replica.isServing());
+    }
+
     /** Replicas of its minimum that must not all be on one node; 0 for none. */
     public int redundant() {
         return reservation.redundant();
@@ -271,7 +299,12 @@ public final class DeploymentState {
 
     /** Whether its replicas are the actors of routers. */
     public boolean isOfRouters() {
-        return count(replica -> replica.isOfRouters() && !isTried(replica)) > 0;
+        for (Replica replica : replicas) {
+            if (replica.isOfRouters() && !isTried(replica) && !replica.host().isAbsent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether its replicas stay on two hosts as long as it has two. */
@@ -294,6 +327,16 @@ public final class DeploymentState {
         return trackRecord.withHeap(reservedAsDeclared(template));
     }
 
+    /** The same for an idle actor. The actors that are needed reserve the CPU of all messages. */
+    public ResourceAmounts reservedIfIdle(ReplicaTemplate template) {
+        return reservation.mayShare() ? Reservation.withoutCpu(reserved(template)) : reserved(template);
+    }
+
+    private ResourceAmounts reservedBy(Replica replica) {
+        ReplicaTemplate template = templateOf(replica.version());
+        return replica.isIdle() ? reservedIfIdle(template) : reserved(template);
+    }
+
     public ResourceAmounts reservedAsDeclared(ReplicaTemplate template) {
         return misfit.isEmpty() ? reservation.of(template.resources()) : template.resources();
     }
@@ -311,10 +354,10 @@ public final class DeploymentState {
     /** Replicas that drain keep what they hold. */
     private void holdAnew() {
         for (Replica replica : replicas.stream().filter(Replica::isServing).toList()) {
-            ResourceAmounts amounts = reserved(templateOf(replica.version()));
+            ResourceAmounts amounts = reservedBy(replica);
             double growth = Packing.cpu(amounts) - Packing.cpu(replica.held());
             replica.hold(amounts);
-            if (growth > 0) {
+            if (growth > 0 && !replica.isIdle()) {
                 replica.grow();
             } else if (growth < 0) {
                 attention.touchUnplaced();
@@ -364,7 +407,7 @@ public final class DeploymentState {
                         < target();
     }
 
-    /** The target as it was set. */
+    /** The target as it was set. It has no idle actors. */
     public int fullTarget() {
         return target;
     }
@@ -471,8 +514,8 @@ public final class DeploymentState {
         replicas.add(replica);
         replica.host().add(replica);
         replica.setNeighbours(neighbours(templateOf(replica.version())));
-        replica.hold(reserved(templateOf(replica.version())));
-        if (replica.isRunning()) {
+        replica.hold(reservedBy(replica));
+        if (replica.isRunning() || replica.isIdle()) {
             attention.routingChanged(id);
         }
     }
@@ -506,7 +549,7 @@ public final class DeploymentState {
             latestStart = isTried(replica) ? latestStart : took;
         }
         replica.moveTo(next);
-        if (wasRunning != replica.isRunning()) {
+        if (wasRunning != replica.isRunning() || replica.isIdle()) {
             attention.routingChanged(id);
         }
     }
@@ -570,11 +613,12 @@ public final class DeploymentState {
     /** Whether it has exactly the replicas it should have, without problems. */
     public boolean isSettled() {
         return isDeployed()
-                && replicas.size() - count(Replica::drainsStuck) == target()
+                && replicas.stream().filter(DeploymentState::isCounted).count() - count(Replica::drainsStuck)
+                        == target()
                 && restraint().equals(Restraint.NONE)
                 && backoff.trouble().isEmpty()
                 && replicas.stream()
-                        .filter(replica -> !replica.drainsStuck())
+                        .filter(replica -> isCounted(replica) && !replica.drainsStuck())
                         .allMatch(replica -> replica.isRunning() && isCurrent(replica) && !replica.mustMove());
     }
 
@@ -585,7 +629,7 @@ public final class DeploymentState {
             mover = null;
         }
         replica.host().remove(replica);
-        if (replica.isRunning()) {
+        if (replica.isRunning() || replica.isIdle()) {
             attention.routingChanged(id);
         }
         attention.touchUnplaced();
@@ -600,6 +644,14 @@ public final class DeploymentState {
     }
 
     public List<Replica> replicas(Predicate<Replica> which) {
+        return withIdle(replica -> isCounted(replica) && which.test(replica));
+    }
+
+    private static boolean isCounted(Replica replica) {
+        return !(replica.isIdle() && replica.isServing());
+    }
+
+    public List<Replica> withIdle(Predicate<Replica> which) {
         List<Replica> found = new ArrayList<>();
         for (Replica replica : replicas) {
             if (!replica.host().isAbsent() && which.test(replica)) {
@@ -610,10 +662,19 @@ public final class DeploymentState {
     }
 
     public ReplicaCounts counts() {
-        return new ReplicaCounts(count(Replica::isStarting), count(Replica::isRunning), count(Replica::isDraining));
+        return new ReplicaCounts(
+                countWithIdle(Replica::isStarting), countWithIdle(Replica::isRunning), count(Replica::isDraining));
     }
 
     public int count(Predicate<Replica> which) {
+        int count = 0;
+        for (Replica replica : replicas) {
+            count += !replica.host().isAbsent() && isCounted(replica) && which.test(replica) ? 1 : 0;
+        }
+        return count;
+    }
+
+    public int countWithIdle(Predicate<Replica> which) {
         int count = 0;
         for (Replica replica : replicas) {
             count += !replica.host().isAbsent() && which.test(replica) ? 1 : 0;
@@ -655,7 +716,7 @@ public final class DeploymentState {
     /** What the hosts of its running replicas have measured. */
     public ProcessorUse processors() {
         Map<Host, Integer> byHost = new HashMap<>();
-        replicas(Replica::isRunning).forEach(replica -> byHost.merge(replica.host(), 1, Integer::sum));
+        withIdle(Replica::isRunning).forEach(replica -> byHost.merge(replica.host(), 1, Integer::sum));
         ProcessorUse sum = new ProcessorUse(id());
         byHost.forEach((host, count) -> {
             sum.offers(host.resources().amounts().getOrDefault("cpu", 0.0));

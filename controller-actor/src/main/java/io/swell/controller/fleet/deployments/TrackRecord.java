@@ -41,6 +41,11 @@ public final class TrackRecord {
         return newUntilMicros.containsKey(version);
     }
 
+    /** Whether any of its present versions has. */
+    public boolean hasEverRun() {
+        return !newUntilMicros.isEmpty();
+    }
+
     public boolean isNew(String version, long now) {
         return now < newUntilMicros.getOrDefault(version, Micros.NEVER);
     }
@@ -67,7 +72,7 @@ public final class TrackRecord {
 
     /** Assumes at least this size if no version has run yet, and returns whether that is a change. */
     public boolean guess(double bytes) {
-        boolean isChange = newUntilMicros.isEmpty() && bytes > guessedBytes;
+        boolean isChange = !hasEverRun() && bytes > guessedBytes;
         guessedBytes = isChange ? bytes : guessedBytes;
         return isChange;
     }

@@ -13,13 +13,20 @@ import java.util.stream.Collectors;
  */
 final class Holdings {
 
-    /** Of one replica. */
+    /**
+     * Of one replica.
+     *
+     * @param isServing whether it starts or runs, and is needed
+     * @param givesWay whether it is idle, so that others can have its resources
+     */
     record Holding(
             ResourceAmounts resources,
             Neighbours neighbours,
             boolean isStarting,
             boolean isServing,
-            boolean hasOutgrownHost) {}
+            boolean hasOutgrownHost,
+            boolean givesWay,
+            boolean isEnding) {}
 
     private final Map<Holding, Integer> counts = new LinkedHashMap<>(2);
 
@@ -39,6 +46,14 @@ final class Holdings {
             }
         }
         return sum;
+    }
+
+    int count(Predicate<Holding> which) {
+        int count = 0;
+        for (Map.Entry<Holding, Integer> alike : counts.entrySet()) {
+            count += which.test(alike.getKey()) ? alike.getValue() : 0;
+        }
+        return count;
     }
 
     boolean any(Predicate<Holding> which) {

@@ -243,7 +243,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
         return fullest;
     }
 
-    /** Whether a replica starts or runs here. */
+    /** Whether a replica that is needed starts or runs here. */
     public boolean serves() {
         return holdings.any(Holding::isServing);
     }
@@ -404,6 +404,41 @@ public final class Host implements NodeFilter.Node<HostNeed> {
     /** The memory that its started replicas reserve. */
     public double startedBytes() {
         return holdings.sum(Packing.MEMORY, each -> !each.isStarting());
+    }
+
+    /** The heap that has been filled since its replicas started, as by their caches. */
+    public double grownBytes() {
+        return heap().map(
+                        heap -> Math.max(0, (double) (heap.liveMib() - heap.ownMib()) * HostHeap.MIB - startedBytes()))
+                .orElse(0.0);
+    }
+
+    /** Its {@linkplain Replica#isIdle idle} replicas, except those that are stuck in their drain. */
+    public int idle() {
+        return holdings.count(Holding::givesWay);
+    }
+
+    /** Whether some of those are ending. */
+    public boolean isGivingWay() {
+        return holdings.any(each -> each.givesWay() && each.isEnding());
+    }
+
+    /** The memory that those reserve. */
+    public double idleBytes() {
+        return holdings.sum(Packing.MEMORY, Holding::givesWay);
+    }
+
+    /** A replica's part of {@link #grownBytes}. No measurement tells whose it is, so all count alike. */
+    public double grownBytesOfEach() {
+        return grownBytes() / Math.max(1, replicas.size());
+    }
+
+    /** What the end of all idle replicas would free. */
+    public Map<String, Double> heldByIdle() {
+        Map<String, Double> held = new HashMap<>();
+        resources.amounts().keySet().forEach(name -> held.put(name, holdings.sum(name, Holding::givesWay)));
+        held.merge(Packing.MEMORY, idle() * grownBytesOfEach(), Double::sum);
+        return held;
     }
 
     /** Offered memory that is in use though no replica reserves it. An offer above the heap's size includes native memory, which is not measured. */

@@ -8,6 +8,7 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.hosts.MessageFindings;
+import io.swell.shared.protocol.hosts.RouteeTraits;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.protocol.routes.ReplicaPlace;
@@ -55,6 +56,8 @@ public final class Replica {
     private boolean isWarming;
     private boolean hasWindow;
     private boolean isOfRouters;
+    private RouteeTraits routee = RouteeTraits.PLAIN;
+    private boolean isIdle;
     private boolean isSilent;
     private @Nullable Sickness sickness;
     private long sickSinceMicros;
@@ -129,7 +132,14 @@ public final class Replica {
     }
 
     Holding holding() {
-        return new Holding(held, neighbours, isStarting(), isServing(), hasOutgrownHost);
+        return new Holding(
+                held,
+                neighbours,
+                isStarting(),
+                isServing() && !isIdle,
+                hasOutgrownHost,
+                isIdle && !drainsStuck(),
+                !isServing());
     }
 
     public void setNeighbours(Neighbours group) {
@@ -225,7 +235,24 @@ public final class Replica {
         return life instanceof Draining;
     }
 
-    /** Counts towards the target. */
+    /**
+     * Whether it is a router's actor that the load does not need. It still gets messages, but no rule counts on it, and its room is given to
+     * any replica that lacks it. That holds on while it drains.
+     */
+    public boolean isIdle() {
+        return isIdle;
+    }
+
+    /** To be called by its deployment only, which sets what it holds. */
+    public void setIdle(boolean is) {
+        Holding before = holding();
+        isIdle = is;
+        hasGrown = false;
+        hasOutgrownHost = false;
+        host.changed(this, before);
+    }
+
+    /** Whether it starts or runs. */
     public boolean isServing() {
         return isStarting() || isRunning();
     }
@@ -294,14 +321,25 @@ public final class Replica {
     public boolean setActor(boolean isRouted, boolean isWindowed, @Nullable Sickness reported, long now) {
         boolean isNews = isOfRouters != isRouted || hasWindow != isWindowed || !Objects.equals(sickness, reported);
         sickSinceMicros = sickness == null ? now : sickSinceMicros;
+        Holding before = holding();
         isOfRouters = isRouted;
         hasWindow = isWindowed;
         sickness = reported;
+        host.changed(this, before);
         return isNews;
     }
 
     public boolean isOfRouters() {
         return isOfRouters;
+    }
+
+    public void setRoutee(RouteeTraits reported) {
+        routee = reported;
+    }
+
+    /** Known once it runs. */
+    public RouteeTraits routee() {
+        return routee;
     }
 
     public boolean hasWindow() {

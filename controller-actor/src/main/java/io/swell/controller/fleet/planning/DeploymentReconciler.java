@@ -1,5 +1,6 @@
 package io.swell.controller.fleet.planning;
 
+import io.swell.controller.fleet.deployments.Attention;
 import io.swell.controller.fleet.deployments.DeploymentState;
 import io.swell.controller.fleet.deployments.FleetTiming;
 import io.swell.controller.fleet.deployments.Hang;
@@ -83,6 +84,8 @@ public final class DeploymentReconciler {
     private final StartLines lines;
     private final FleetTiming timing;
     private final Supplier<String> suffixes;
+    private final Function<DeploymentId, DeploymentState> states;
+    private final Attention attention;
     private final Set<DeploymentId> workers = new HashSet<>();
     /** For the present turn, hosts with room for the replacements of replicas on a closed host. */
     private final Map<DeploymentId, Queue<ProcessId>> destinations = new HashMap<>();
@@ -91,7 +94,15 @@ public final class DeploymentReconciler {
     private long replicasNumbered;
     private boolean startsOneFirst;
 
-    public DeploymentReconciler(Hosts hosts, StartLines lines, FleetTiming timing, Supplier<String> suffixes) {
+    public DeploymentReconciler(
+            Hosts hosts,
+            StartLines lines,
+            FleetTiming timing,
+            Supplier<String> suffixes,
+            Function<DeploymentId, DeploymentState> states,
+            Attention attention) {
+        this.states = states;
+        this.attention = attention;
         this.hosts = hosts;
         this.choice = new HostChoice(hosts);
         this.lines = lines;
@@ -138,7 +149,7 @@ public final class DeploymentReconciler {
         }
         if (!deployment.isDeployed()) {
             deployment.setMisfit("");
-            retire(deployment, deployment.replicas(Replica::isServing), DrainReason.DEPLOYMENT_REMOVED, now);
+            retire(deployment, deployment.withIdle(Replica::isServing), DrainReason.DEPLOYMENT_REMOVED, now);
             return;
         }
         deployment.setMisfit(hosts.whyNeverFits(deployment.template().resources()));
@@ -146,7 +157,7 @@ public final class DeploymentReconciler {
             deployment.checkFit(now);
             retire(
                     deployment,
-                    deployment.replicas(r -> r.isStarting() && r.host().isVacated()),
+                    deployment.withIdle(r -> r.isStarting() && r.host().isVacated()),
                     DrainReason.NODE_LEAVES,
                     now);
             deployment
@@ -159,7 +170,7 @@ public final class DeploymentReconciler {
                             now);
             retire(
                     deployment,
-                    deployment.replicas(r -> r.isStarting() && deployment.isOutdated(r)),
+                    deployment.withIdle(r -> r.isStarting() && deployment.isOutdated(r)),
                     DrainReason.OUTDATED,
                     now);
         }
@@ -180,6 +191,7 @@ public final class DeploymentReconciler {
                         .thenComparingInt(lacking -> lacking.position));
         for (DeploymentState deployment : deployments) {
             if (isPlaced(deployment)) {
+                IdleActors.wake(deployment, hosts, now);
                 Situation situation = situation(deployment, deployment.template(), now);
                 Census census = situation.census();
                 // After a lowered target, fewer of the removed replicas need a replacement.
@@ -207,7 +219,12 @@ public final class DeploymentReconciler {
             Optional<Host> host = (isFull ? Optional.<Host>empty() : next.placement.choose(nextDestination(deployment)))
                     .or(() -> choice.lastResort(deployment, template, now));
             if (host.isEmpty()) {
+                giveWay(IdleActors.inTheWayOf(HostChoice.need(deployment, template, hosts), hosts), now);
                 deployment.setPending(next.missing(), choice.shortage(deployment, next.placement, full));
+                continue;
+            }
+            if (giveWay(IdleActors.inTheWayOfFirstStart(deployment, host.get()), now)) {
+                deployment.setPending(next.missing(), "idle actors are leaving the heap to it");
                 continue;
             }
             deployment.add(newReplica(deployment, template, host.get(), now));
@@ -219,6 +236,31 @@ public final class DeploymentReconciler {
                 deployment.setPending(0, "");
             }
         }
+    }
+
+    /** Drains these idle actors, and returns whether there are any. */
+    private boolean giveWay(List<Replica> idle, long now) {
+        for (Replica actor : idle.stream().filter(Replica::isServing).toList()) {
+            retire(states.apply(actor.id().deployment()), List.of(actor), DrainReason.GIVES_WAY, now);
+            attention.touch(actor.id().deployment());
+        }
+        return !idle.isEmpty();
+    }
+
+    /** Starts what the {@link ActorFloor} lacks, and returns whether it lacks more. To be called when all other replicas have had their turn. */
+    public boolean fillFloor(DeploymentState deployment, long now) {
+        if (!isPlaced(deployment)) {
+            return false;
+        }
+        for (Optional<Host> host = ActorFloor.next(deployment, hosts, choice, now);
+                host.isPresent();
+                host = ActorFloor.next(deployment, hosts, choice, now)) {
+            Replica actor = newReplica(deployment, deployment.template(), host.get(), now);
+            actor.setIdle(true);
+            deployment.add(actor);
+            attention.touch(deployment.id());
+        }
+        return !ActorFloor.lacking(deployment, hosts).isEmpty();
     }
 
     private Situation situation(DeploymentState deployment, ReplicaTemplate template, long now) {
@@ -241,7 +283,7 @@ public final class DeploymentReconciler {
     }
 
     /** Where a further replica would start; empty if none has room. */
-    public Optional<Host> nextHost(DeploymentState deployment, long now) {
+    private Optional<Host> nextHost(DeploymentState deployment, long now) {
         return choice.placement(deployment, deployment.template(), now).choose();
     }
 
@@ -258,16 +300,23 @@ public final class DeploymentReconciler {
     }
 
     private void drainUnneeded(DeploymentState deployment, long now) {
+        boolean allStay = IdleActors.allStay(deployment);
+        if (allStay && IdleActors.room(deployment) >= 0) { // none is stopped, so it does not matter which are busy
+            RollingUpdate.surplus(deployment, Census.of(deployment, now)).forEach(it -> deployment.setIdle(it, true));
+            deployment.surplusRetired();
+        }
         if (RollingUpdate.choosesAmongRunning(deployment, Census.of(deployment, now), hosts)
                 && !deployment.knowsHowBusy(now, timing.orderTimeoutMicros())) {
             return;
         }
         deployment.inquiry().end();
-        retire(
-                deployment,
-                RollingUpdate.replaced(deployment, Census.of(deployment, now), hosts),
-                DrainReason.MOVED,
-                now);
+        for (Replica replaced : RollingUpdate.replaced(deployment, Census.of(deployment, now), hosts)) {
+            if (allStay && !replaced.host().isVacated()) {
+                deployment.setIdle(replaced, true);
+            } else {
+                retire(deployment, List.of(replaced), DrainReason.MOVED, now);
+            }
+        }
         retire(deployment, RollingUpdate.redundant(deployment, Census.of(deployment, now)), DrainReason.OUTDATED, now);
         List<List<Replica>> sacrifices = RollingUpdate.makeRoom(deployment, hosts);
         if (!sacrifices.isEmpty()) {
@@ -275,8 +324,18 @@ public final class DeploymentReconciler {
             sacrifices.forEach(onOneHost -> retire(deployment, onOneHost, DrainReason.FREES_CAPACITY, now));
         }
         List<Replica> tooMany = RollingUpdate.surplus(deployment, Census.of(deployment, now));
-        retire(deployment, tooMany, deployment.movesToSecondHost() ? DrainReason.SPREAD : DrainReason.SURPLUS, now);
+        DrainReason why = deployment.movesToSecondHost() ? DrainReason.SPREAD : DrainReason.SURPLUS;
+        if (deployment.isOfRouters()) {
+            tooMany.forEach(it -> deployment.setIdle(it, true));
+        } else {
+            retire(deployment, tooMany, why, now);
+        }
         deployment.surplusRetired();
+        if (!deployment.idle().isEmpty()) {
+            retire(deployment, IdleActors.onVacatedHosts(deployment), DrainReason.NODE_LEAVES, now);
+            retire(deployment, IdleActors.outdated(deployment), DrainReason.OUTDATED, now);
+            retire(deployment, IdleActors.beyondTerms(deployment), why, now);
+        }
     }
 
     /** A configuration on trial that failed once is not started again; the trial ends. */
@@ -328,10 +387,16 @@ public final class DeploymentReconciler {
 
     private boolean move(DeploymentState deployment, Predicate<Host> isAcceptable, long now) {
         Map<Host, Integer> byHost = new HashMap<>();
-        deployment.allReplicas().forEach(replica -> byHost.merge(replica.host(), 1, Integer::sum));
+        deployment.allReplicas().stream()
+                .filter(replica -> !replica.isIdle())
+                .forEach(replica -> byHost.merge(replica.host(), 1, Integer::sum));
         int most = byHost.values().stream().mapToInt(Integer::intValue).max().orElse(0);
         if (most < 2 || !hosts.wasComplete() || !deployment.isSettled()) {
             return false;
+        }
+        if (IdleActors.allStay(deployment)
+                && (IdleActors.room(deployment) <= 0 || !deployment.idle().isEmpty())) {
+            return false; // the move would stop an actor, or start one beside idle ones
         }
         Predicate<Host> stays = host -> host.isKept() || (deployment.prefersTwoHosts() && host.serves());
         Optional<Host> host = nextHost(deployment, now)

@@ -5,7 +5,7 @@ import io.swell.controller.fleet.deployments.DeploymentState;
 /** Why a replica that starts or runs must go. */
 enum DrainReason {
     DEPLOYMENT_REMOVED,
-    /** It has not started yet, and its node leaves or is closed. */
+    /** It is idle or has not started yet, and its node leaves or is closed. */
     NODE_LEAVES,
     MOVED,
     /** It has an older version, or a flaw. */
@@ -13,6 +13,8 @@ enum DrainReason {
     /** It is outdated, and its replacement needs its room. */
     FREES_CAPACITY,
     SURPLUS,
+    /** It is idle, and another replica needs its room. */
+    GIVES_WAY,
     /** Its host had all replicas, and one has started elsewhere. */
     SPREAD,
     SURPLUS_CANARY;
@@ -25,6 +27,7 @@ enum DrainReason {
             case OUTDATED -> "replaced by version " + deployment.template().version();
             case FREES_CAPACITY -> "frees capacity: " + OUTDATED.words(deployment);
             case SURPLUS -> "the target is " + deployment.target();
+            case GIVES_WAY -> "it is idle, and another replica needs its heap or what it has reserved";
             case SPREAD -> "its node had all replicas";
             case SURPLUS_CANARY -> "it is tried with fewer replicas";
         };

@@ -16,6 +16,7 @@ import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.fleet.hosts.Replica.LongStart;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -101,14 +102,18 @@ final class HostChoice {
     }
 
     private Placement placement(DeploymentState deployment, HostNeed need, long now) {
+        return placement(deployment, need, hosts.all(), now);
+    }
+
+    Placement placement(DeploymentState deployment, HostNeed need, Collection<Host> candidates, long now) {
         Map<ProcessId, Integer> slow = new HashMap<>();
         deployment
                 .replicas(replica -> LongStart.SLOW.is(replica, now))
                 .forEach(replica -> slow.merge(replica.host().id(), 1, Integer::sum));
         return new Placement(
-                hosts.all(),
+                candidates,
                 need,
-                deployment.replicas(
+                deployment.withIdle(
                         replica -> replica.isServing() && replica.host().phase() != Phase.CLOSED),
                 host -> deployment.backoff().failuresOn(host)
                         + slow.getOrDefault(host, 0)

@@ -73,6 +73,7 @@ public final class Observations {
             attention.touch(deployment.id());
             attention.routingChanged(deployment.id());
         }
+        replica.setRoutee(observed.routee());
         if (replica.setActor(
                 observed.isOfRouters(),
                 observed.hasWindow(),

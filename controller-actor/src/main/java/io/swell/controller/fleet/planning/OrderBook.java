@@ -35,7 +35,7 @@ public final class OrderBook {
             next = Math.min(next, deployment.backoff().notBeforeMicros());
         }
         for (Replica replica :
-                deployment.replicas(each -> !each.isQueued() && each.host().isReachable())) {
+                deployment.withIdle(each -> !each.isQueued() && each.host().isReachable())) {
             if (replica.life().orderDueMicros() <= now) {
                 order(deployment, replica);
                 deployment.move(replica, replica.life().orderSent(Micros.after(now, orderTimeoutMicros)));

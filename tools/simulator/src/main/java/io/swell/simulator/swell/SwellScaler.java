@@ -3,6 +3,7 @@ package io.swell.simulator.swell;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
 import io.swell.controller.pace.TickSchedule;
+import io.swell.controller.slots.ActorCounts;
 import io.swell.controller.slots.ActorStates;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.status.DecisionText;
@@ -122,7 +123,15 @@ final class SwellScaler extends MeteredCalls {
 
     private void observeReplicas() {
         autoscaler.observeRunning(id, pool.running());
-        autoscaler.observeActors(id, new ActorStates(actor.hasWindow(), 0, 0, 0, actor.hasWindow()));
+        autoscaler.observeActors(
+                id,
+                new ActorStates(
+                        actor.hasWindow(),
+                        0,
+                        0,
+                        0,
+                        actor.hasWindow(),
+                        actor.hasWindow() ? new ActorCounts(pool.running(), 0, 1, false) : ActorCounts.NONE));
     }
 
     /** What {@code explain} says about a missed goal. */

@@ -128,20 +128,20 @@ final class SurgesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 0.2, 1.5", "20, 0.2, 10.5", "100, 0.1, 17"})
-    void aSteadyLoadKeepsFewActorsAndSeldomStartsOne(double rate, double seconds, double mostActors) {
+    @CsvSource({"1, 0.2", "20, 0.2", "100, 0.1"})
+    void aSteadyLoadIsOnTimeAndStopsNoActor(double rate, double seconds) {
         flow(0, 600, rate, at -> seconds);
 
         Outcome outcome = play("");
 
-        assertThat(outcome.replicaSeconds() / 600).isLessThan(mostActors);
-        assertThat(outcome.starts()).isLessThan(60);
+        assertThat(outcome.events()).allMatch(change -> change.to() > change.from());
         assertThat(outcome.violationRate()).isLessThan(0.002);
     }
 
     @ParameterizedTest
-    @CsvSource({"'', 1", "keep-after-peak = 3m, 100"})
-    void theActorsOfABatchGoSoonUnlessTheyAreKeptInWriting(String key, int afterTwoMinutes) {
+    @CsvSource({"'', 100, 100", "keep-after-peak = 30s, 1, 1", "keep-after-peak = 3m, 100, 1", "min-replicas = 0, 1, 1"
+    })
+    void theActorsOfABatchStayUnlessTheUserLetsThemGo(String key, int afterTwoMinutes, int inTheEnd) {
         batch(5, 1000, 0.5);
         flow(10, 300, 0.1, at -> 0.01);
 
@@ -149,7 +149,7 @@ final class SurgesTest {
 
         assertThat(targetAt(outcome, 30)).isEqualTo(100);
         assertThat(targetAt(outcome, 120)).isEqualTo(afterTwoMinutes);
-        assertThat(targetAt(outcome, 280)).isOne();
+        assertThat(targetAt(outcome, 280)).isEqualTo(inTheEnd);
     }
 
     @Test
@@ -225,6 +225,19 @@ final class SurgesTest {
                 ofActors(messages).computing(0.1));
 
         assertThat(outcome.launched()).isPositive();
+        assertThat(outcome.nodes().get(outcome.nodes().size() - 1)).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"resources.memory = 100MiB", "autoscaling.share-when-quiet = false", ""})
+    void idleActorsKeepNoNodeAndBuyNone(String size) {
+        flow(0, 300, 60, at -> 0.1);
+        flow(300, 3_000, 0.2, at -> 0.1);
+        ClusterOutcome outcome = playOnNodes(
+                POOL + "\nswell.node-pools.general.resources.memory = 512MiB\nswell.deployments.jobs { " + size + " }",
+                ofActors(messages).computing(0.1));
+
+        assertThat(outcome.launched()).isBetween(3, 9);
         assertThat(outcome.nodes().get(outcome.nodes().size() - 1)).isOne();
     }
 
