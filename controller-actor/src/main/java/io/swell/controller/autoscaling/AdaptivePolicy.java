@@ -9,9 +9,11 @@ import io.swell.controller.autoscaling.adaptive.Hold;
 import io.swell.controller.autoscaling.adaptive.Interval;
 import io.swell.controller.autoscaling.adaptive.Interval.Pace;
 import io.swell.controller.autoscaling.adaptive.Nouns;
+import io.swell.controller.slots.ActorCounts;
 import io.swell.controller.slots.ActorWindows;
 import io.swell.controller.slots.CallUse;
 import io.swell.controller.slots.Fullness;
+import io.swell.controller.slots.IdleTerms;
 import io.swell.controller.slots.SlotConfig;
 import io.swell.controller.slots.SlotLimit;
 import io.swell.controller.slots.Slowdown;
@@ -52,6 +54,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     private @Nullable ActorSizing actors;
 
     private boolean hasWindows;
+    private IdleTerms idleTerms = IdleTerms.NONE;
 
     /** Of the forecast's replicas, those that must run beside the actors for the open messages. */
     private int aheadOfLoad;
@@ -90,6 +93,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     @Override
     public void watch(AutoscalingContext context) {
         facts = context.facts();
+        idleTerms = IdleTerms.of(context.config(), 0);
         forecast(context);
         if (hasWindows != account().calls().haveWindows()) {
             hasWindows = !hasWindows;
@@ -158,6 +162,11 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     @Override
     public boolean startsActorsAtOnce() {
         return hasWindows && actors != null && actors.startsQuickly();
+    }
+
+    @Override
+    public int mostBusyActors() {
+        return actors != null && account().calls().areOfRouters() ? actors.mostBusy(aheadOfLoad) : 0;
     }
 
     @Override
@@ -424,7 +433,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
             return "";
         }
         if (actors != null && followsOpenMessages()) {
-            return Nouns.of(account()).in(actors.result(maxReplicas) + SUM + actors.sum());
+            return Nouns.of(account())
+                    .in(actors.result(maxReplicas, idleTerms.keepsAll(counts())) + staying() + SUM + actors.sum());
         }
         int proven = account().capacity().proven();
         boolean hasActors = account().calls().areOfRouters();
@@ -437,9 +447,22 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
                         ? ", and " + wanted + " until more than " + proven
                                 + (proven == 1 ? " slot has proved itself" : " slots have proved themselves")
                         : "")
+                + staying()
                 + SUM
                 + its.sum(unit)
                 + (isIdle && seenArrivals > 0 ? ", as of the last " + unit : "");
+    }
+
+    private ActorCounts counts() {
+        return account().calls().states().counts();
+    }
+
+    /** Empty unless there are actors that only stay since their stop would free nothing. */
+    private String staying() {
+        int needed = Math.max(Math.max(minReplicas, aheadOfLoad), actors == null ? wanted : actors.needed());
+        return idleTerms.keepsAll(counts()) && counts().all() > Math.max(needed, idleTerms.floor(counts()))
+                ? "; idle actors stay, unless keep-after-peak is set"
+                : "";
     }
 
     private String resultForActors(AdaptiveSizing its) {

@@ -22,7 +22,9 @@ record ActorReason(int wanted, int waiting, double busy, int stuck, double messa
         ROOM(", but no more actors fit on the nodes"),
         THROUGHPUT(", but the throughput does not justify more actors yet"),
         CALLEE(", but more actors would only wait for the deployment that they call"),
-        FAILURES(", but most actors fail");
+        FAILURES(", but most actors fail"),
+        REFUSALS(", but messages fail if more actors are busy"),
+        SLOWNESS(", but less gets done if more actors are busy");
 
         final String words;
 

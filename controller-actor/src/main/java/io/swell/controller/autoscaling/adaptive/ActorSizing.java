@@ -18,7 +18,8 @@ import java.util.Locale;
  * <pre>
  * need     so many that the last open message begins in time ({@link Patience}), and one for each stuck actor
  *          at least those for the usual peak of open messages
- * growth   stops at the processors ({@link ProcessorLimit}), and when the throughput does not rise ({@link ThroughputLimit})
+ * growth   stops at the processors ({@link ProcessorLimit}), when the throughput does not rise ({@link ThroughputLimit}), and where it
+ *          does harm ({@link HarmLimit}). Of the actors that run anyway, only as many get messages as processors, callees and harm allow
  * target   the highest need of 30 s, or of a written keep-after-peak
  * </pre>
  *
@@ -36,7 +37,7 @@ public final class ActorSizing {
     private static final double HELD_UP_SECONDS = 3;
 
     /** Random arrivals keep the open messages within so many standard deviations for 99.9 % of the time. */
-    private static final double DEVIATIONS = 3;
+    static final double DEVIATIONS = 3;
 
     /** Fuller actors work off a queue too slowly. */
     private static final double FULLEST = 0.9;
@@ -56,19 +57,17 @@ public final class ActorSizing {
     private static final double COLD_SHARE = 0.7;
 
     /** Times the usual time of a message. */
-    private static final double LONGER = 1.5;
+    static final double LONGER = 1.5;
 
     /** Under load, actors go only once the need has fallen below this share of them, since it scatters. */
     private static final double STILL_NEEDED = 0.8;
-
-    /** Hosts report an actor within this time, unless it does next to nothing. */
-    private static final double GUESS_SECONDS = 4;
 
     /** The starts within this time are compared. The first loads classes, and many at once wait for each other. */
     private static final double STARTS_SECONDS = 60;
 
     private final ThroughputLimit throughput = new ThroughputLimit();
     private final ProcessorLimit processors = new ProcessorLimit();
+    private final HarmLimit harm = new HarmLimit();
     private final Hold held = new Hold(HOLD_SECONDS);
     /** Callers that wait for their answers have no peaks. */
     private final Hold mostOpen = new Hold(2 * HOLD_SECONDS);
@@ -103,10 +102,14 @@ public final class ActorSizing {
 
     private double overdueMessageSeconds;
 
-    /** The most messages that were open before a host had shown how the actor works. */
-    private int mostOpenOnGuess;
+    /** Whether messages have had to wait before, so that their classes are loaded. */
+    private boolean hasHadQueue;
 
-    private double guessedAt;
+    /** The actors that the processors and callees have use for, and until when that holds back messages. */
+    private int useful = Integer.MAX_VALUE;
+
+    private double holdsBackUntil = Double.NEGATIVE_INFINITY;
+    private int running;
 
     private int needed = 1;
     private int actors;
@@ -132,7 +135,9 @@ public final class ActorSizing {
         processors.observe(account.calls().use());
         followCallees(account.chain());
         followActor(account, totals);
-        followReports(totals, account);
+        running = totals.replicas();
+        harm.advance(now);
+        followReports(config, totals, account);
         hadRoomAt = !account.calls().haveWindows() && facts.hosts().lackRoom() ? hadRoomAt : now;
         double busy = account.calls().haveWindows()
                 ? account.fullness(0).busyReplicas()
@@ -176,7 +181,7 @@ public final class ActorSizing {
         latestStart = start;
     }
 
-    private void followReports(Totals totals, LoadAccount account) {
+    private void followReports(AutoscalingConfig config, Totals totals, LoadAccount account) {
         Totals before = seen.get();
         if (seen.isEmpty() || account.isCatchingUp()) {
             seen.set(totals);
@@ -186,7 +191,16 @@ public final class ActorSizing {
             Progress step = progress(before, totals, account);
             endedAt = step.ended() > 0 ? now : endedAt;
             rate = step.seconds() > 0 ? step.ended() / step.seconds() : rate;
-            throughput.observe(step, before.queued() > 0 ? reason.wanted() : 0);
+            boolean areOfRouters = account.calls().areOfRouters(); // slots have ceilings of their own
+            if (areOfRouters && !account.lacksProcess()) {
+                harm.observe(
+                        step,
+                        new HarmLimit.Situation(
+                                totals.queued(), running, config.maxReplicas(), throughput.messageSeconds()),
+                        now);
+            }
+            throughput.observe(
+                    step, before.queued() > 0 ? reason.wanted() : 0, areOfRouters ? harm.usualFailures() : 1);
             forOverdue = account.lacksProcess() ? 0 : forOverdue(step, totals, account);
         } else if (totals.queued() == 0) {
             forOverdue = 0;
@@ -196,21 +210,24 @@ public final class ActorSizing {
     private Progress progress(Totals from, Totals to, LoadAccount account) {
         double seconds = (to.atMicros() - from.atMicros()) / 1e6;
         int actors = Math.max(from.replicas(), to.replicas());
-        double failed = (double) (to.failures() - from.failures());
+        double succeeded = (double) (to.answers() - from.answers());
+        double failed = (double) (to.failures() - from.failures())
+                * (1 - account.outcomes().timeoutShare());
         return new Progress(
                 seconds,
                 Math.min(actors * seconds, (to.workedMicros() - from.workedMicros()) / 1e6 / slots),
-                (double) (to.answers() - from.answers())
-                        + failed * (1 - account.outcomes().timeoutShare()),
+                succeeded + failed + to.working() - from.working(),
+                succeeded,
+                failed,
                 Math.min(WholeReplicas.up((double) to.working() / slots), to.replicas()));
     }
 
     /** Messages are overdue if those ahead of them are longer than usual. Only the latest step shows how long. */
     private int forOverdue(Progress step, Totals totals, LoadAccount account) {
         int serving = account.calls().states().serving(totals.replicas());
-        double messageSeconds = step.actorSeconds() / (step.ended() + 0.5);
+        double messageSeconds = step.messageSeconds();
         boolean areLonger = messageSeconds > LONGER * actor.seconds();
-        boolean mayBeCold = !actor.isKnown() && mostOpenOnGuess == 0;
+        boolean mayBeCold = !actor.isKnown() && !hasHadQueue;
         double mostSeconds = mayBeCold
                 ? COLD_SHARE * patience.seconds(1)
                 : (areLonger ? OVERDUE_SHARE : 1) * patience.seconds(serving);
@@ -248,6 +265,7 @@ public final class ActorSizing {
                 : 0;
         reason = new ActorReason(
                 wanted, waiting, usualBusy, stuck, actor.showsItsKind() ? slots * actor.seconds() : 0, stop);
+        hasHadQueue |= waiting > 0;
     }
 
     /** A ceiling holds for each replica, so further ones on the same nodes would get around it. */
@@ -272,7 +290,7 @@ public final class ActorSizing {
 
     private int forTurns(Totals totals) {
         // A few first messages may only wait for the loading of classes.
-        boolean mayBeCold = !actor.showsItsKind() && mostOpenOnGuess == 0 && totals.queued() <= totals.replicas() + 1;
+        boolean mayBeCold = !actor.showsItsKind() && !hasHadQueue && totals.queued() <= totals.replicas() + 1;
         if (mayBeCold || (actor.lanes() == 0 && totals.queued() == 0)) {
             return 0;
         }
@@ -308,18 +326,22 @@ public final class ActorSizing {
         // In a stall, each substitute would be stuck too.
         long substitutes = now - endedAt < 1 ? stuck : 0;
         Stop stop = lower(Math.max(present, throughput.actors(slots) + substitutes), Stop.THROUGHPUT, Stop.NONE);
-        stop = lower(
-                (long) WholeReplicas.up((double) processors.actors(facts.hosts().processors()) / slots) + stuck,
-                processors.isMeasured() ? Stop.PROCESSORS : Stop.UNMEASURED,
-                stop);
+        int forProcessors =
+                WholeReplicas.up((double) processors.actors(facts.hosts().processors()) / slots);
+        stop = lower((long) forProcessors + stuck, processors.isMeasured() ? Stop.PROCESSORS : Stop.UNMEASURED, stop);
         if (lacksRoom()) { // the one that stays pending shows when there is room again
             stop = lower(totals.replicas() + 1L, Stop.ROOM, stop);
         }
-        if (now < awaitsCalleeUntil) {
-            stop = lower(present, Stop.CALLEE, stop);
-        } else if (now < calleeIsBusyUntil) {
-            stop = lower(Math.max(present, throughput.provenActors()), Stop.CALLEE, stop);
-        }
+        int forCallees = now < awaitsCalleeUntil
+                ? present
+                : now < calleeIsBusyUntil ? Math.max(present, throughput.provenActors()) : Integer.MAX_VALUE;
+        stop = lower(forCallees, Stop.CALLEE, stop);
+        useful = Math.min(processors.isMeasured() ? forProcessors : Integer.MAX_VALUE, forCallees);
+        holdsBackUntil = stop == Stop.PROCESSORS || stop == Stop.CALLEE ? now + MEAN_SECONDS : holdsBackUntil;
+        stop = lower(
+                (long) harm.actors() + stuck,
+                harm.harm() == HarmLimit.Harm.FAILURES ? Stop.REFUSALS : Stop.SLOWNESS,
+                stop);
 
         // More of them would only use up a backlog sooner.
         return 2 * states.suspect() > totals.replicas() ? lower(present, Stop.FAILURES, stop) : stop;
@@ -341,9 +363,7 @@ public final class ActorSizing {
     private void hold(AutoscalingConfig config, Facts facts, Totals totals) {
         boolean isWritten = config.more().hasWrittenKeepAfterPeak();
         held.setSeconds(isWritten ? (double) config.more().keepAfterPeak().toSeconds() : HOLD_SECONDS);
-        if (!isWritten) {
-            correctGuess(totals, config.initialReplicas().orElse(1));
-        }
+
         if (actors > needed
                 && (isAtCeiling(facts.account()) || (!isWritten && facts.hosts().keepNeighbourOut()))) {
             keepAtMost(needed);
@@ -360,19 +380,6 @@ public final class ActorSizing {
         }
         boolean isClose = held.highest() >= STILL_NEEDED * actors && needed > 1 && !isWritten;
         actors = Math.min(config.maxReplicas(), isClose ? Math.max(actors, held.highest()) : held.highest());
-    }
-
-    /** The first messages seem long, since they load classes, or their actor has not shown yet that it takes many at a time. */
-    private void correctGuess(Totals totals, int least) {
-        if (!actor.showsItsKind() && reason.waiting() > 0) {
-            mostOpenOnGuess = Math.max(mostOpenOnGuess, open(totals));
-            guessedAt = now;
-        } else if (mostOpenOnGuess > 0
-                && (actor.showsItsKind() || (now - guessedAt > GUESS_SECONDS && totals.working() == 0))) {
-            int measured = Math.max(least, actorsFor(mostOpenOnGuess, actor.seconds(), patience));
-            keepAtMost(2 * measured < actors ? measured : actors);
-            mostOpenOnGuess = 0;
-        }
     }
 
     private void keepAtMost(int most) {
@@ -398,15 +405,34 @@ public final class ActorSizing {
         return needed;
     }
 
-    /** When actors are removed, unless a report comes first. */
+    /** When actors are removed or a limit ends, unless a report comes first. */
     public long dueMicros() {
-        double due = mostOpenOnGuess > 0 ? Math.min(held.until(), now + 1) : held.until();
-        return actors > 1 ? (long) Math.ceil(1e6 * due) + 1_000 : Long.MAX_VALUE;
+        double due = Math.min(
+                actors > 1 ? held.until() : Double.POSITIVE_INFINITY,
+                Math.min(harm.forgetsAt(), now < holdsBackUntil ? holdsBackUntil : Double.POSITIVE_INFINITY));
+        return Double.isFinite(due) ? (long) Math.ceil(1e6 * due) + 1_000 : Long.MAX_VALUE;
     }
 
-    /** For example "340 messages wait, of 200 ms each", and why the target differs from their need. */
-    public String result(int maxReplicas) {
-        if (actors() <= needed) {
+    /**
+     * The most actors that may be busy at a time; 0 if all may.
+     *
+     * @param forecast actors whose CPU the load is expected to need
+     */
+    public int mostBusy(int forecast) {
+        int most = Math.min(harm.actors(), now < holdsBackUntil ? Math.max(useful, forecast) : Integer.MAX_VALUE);
+        return most < Math.max(running, actors) ? most : 0;
+    }
+
+    /**
+     * For example "340 messages wait, of 200 ms each", and why the target differs from their need.
+     *
+     * @param doAllStay whether actors stay beyond the target too
+     */
+    public String result(int maxReplicas, boolean doAllStay) {
+        if (doAllStay && reason.waiting() + reason.stuck() == 0 && running > needed) {
+            return String.format(Locale.ROOT, "%.1f of %d actors are busy", reason.busy(), running);
+        }
+        if (actors() <= needed || doAllStay) {
             boolean isAtMaximum = reason.stop() == Stop.NONE && reason.wanted() > maxReplicas;
             return reason.words(false)
                     + (isAtMaximum ? ", but max-replicas allows " + maxReplicas : reason.stop().words);

@@ -24,36 +24,13 @@ final class ThroughputLimit {
     private static final double SHORTEST_SAMPLE_SECONDS = 0.05;
     private static final int FEWEST_ENDS = 8;
 
-    private static final class Sample {
-        double seconds;
-        double actorSeconds;
-        double ended;
-        int mostBusy;
+    private Progress ofTime = Progress.NONE;
+    private Progress ofRate = Progress.NONE;
+    private Progress ofTrial = Progress.NONE;
+    private Progress sinceReached = Progress.NONE;
 
-        void add(Progress step) {
-            seconds += step.seconds();
-            actorSeconds += step.actorSeconds();
-            ended += step.ended();
-            mostBusy = Math.max(mostBusy, step.busy());
-        }
-
-        /** The messages that have only begun are taken to be half done. */
-        double messageSeconds() {
-            return actorSeconds / (ended + 0.5);
-        }
-
-        void clear() {
-            seconds = 0;
-            actorSeconds = 0;
-            ended = 0;
-            mostBusy = 0;
-        }
-    }
-
-    private final Sample ofTime = new Sample();
-    private final Sample ofRate = new Sample();
-    private final Sample ofTrial = new Sample();
-    private final Sample sinceReached = new Sample();
+    /** The share of the messages that fail with any number of actors. */
+    private double usualFailures;
 
     /** Of a message while further actors did not slow it; 0 until enough have ended. */
     private double usualSeconds;
@@ -64,37 +41,46 @@ final class ThroughputLimit {
     private double triedAtRate = Double.POSITIVE_INFINITY;
     private double secondsBelowLimit;
 
-    /** @param wanted actors that the open messages have needed in this step */
-    void observe(Progress step, int wanted) {
+    /**
+     * @param wanted actors that the open messages have needed in this step
+     * @param failingShare of the messages that fail with any number of actors
+     */
+    void observe(Progress step, int wanted, double failingShare) {
+        usualFailures = failingShare;
         boolean wasReached = wanted > measuredLimit();
-        ofRate.add(step);
-        if (ofRate.seconds >= Math.max(SHORTEST_SAMPLE_SECONDS, messageSeconds())) {
-            rate = ofRate.ended / ofRate.seconds;
-            ofRate.clear();
+        ofRate = ofRate.plus(step);
+        if (ofRate.seconds() >= Math.max(SHORTEST_SAMPLE_SECONDS, messageSeconds())) {
+            rate = done(ofRate) / ofRate.seconds();
+            ofRate = Progress.NONE;
         }
         followTime(step);
         if (wasReached) {
             secondsBelowLimit = 0;
-            sinceReached.add(step);
+            sinceReached = sinceReached.plus(step);
             considerTrial(step);
         } else {
             secondsBelowLimit += step.seconds();
             triedAtRate = secondsBelowLimit > FORGETTING_SECONDS ? Double.POSITIVE_INFINITY : triedAtRate;
-            sinceReached.clear();
-            ofTrial.clear();
+            sinceReached = Progress.NONE;
+            ofTrial = Progress.NONE;
         }
+    }
+
+    /** The messages that count as throughput: the successes, and those that would fail anyway, such as invalid ones. */
+    private double done(Progress sample) {
+        return sample.succeeded() + Math.min(sample.failed(), usualFailures * sample.ended());
     }
 
     /** A longer time counts only with few busy actors, or it would follow the queue at a full database. */
     private void followTime(Progress step) {
-        ofTime.add(step);
-        if (usualSeconds == 0 && ofTime.ended >= FEWEST_ENDS) {
+        ofTime = ofTime.plus(step);
+        if (usualSeconds == 0 && ofTime.ended() >= FEWEST_ENDS) {
             usualSeconds = ofTime.messageSeconds();
-            triedAtRate = areFew(ofTime.mostBusy) ? triedAtRate : ofTime.mostBusy / usualSeconds;
-            ofTime.clear();
-        } else if (ofTime.ended >= 4 * Math.max(FEWEST_ENDS, ofTime.mostBusy)) {
-            usualSeconds = Math.min(ofTime.messageSeconds(), areFew(ofTime.mostBusy) ? Double.MAX_VALUE : usualSeconds);
-            ofTime.clear();
+            triedAtRate = areFew(ofTime.busy()) ? triedAtRate : ofTime.busy() / usualSeconds;
+            ofTime = Progress.NONE;
+        } else if (ofTime.ended() >= 4 * Math.max(FEWEST_ENDS, ofTime.busy())) {
+            usualSeconds = Math.min(ofTime.messageSeconds(), areFew(ofTime.busy()) ? Double.MAX_VALUE : usualSeconds);
+            ofTime = Progress.NONE;
         }
     }
 
@@ -104,14 +90,14 @@ final class ThroughputLimit {
 
     /** Longer messages look like a bottleneck too. A trial is repeated only once the throughput has halved. */
     private void considerTrial(Progress step) {
-        ofTrial.add(step);
-        if (ofTrial.seconds >= 1 && ofTrial.ended >= Math.max(FEWEST_ENDS, ofTrial.mostBusy)) {
-            double present = ofTrial.ended / ofTrial.seconds;
+        ofTrial = ofTrial.plus(step);
+        if (ofTrial.seconds() >= 1 && ofTrial.ended() >= Math.max(FEWEST_ENDS, ofTrial.busy())) {
+            double present = done(ofTrial) / ofTrial.seconds();
             if (present < triedAtRate / 2) {
                 triedAtRate = present;
                 usualSeconds = Math.max(usualSeconds, TRIAL_GAIN / GAIN * ofTrial.messageSeconds());
             }
-            ofTrial.clear();
+            ofTrial = Progress.NONE;
         }
     }
 
@@ -126,9 +112,9 @@ final class ThroughputLimit {
 
     /** @param slots the messages that each actor takes, which all count towards {@link #LEAST} */
     int actors(int slots) {
-        boolean areJobsLong = sinceReached.seconds >= LONG_SECONDS
-                && sinceReached.seconds < messageSeconds()
-                && sinceReached.ended < sinceReached.mostBusy / 4.0;
+        boolean areJobsLong = sinceReached.seconds() >= LONG_SECONDS
+                && sinceReached.seconds() < messageSeconds()
+                && sinceReached.ended() < sinceReached.busy() / 4.0;
         return areJobsLong ? Integer.MAX_VALUE : Math.max((LEAST + slots - 1) / slots, provenActors());
     }
 
@@ -139,7 +125,7 @@ final class ThroughputLimit {
     /** The limit without any actors on trust. */
     int provenActors() {
         double seconds = messageSeconds();
-        double rising = ofRate.ended / Math.max(SHORTEST_SAMPLE_SECONDS, Math.max(seconds, ofRate.seconds));
+        double rising = done(ofRate) / Math.max(SHORTEST_SAMPLE_SECONDS, Math.max(seconds, ofRate.seconds()));
         return (int) (GAIN * Math.max(rate, rising) * seconds);
     }
 }
