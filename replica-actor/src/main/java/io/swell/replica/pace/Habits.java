@@ -47,6 +47,11 @@ final class Habits {
         return hasRepliedLater() && missing.share() >= FEW_MISSING;
     }
 
+    /** Whether that has been seen, and is not only the guess with which {@link #missing} begins. Giving up a reply needs this. */
+    boolean isKnownToLackReplies() {
+        return oftenLacksReplies() && missing.hasSeenBad();
+    }
+
     boolean usuallyRepliesLater() {
         return hasRepliedLater() && missing.share() < FEW_MISSING;
     }

@@ -242,7 +242,7 @@ final class OpenReplies {
 
     private boolean mayStillCome(Visit visit, long nowNanos) {
         Habits habits = requireNonNull(visit.habits);
-        boolean isExpected = visit.isAtChild || habits.usuallyRepliesLater() || !habits.hasRepliedLater();
+        boolean isExpected = visit.isAtChild || !habits.isKnownToLackReplies();
         long patience = isExpected ? LONGEST_SURPRISE_NANOS : isOvertaken(visit) ? 0 : LONGEST_PAUSE_NANOS;
         return waitOf(visit, nowNanos)
                 < Math.max(Overdue.after((double) longestNanos), visit.endangeredBy == null ? patience : 0);

@@ -16,6 +16,7 @@ final class Streak {
 
         private double share;
         private int samples;
+        private boolean hasSeenBad;
 
         /** Begins as if it had seen so many samples with this share. */
         Odds(double share, int samples) {
@@ -24,8 +25,14 @@ final class Streak {
         }
 
         void add(boolean isBad) {
+            hasSeenBad |= isBad;
             samples = Math.min(MEMORY, samples + 1);
             share = Math.max(1e-6, share + ((isBad ? 1 : 0) - share) / samples); // subnormal numbers are slow
+        }
+
+        /** Until then, its share is only what is left of the first guess. */
+        boolean hasSeenBad() {
+            return hasSeenBad;
         }
 
         double share() {

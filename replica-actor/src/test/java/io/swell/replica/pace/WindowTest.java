@@ -261,6 +261,23 @@ final class WindowTest {
     }
 
     @Test
+    void aFirstSlowReplyOfOneActorDoesNotCutTheWaitForThoseOfAnother() {
+        ReplicaState first = state;
+        Visit answered = leaveOpen(Until.FOUND_REPLY);
+        state = replica(0);
+        leaveOpen(Until.FOUND_REPLY);
+        pass(45_000);
+        first.review(now);
+
+        first.ends(answered, false, 0, now);
+        pass(30_000);
+
+        assertThat(state.mayReply(now)).isTrue();
+        pass(60_000);
+        assertThat(state.mayReply(now)).as("the wait has an end").isFalse();
+    }
+
+    @Test
     void aDownscaleAwaitsTheFirstReplyThatAChildHasPutOff() {
         work(1, 0);
         pass(2_000);
