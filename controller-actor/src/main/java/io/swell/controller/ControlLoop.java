@@ -188,7 +188,7 @@ public final class ControlLoop {
                 boolean awaitsCalls = config != null && config.drainAwaitsCalls();
                 channel.send(
                         new HostCommand.DrainReplica(
-                                state.term(), drain.replica(), drain.withoutDeadline(), awaitsCalls),
+                                state.term(), drain.replica(), drain.withoutDeadline(), awaitsCalls, drain.reason()),
                         host);
             } else if (operation instanceof ReplicaOperation.Stop stop) {
                 channel.send(new HostCommand.StopReplica(state.term(), stop.replica()), host);

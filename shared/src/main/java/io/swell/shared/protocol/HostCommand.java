@@ -4,6 +4,8 @@ import akka.actor.typed.ActorRef;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.BatchConfig;
 import io.swell.shared.id.DeploymentId;
@@ -47,9 +49,24 @@ public sealed interface HostCommand {
      *
      * @param withoutDeadline whether {@code graceful-shutdown-timeout} begins only if the node has to end
      * @param awaitsCalls whether each call may run until its own timeout, even beyond {@code graceful-shutdown-timeout}
+     * @param reason in words, for the host's log; empty from a controller of 0.11
      */
-    record DrainReplica(Term term, ReplicaId replica, boolean withoutDeadline, boolean awaitsCalls)
-            implements HostCommand, WireMessage {}
+    record DrainReplica(
+            Term term,
+            ReplicaId replica,
+            boolean withoutDeadline,
+            boolean awaitsCalls,
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String reason)
+            implements HostCommand, WireMessage {
+
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public DrainReplica {}
+
+        /** Without a reason. */
+        public DrainReplica(Term term, ReplicaId replica, boolean withoutDeadline, boolean awaitsCalls) {
+            this(term, replica, withoutDeadline, awaitsCalls, "");
+        }
+    }
 
     /**
      * If the host has no replica, it refuses all starts from now on, for any controller, so that its node can be removed. Only for

@@ -302,7 +302,7 @@ final class WireSamples {
                 new HandleCommand.RequestUnknown(1, true, true),
                 new HostCommand.IntroduceController(TERM, controller),
                 new HostCommand.StartReplica(TERM, REPLICA, spec(), 0, 0),
-                new HostCommand.DrainReplica(TERM, REPLICA, true, false),
+                new HostCommand.DrainReplica(TERM, REPLICA, true, false, "its node leaves"),
                 new HostCommand.SealHost(TERM, false),
                 new HostCommand.StopReplica(TERM, REPLICA),
                 new HostCommand.ReconfigureReplica(TERM, REPLICA, "v2", "{}"),

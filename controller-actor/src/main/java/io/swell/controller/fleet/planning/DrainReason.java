@@ -26,7 +26,7 @@ enum DrainReason {
             case MOVED -> "it was replaced on another node";
             case OUTDATED -> "replaced by version " + deployment.template().version();
             case FREES_CAPACITY -> "frees capacity: " + OUTDATED.words(deployment);
-            case SURPLUS -> "the target is " + deployment.target();
+            case SURPLUS -> "the deployment scales down to " + deployment.target();
             case GIVES_WAY -> "it is idle, and another replica needs its heap or what it has reserved";
             case SPREAD -> "its node had all replicas";
             case SURPLUS_CANARY -> "it is tried with fewer replicas";
