@@ -36,6 +36,7 @@ public final class HostedEntry {
     private ReplicaPhase phase = ReplicaPhase.STARTING;
     private String detail = "";
     private long blockedMillis;
+    private String drainReason = "";
     private String cycle = "";
     private String onlyLocal = "";
     private Optional<Sickness> sickness = Optional.empty();
@@ -146,6 +147,15 @@ public final class HostedEntry {
         boolean begins = takesRequests() || drainsWithoutDeadline();
         withoutDeadline = false;
         return move(begins, ReplicaPhase.DRAINING);
+    }
+
+    void setDrainReason(String words) {
+        drainReason = words;
+    }
+
+    /** Why the controller stops it, in words. */
+    String whyStopped() {
+        return drainReason.isEmpty() ? "the controller has ordered it" : drainReason;
     }
 
     boolean drainWithoutDeadline() {

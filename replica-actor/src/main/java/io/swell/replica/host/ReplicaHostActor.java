@@ -140,6 +140,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     private final HostGauges gauges;
     private final FailedStarts failedStarts = new FailedStarts();
     private final Set<DeploymentId> warnedOfBlocking = new HashSet<>();
+    private final Set<DeploymentId> warnedOfStops = new HashSet<>();
     private final Map<DeploymentId, Set<String>> warnedOfValues = new HashMap<>();
     private ReplicaJournal journal;
     private long spawned;
@@ -217,6 +218,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(ReplicaNews.Blocked.class, this::onBlocked)
                 .onMessage(ReplicaNews.InCycle.class, this::onInCycle)
                 .onMessage(ReplicaNews.OnlyLocal.class, this::onOnlyLocal)
+                .onMessage(ReplicaNews.ActorEnds.class, this::onActorEnds)
                 .onMessage(ReplicaNews.Findings.class, this::onFindings)
                 .onMessage(ReplicaNews.Records.class, this::onRecords)
                 .onMessage(Measure.class, this::onMeasure)
@@ -323,6 +325,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     private Behavior<HostCommand> onDrain(DrainReplica order) {
         inventory.find(order.replica()).ifPresent(entry -> {
+            entry.setDrainReason(order.reason());
             boolean hasTime = order.withoutDeadline() || entry.awaitsCalls(order.awaitsCalls());
             if (!hasTime || departure.hasBegun()) {
                 drain(entry);
@@ -438,6 +441,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             gauges.forget(deployment);
             failedStarts.forget(deployment);
             warnedOfBlocking.remove(deployment);
+            warnedOfStops.remove(deployment);
             warnedOfValues.remove(deployment);
         }
         return this;
@@ -553,6 +557,21 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         }
         inventory.find(news.replica()).ifPresent(entry -> entry.onlyLocal(news.finding()));
         return reportChange(news.replica());
+    }
+
+    /** A pool's routees end with their node too, so that is no surprise. */
+    private Behavior<HostCommand> onActorEnds(ReplicaNews.ActorEnds news) {
+        DeploymentId deployment = news.replica().deployment();
+        HostedEntry entry = inventory.find(news.replica()).orElse(null);
+        if (entry == null || departure.hasBegun()) {
+            return this;
+        }
+        if (news.startsAnew() && warnedOfStops.add(deployment)) {
+            log.actorStartsAnew(deployment);
+        } else if (entry.isStopping() && warnedOfStops.add(deployment)) {
+            log.actorIsStopped(deployment, entry.whyStopped());
+        }
+        return this;
     }
 
     private Behavior<HostCommand> onFindings(ReplicaNews.Findings news) {

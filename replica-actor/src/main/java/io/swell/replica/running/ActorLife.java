@@ -72,6 +72,9 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
     private @Nullable ActorRef<Object> actor;
     private @Nullable ReplicaLog log;
     private @Nullable ActorInbox inbox;
+    /** Null outside of a replica, and for the actor of handles. */
+    private @Nullable SpawningContext ofRouters;
+
     private Runnable releaseName = () -> {};
     private volatile @Nullable TurnQueue queue;
     private volatile @Nullable Classic classic;
@@ -111,6 +114,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
     /** The stage completes when the actor is ready, and fails if it ends before. */
     CompletionStage<Void> start(ReplicaContext context, ActorInbox requests) {
         inbox = requests;
+        ofRouters = context instanceof SpawningContext own && own.gauge().isOfRouters() ? own : null;
         log = new ReplicaLog(context.replica().toString());
         ActorNames names = ActorNames.of(context.system());
         DeploymentId deployment = context.replica().deployment();
@@ -237,11 +241,22 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
     /** Sends the stop message, and completes when the actor has ended. Without such a message, the actor ends with its replica. */
     CompletionStage<Void> stop() {
         isStopping = true;
-        if (actor == null || routee.stopMessage().isEmpty() || ready.isCompletedExceptionally() || stopped.isDone()) {
+        if (actor == null || ready.isCompletedExceptionally() || stopped.isDone()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (routee.stopMessage().isEmpty()) {
+            reportEnd(false);
             return CompletableFuture.completedFuture(null);
         }
         actor.tell(routee.stopMessage().get());
         return stopped;
+    }
+
+    /** Code that was written for a pool does not expect to end while its node runs, so the host warns. */
+    private void reportEnd(boolean startsAnew) {
+        if (ofRouters != null && ready.isDone()) {
+            ofRouters.host().tell(new ReplicaNews.ActorEnds(ofRouters.replica(), startsAnew));
+        }
     }
 
     @Override
@@ -359,6 +374,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
             throw failed();
         }
         if (message == Own.RENEW) {
+            reportEnd(true);
             routee = latest.get();
             Throwable cause = renewed();
             requireNonNull(inbox).hasThrown(cause, true);

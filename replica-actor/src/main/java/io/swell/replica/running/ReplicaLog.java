@@ -176,6 +176,28 @@ public final class ReplicaLog {
         LOGGER.warn("A call works only within one process: {}. deployment={}", finding, deployment);
     }
 
+    public void actorIsStopped(DeploymentId deployment, String why) {
+        actorEnds(
+                deployment, why, "To let it finish its work first, give it a stop message with Routee.withStopMessage");
+    }
+
+    /** A stop message would not help, since the actor gets none before it starts anew. */
+    public void actorStartsAnew(DeploymentId deployment) {
+        actorEnds(
+                deployment,
+                "it was registered again with other Props or another behavior, and starts anew",
+                "To avoid that, register it once, or give each pool a deployment of its own");
+    }
+
+    private static void actorEnds(DeploymentId deployment, String why, String advice) {
+        LOGGER.warn(
+                "Swell stops an actor without a stop message: {}. Its buffers, timers and children end with it, and its"
+                        + " postStop runs. {}. Logged once. deployment={}",
+                LogText.oneLine(why),
+                advice,
+                deployment);
+    }
+
     public void handlerBlocks(DeploymentId deployment, String handler, Duration perCall) {
         LOGGER.warn(
                 "Handler {} blocks its replica's thread for {} ms per request while other requests wait. Let it do the"

@@ -1,5 +1,6 @@
 package io.swell.replica.running;
 
+import akka.actor.DeadLetterSuppression;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.hosts.MessageFindings;
@@ -55,6 +56,13 @@ public sealed interface ReplicaNews extends HostCommand.Local {
 
     /** A call from its own process would fail or differ from another one. Sent once for each method. */
     record OnlyLocal(ReplicaId replica, String method, String finding) implements ReplicaNews {}
+
+    /**
+     * Its router's actor ends, and gets no stop message. Sent from any thread, also while the actor system ends.
+     *
+     * @param startsAnew whether it was registered again, so that its replica stays
+     */
+    record ActorEnds(ReplicaId replica, boolean startsAnew) implements ReplicaNews, DeadLetterSuppression {}
 
     /** All that it has found so far. */
     record Findings(ReplicaId replica, MessageFindings findings) implements ReplicaNews {}
