@@ -4,13 +4,21 @@ import io.swell.controller.fleet.FleetView;
 import io.swell.shared.protocol.hosts.MessageFindings;
 import java.util.Optional;
 
-/** Tells operators what Swell cannot see of a router's messages, and which ones no actor has handled. */
+/** Tells operators what Swell cannot see of a router's messages, which ones no actor has handled, and which cannot travel. */
 final class FindingsText {
 
     private FindingsText() {}
 
     /** Empty without a finding. */
     static String of(MessageFindings found) {
+        return FleetView.joined(
+                ofActors(found),
+                found.staying().isEmpty()
+                        ? ""
+                        : "messages that cannot be sent stay on their node: " + String.join(", ", found.staying()));
+    }
+
+    private static String ofActors(MessageFindings found) {
         return FleetView.joined(
                 found.unwatched().isEmpty()
                         ? ""

@@ -168,6 +168,12 @@ final class GuardedHandler {
     }
 
     /** Whether it takes the messages of routers. */
+    void noteStaying(Class<?> message) {
+        if ((Object) handler instanceof RouteeHandler<?> routee) {
+            routee.noteStaying(message);
+        }
+    }
+
     boolean isRoutee() {
         return (Object) handler instanceof RouteeHandler<?>;
     }

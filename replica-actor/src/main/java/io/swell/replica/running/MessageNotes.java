@@ -21,6 +21,7 @@ final class MessageNotes {
         volatile @Nullable String unwatched;
 
         long unhandled;
+        boolean stays;
     }
 
     private final Map<Class<?>, Note> notes = new ConcurrentHashMap<>();
@@ -56,6 +57,15 @@ final class MessageNotes {
         }
     }
 
+    /** A message of this class cannot reach another node. */
+    synchronized void stays(Class<?> type) {
+        Note note = noteOf(type);
+        if (!note.stays) {
+            note.stays = true;
+            report();
+        }
+    }
+
     private Note noteOf(Class<?> type) {
         Note known = notes.get(type);
         return known != null ? known : notes.computeIfAbsent(type, any -> new Note());
@@ -73,16 +83,20 @@ final class MessageNotes {
     synchronized void report() {
         List<String> unwatched = new ArrayList<>();
         List<String> unhandled = new ArrayList<>();
+        List<String> staying = new ArrayList<>();
         notes.forEach((type, note) -> {
             String why = note.unwatched;
             if (why != null) {
                 unwatched.add(ShortText.of(type.getName() + " (" + why + ")", LONGEST_TEXT));
+            }
+            if (note.stays) {
+                staying.add(ShortText.of(type.getName(), LONGEST_TEXT));
             }
             if (note.unhandled > 0) {
                 unhandled.add(ShortText.of(type.getName(), LONGEST_TEXT));
             }
         });
         host.accept(new MessageFindings(
-                unwatched, notes.values().stream().mapToLong(it -> it.unhandled).sum(), unhandled));
+                unwatched, notes.values().stream().mapToLong(it -> it.unhandled).sum(), unhandled, staying));
     }
 }

@@ -204,6 +204,13 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         }
     }
 
+    void noteStaying(Class<?> message) {
+        MessageNotes own = notes;
+        if (own != null) {
+            own.stays(message);
+        }
+    }
+
     private RouteeReplies repliesFor(RequestContext context) {
         Routed routed =
                 context instanceof ActiveRequest own ? own.execute().routed().orElse(null) : null;

@@ -191,6 +191,8 @@ final class ServedCalls implements Work {
                 door.answer(question);
                 admitEarly(question.replyTo());
             }
+        } else if (message instanceof ReplicaCommand.MessagesStay stay) {
+            handler.noteStaying(stay.type());
         } else if (message == MessageDoor.Signal.LINGERING_IS_OVER) {
             door.close();
         } else if (message instanceof StreamEnded stream) {

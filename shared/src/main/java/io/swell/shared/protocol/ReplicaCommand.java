@@ -1,5 +1,6 @@
 package io.swell.shared.protocol;
 
+import akka.actor.DeadLetterSuppression;
 import akka.actor.typed.ActorRef;
 import akka.dispatch.ControlMessage;
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -211,6 +212,9 @@ public sealed interface ReplicaCommand {
 
     /** The process has no request for the offered slot. */
     record DeclineSlot(ActorRef<HandleCommand> handle) implements ReplicaCommand, WireMessage {}
+
+    /** A router in the replica's process has a message of this class that cannot reach another process. The replica reports that. */
+    record MessagesStay(Class<?> type) implements Local, DeadLetterSuppression {}
 
     /** Messages of the replica host and of the replica itself. They never leave the JVM. */
     non-sealed interface Local extends ReplicaCommand {}

@@ -504,7 +504,8 @@ final class WireSamples {
                 false,
                 blockedMillis > 0,
                 Optional.of(new Sickness(ServingState.STUCK, "it hangs")).filter(any -> blockedMillis > 0),
-                Optional.of(new MessageFindings(List.of("shop.Order (why)"), 2, List.of("shop.Ping")))
+                Optional.of(new MessageFindings(
+                                List.of("shop.Order (why)"), 2, List.of("shop.Ping"), List.of("shop.Upload")))
                         .filter(any -> blockedMillis > 0),
                 blockedMillis > 0,
                 blockedMillis > 0,

@@ -25,6 +25,7 @@ public final class RunningCluster {
     private static final Pattern ONLY_LOCAL = Pattern.compile("a call works only within one process: .*?(?=; sum: |$)");
 
     private static final Pattern UNWATCHED = Pattern.compile("Swell cannot see the replies to [^;]*");
+    private static final Pattern STAYING = Pattern.compile("messages that cannot be sent stay on their node: [^;]*");
     private static final Pattern UNHANDLED = Pattern.compile("\\d+ messages? (was|were) unhandled: [^;]*");
 
     private RunningCluster() {}
@@ -52,6 +53,11 @@ public final class RunningCluster {
             if (unhandled.find()) {
                 findings.add("in " + deployment.name() + ", " + unhandled.group()
                         + ": let each of its actors take them from its start, or stash them");
+            }
+            Matcher staying = STAYING.matcher(deployment.reason());
+            if (staying.find()) {
+                findings.add("in " + deployment.name() + ", " + staying.group()
+                        + ": the sender's log says why. On a node without an actor, they become dead letters");
             }
             Matcher blocking = BLOCKING.matcher(deployment.reason());
             if (blocking.find()) {

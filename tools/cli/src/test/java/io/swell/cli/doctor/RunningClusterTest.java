@@ -62,6 +62,20 @@ class RunningClusterTest {
     }
 
     @Test
+    void namesTheClassesOfMessagesThatStayOnTheirNode() throws IOException {
+        String status =
+                """
+                {"deployments": [{"name": "fares", "health": "healthy", "reason":
+                  "holds 1; messages that cannot be sent stay on their node: shop.Scan, shop.Upload; sum: 1"}]}
+                """;
+
+        assertThat(RunningCluster.findings(new JsonMapper().readValue(status, DeploymentsView.class), List.of()))
+                .singleElement()
+                .asString()
+                .contains("fares", "shop.Scan, shop.Upload: the sender's log says why");
+    }
+
+    @Test
     void namesTheBoundThatKeepsCallsWaiting() throws IOException {
         String status =
                 """
