@@ -43,6 +43,15 @@ final class HandleLog {
                 leftOut);
     }
 
+    static void stays(DeploymentId deployment, Class<?> type, String why) {
+        LOG.warn(
+                "A message cannot reach another node, so only the actors of this node get it; see docs/services/values.md."
+                        + " Logged once. deployment={} message={} why={}",
+                deployment,
+                type.getName(),
+                LogText.oneLine(why));
+    }
+
     static void transfers(DeploymentId deployment, int messages, String node) {
         LOG.info(
                 "Another node takes the waiting messages. deployment={} messages={} node={}",

@@ -7,6 +7,7 @@ import akka.serialization.SerializationExtension;
 import io.swell.handle.directory.Routes;
 import io.swell.handle.routing.Attempt;
 import io.swell.handle.routing.Call;
+import io.swell.handle.routing.ReplicaLoad;
 import io.swell.handle.routing.ReplicaSender;
 import io.swell.handle.routing.RoutedMessage;
 import io.swell.shared.id.HandleId;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Sends a handle's messages to replicas and decodes their answers. Only messages to other JVMs are encoded. */
@@ -49,6 +51,11 @@ final class ReplicaMessages implements ReplicaSender {
     /** What {@link #pack} has made for the next request. */
     private @Nullable Payload packed;
 
+    private boolean hasLocalReplica;
+
+    /** Null until there is one. */
+    private @Nullable UnsendableClasses unsendable;
+
     ReplicaMessages(ActorContext<HandleCommand> context, HandleId id, LongSupplier nanoTime) {
         this.id = id;
         this.nanoTime = nanoTime;
@@ -60,6 +67,14 @@ final class ReplicaMessages implements ReplicaSender {
 
     void use(Routes newer) {
         routes = newer;
+        List<ReplicaLoad> replicas = newer.replicas().replicas();
+        hasLocalReplica = replicas.stream().anyMatch(ReplicaLoad::isHere);
+        if (unsendable != null) {
+            unsendable.keepOnly(replicas.stream()
+                    .flatMap(it -> newer.find(it.replica()).stream())
+                    .map(ref -> ref.path().address())
+                    .collect(Collectors.toSet()));
+        }
     }
 
     @Override
@@ -79,7 +94,7 @@ final class ReplicaMessages implements ReplicaSender {
                 bytes = payload.encodedSize() + call.context().bytes();
                 Optional<String> tooLarge = channel.whyTooLarge("request", bytes);
                 if (tooLarge.isPresent()) {
-                    HandleLog.unsendable(id, tooLarge.get());
+                    logUnsendable(call, tooLarge.get());
                     return Optional.of(
                             new HandlerFailed(id.deployment(), HandlerFailed.REQUEST_TOO_LARGE, tooLarge.get()));
                 }
@@ -114,13 +129,20 @@ final class ReplicaMessages implements ReplicaSender {
             }
             return Optional.empty();
         } catch (Throwable e) { // also from the request's own methods, such as equals: the handle must go on
-            return Optional.of(unsendable(e));
+            return Optional.of(unsendable(call, e));
         }
     }
 
-    private HandlerFailed unsendable(Throwable e) {
+    /** A router's message is logged when it stays, or as a dead letter. */
+    private void logUnsendable(Call call, String why) {
+        if (!call.isMessage()) {
+            HandleLog.unsendable(id, why);
+        }
+    }
+
+    private HandlerFailed unsendable(Call call, Throwable e) {
         String why = message(e);
-        HandleLog.unsendable(id, why);
+        logUnsendable(call, why);
         return new HandlerFailed(
                 id.deployment(),
                 e instanceof ValueTooLarge ? HandlerFailed.REQUEST_TOO_LARGE : HandlerFailed.REQUEST_UNSENDABLE,
@@ -132,9 +154,27 @@ final class ReplicaMessages implements ReplicaSender {
         if (request instanceof Payload encoded) {
             return encoded;
         }
-        return isLocal(replica)
-                ? format.local(request)
-                : Payload.of(request).encode(serialization, WireFormat.ofReplica(replica));
+        if (isLocal(replica)) {
+            return format.local(request);
+        }
+        if (!single.isMessage() || !mayStay(single.run().first())) {
+            return Payload.of(request).encode(serialization, WireFormat.ofReplica(replica));
+        }
+        String why = unsendable == null
+                ? null
+                : unsendable.whyUnreadable(request, replica.path().address());
+        if (why != null) {
+            throw new NotSerializableException(why);
+        }
+        return format.encodeDeclared(request, WireFormat.ofReplica(replica));
+    }
+
+    /**
+     * Whether a local actor could take the message instead. This process then has the actor's code, so a class that it does not declare is
+     * one that the others do not know.
+     */
+    private boolean mayStay(RoutedMessage message) {
+        return hasLocalReplica && !message.isBroadcast() && !(message.content() instanceof Payload);
     }
 
     private static boolean isLocal(ActorRef<ReplicaCommand> replica) {
@@ -143,15 +183,61 @@ final class ReplicaMessages implements ReplicaSender {
 
     @Override
     public int pack(List<RoutedMessage> messages, ReplicaId replica) {
-        boolean staysHere =
-                isLocal(routes.find(replica).orElseThrow()) && !(messages.get(0).content() instanceof Payload);
+        ActorRef<ReplicaCommand> ref = routes.find(replica).orElseThrow();
+        boolean staysHere = isLocal(ref) && !(messages.get(0).content() instanceof Payload);
+        boolean isChecked = !staysHere && mayStay(messages.get(0));
+        List<RoutedMessage> offered = isChecked ? readableFront(messages, ref) : messages;
+        if (offered.isEmpty()) {
+            return 1;
+        }
         try {
-            PackedRun.Front front = format.pack(new OutgoingRun(messages), staysHere);
+            PackedRun.Front front = isChecked
+                    ? format.packDeclared(new OutgoingRun(offered))
+                    : format.pack(new OutgoingRun(offered), staysHere);
             packed = front.payload();
             return front.size();
         } catch (Throwable failsAgainWhenSentAlone) {
             return 1;
         }
+    }
+
+    private List<RoutedMessage> readableFront(List<RoutedMessage> messages, ActorRef<ReplicaCommand> replica) {
+        UnsendableClasses known = unsendable;
+        return known == null
+                ? messages
+                : messages.stream()
+                        .takeWhile(it ->
+                                known.whyUnreadable(it.content(), replica.path().address()) == null)
+                        .toList();
+    }
+
+    @Override
+    public void wasUnreadable(RoutedMessage message, ReplicaId replica, String error) {
+        if (mayStay(message)) {
+            routes.find(replica).ifPresent(ref -> unsendableClasses()
+                    .wasUnreadable(message.content(), ref.path().address(), error));
+        }
+    }
+
+    @Override
+    public void stays(RoutedMessage message, ReplicaId keeper, String why) {
+        if (message.content() instanceof Payload) { // from a node that has stopped; its class is not known here
+            return;
+        }
+        Class<?> type = message.content().getClass();
+        if (unsendableClasses().isNewToLog(type)) {
+            HandleLog.stays(id.deployment(), type, why);
+        }
+        if (unsendableClasses().isNewTo(keeper, type)) {
+            routes.find(keeper).ifPresent(ref -> ref.tell(new ReplicaCommand.MessagesStay(type)));
+        }
+    }
+
+    private UnsendableClasses unsendableClasses() {
+        if (unsendable == null) {
+            unsendable = new UnsendableClasses(format);
+        }
+        return unsendable;
     }
 
     @Override

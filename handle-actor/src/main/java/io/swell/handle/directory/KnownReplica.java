@@ -18,7 +18,9 @@ final class KnownReplica {
     KnownReplica(ReplicaAddress address) {
         this.ref = address.ref();
         this.load = new ReplicaLoad(
-                address.replica(), ref.path().address().toString().intern());
+                address.replica(),
+                ref.path().address().toString().intern(),
+                ref.path().address().hasLocalScope());
         load.setWarming(address.warming());
     }
 

@@ -37,9 +37,11 @@ final class Backlog {
         TO_ANOTHER_NODE
     }
 
+    final StayingMessages staying;
+    final MessageOrder order;
+
     private final RequestDispatcher dispatcher;
     private final OngoingRequests ongoing;
-    private final MessageOrder order;
     private final long timeoutNanos;
     private final Supplier<CallContext> contexts;
     private final Shedding shedding;
@@ -63,6 +65,7 @@ final class Backlog {
         this.dispatcher = dispatcher;
         this.ongoing = dispatcher.ongoing;
         this.order = order;
+        this.staying = new StayingMessages(ongoing, order, dispatcher.sender);
         this.timeoutNanos = timeoutNanos;
         this.contexts = contexts;
         this.shedding = new Shedding(timeoutNanos);
@@ -105,9 +108,13 @@ final class Backlog {
     /** Applies the limits of queue and memory to those of the newest messages that could not be sent at once. */
     void admit(List<RoutedMessage> newest, long now) {
         List<RoutedMessage> waiting = withdraw(newest);
+        if (order.staying() > 0) {
+            order.stayingFrom(newest.get(0).number).forEach(it -> admitStaying(it, now));
+        }
         Attempt first = head();
         if (first != null && first.call().number() >= newest.get(0).number) {
-            Rejected why = Admission.refusalOf(first.call().run().first(), 0, ongoing, dispatcher.memory, now);
+            RoutedMessage message = first.call().run().first();
+            Rejected why = Admission.refusalOf(message, message.source.staying, ongoing, dispatcher.memory, now);
             if (why != null) {
                 ongoing.fail(first, why, now);
                 first = null;
@@ -115,13 +122,21 @@ final class Backlog {
         }
         RoutedMessage.Source ofHead = first == null ? null : first.call().run().first().source;
         for (RoutedMessage message : waiting) {
-            int ahead = message.source.waiting + (message.source == ofHead ? 1 : 0);
+            int ahead = message.source.staying + message.source.waiting + (message.source == ofHead ? 1 : 0);
             Rejected why = Admission.refusalOf(message, ahead, ongoing, dispatcher.memory, now);
             if (why == null) {
                 append(message);
             } else {
                 ongoing.failMessages(callOf(List.of(message)), why, false, now);
             }
+        }
+    }
+
+    private void admitStaying(Attempt waiting, long now) {
+        RoutedMessage message = waiting.call().run().first();
+        Rejected why = Admission.refusalOf(message, message.source.staying - 1, ongoing, dispatcher.memory, now);
+        if (why != null) {
+            ongoing.fail(waiting, why, now);
         }
     }
 
@@ -164,7 +179,10 @@ final class Backlog {
             }
             head = null;
         }
-        if (head == null && way == Way.TO_REPLICAS && !behindHead.isEmpty()) {
+        if (head == null
+                && way == Way.TO_REPLICAS
+                && !behindHead.isEmpty()
+                && order.staying() < StayingMessages.MOST_WAITING) {
             head = ongoing.attempts.begin(callOf(List.of(poll())), now);
             ongoing.attempts.queue().add(head);
         }

@@ -60,6 +60,7 @@ public final class Call {
     private long number;
 
     private @Nullable ReplicaLoad addressee;
+    private RequestOutcome.@Nullable Failure whyItStays;
 
     /** A call that arrives now. */
     public Call(
@@ -150,8 +151,19 @@ public final class Call {
         addressee = replica;
     }
 
+    /** Why its message cannot reach another process; null unless it is one of the {@link StayingMessages}. */
+    RequestOutcome.@Nullable Failure whyItStays() {
+        return whyItStays;
+    }
+
+    void stayBecause(RequestOutcome.Failure why) {
+        whyItStays = why;
+    }
+
     boolean mayGoTo(ReplicaLoad replica) {
-        return addressee == null || addressee.replica().equals(replica.replica());
+        return addressee == null
+                ? whyItStays == null || replica.isHere()
+                : addressee.replica().equals(replica.replica());
     }
 
     /** The place of its first message among those of its handle, from 1. */

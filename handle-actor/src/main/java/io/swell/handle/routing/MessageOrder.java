@@ -1,6 +1,7 @@
 package io.swell.handle.routing;
 
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.RequestOutcome;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -102,6 +103,7 @@ final class MessageOrder {
 
     private final Map<ReplicaId, Track> tracks = new HashMap<>();
     private final Map<Call, Track> keepers = new HashMap<>();
+    private int staying;
 
     private static long numberOf(Attempt attempt) {
         return attempt.call().number();
@@ -111,7 +113,8 @@ final class MessageOrder {
     boolean allows(Call message, ReplicaLoad replica, long nowNanos) {
         Track track = tracks.get(replica.replica());
         return track == null
-                || (isNextAt(message, replica)
+                ? message.mayGoTo(replica)
+                : (isNextAt(message, replica)
                         && (replica.window().isKnown() || track.open.isEmpty()) // it may refuse all but the first
                         && (replica.window().size() > 0 || track.recent < track.burst || track.hasSettled(nowNanos)));
     }
@@ -139,7 +142,7 @@ final class MessageOrder {
     /** The replica that remains for a message that was refused; null for other messages. */
     @Nullable
     ReplicaLoad keeperOf(Call message) {
-        Track keeper = keepers.get(message);
+        Track keeper = keepers.isEmpty() ? null : keepers.get(message);
         return keeper == null ? null : keeper.replica;
     }
 
@@ -173,6 +176,32 @@ final class MessageOrder {
         release(waiting);
         keep(waiting, track);
         return true;
+    }
+
+    boolean hasHadLater(ReplicaLoad replica, Call message) {
+        Track track = tracks.get(replica.replica());
+        return track != null && track.hasHadLaterThan(message);
+    }
+
+    /** Makes a local replica the keeper of a waiting message, which goes to no other process from now on. */
+    void keepHere(Attempt waiting, ReplicaLoad replica, RequestOutcome.Failure why) {
+        release(waiting);
+        waiting.call().stayBecause(why);
+        keep(waiting, trackOf(replica));
+    }
+
+    /** The number of {@link StayingMessages} that wait. */
+    int staying() {
+        return staying;
+    }
+
+    /** Those of them from this number on, the newest first. */
+    List<Attempt> stayingFrom(long number) {
+        return tracks.values().stream()
+                .flatMap(track -> track.kept.descendingSet().stream().takeWhile(it -> numberOf(it) >= number))
+                .filter(it -> it.call().whyItStays() != null)
+                .sorted(Comparator.comparingLong(MessageOrder::numberOf).reversed())
+                .toList();
     }
 
     /** The attempt has a slot. Returns the id of the open one before it at its replica; 0 for none. */
@@ -238,12 +267,21 @@ final class MessageOrder {
     private void keep(Attempt waiting, Track track) {
         track.kept.add(waiting);
         keepers.put(waiting.call(), track);
+        countIfStaying(waiting.call(), 1);
     }
 
     private void release(Attempt attempt) {
         Track keeper = keepers.isEmpty() ? null : keepers.remove(attempt.call());
         if (keeper != null) {
             keeper.kept.remove(attempt);
+            countIfStaying(attempt.call(), -1);
+        }
+    }
+
+    private void countIfStaying(Call message, int more) {
+        if (message.whyItStays() != null) {
+            staying += more;
+            message.run().first().source.staying += more;
         }
     }
 

@@ -141,9 +141,12 @@ public final class MessageRouting {
         return isHandingOver;
     }
 
-    /** Keeps the messages that have never been sent for another node. Empty beside other routees, which that node would not know. */
+    /**
+     * Keeps the messages that have never been sent for another node. Empty beside other routees, which that node would not know, and
+     * if some of the messages may have to stay in this process.
+     */
     public Optional<HeldBacklog> holdBacklog(long now) {
-        if (others.share() > 0) {
+        if (others.share() > 0 || backlog.staying.hasHadAny()) {
             return Optional.empty();
         }
         backlog.hold(now);
@@ -223,10 +226,13 @@ public final class MessageRouting {
             return true;
         }
         ReplicaLoad keeper = Objects.requireNonNull(order.keeperOf(waiting.call()));
+        Failure whyItStays = waiting.call().whyItStays();
         if (!keeper.hasEnded() && dispatcher.sender.reaches(keeper.replica())) {
             if (keeper.isReachable() && order.isNextAt(waiting.call(), keeper)) {
                 force(waiting, keeper, now);
             }
+        } else if (whyItStays != null) {
+            ongoing.fail(waiting, whyItStays, now);
         } else if (waiting.call().addressee() != null) {
             String why = "replica " + keeper.replica() + " has ended before it got this broadcast";
             ongoing.fail(waiting, new NotRunning(ongoing.deployment, why), now);
@@ -251,7 +257,9 @@ public final class MessageRouting {
     }
 
     private boolean passOn(Attempt waiting, long now) {
-        if (waiting.call().number() < latestAtOthers || waiting.call().addressee() != null) {
+        if (waiting.call().number() < latestAtOthers
+                || waiting.call().addressee() != null
+                || waiting.call().whyItStays() != null) {
             return false;
         }
         ongoing.withdraw(waiting, now);
@@ -269,6 +277,9 @@ public final class MessageRouting {
         ReplicaLoad replica = leastBusyFor(waiting.call(), replicas);
         if (replica != null) {
             force(waiting, replica, now);
+            if (waiting.stage() == Attempt.Stage.WAITING && !waiting.call().mayGoTo(replica)) { // it has proved to stay
+                return forceAtOneOf(replicas, waiting, now);
+            }
         }
         return waiting.stage() != Attempt.Stage.WAITING;
     }

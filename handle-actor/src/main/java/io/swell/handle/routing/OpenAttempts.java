@@ -121,6 +121,18 @@ final class OpenAttempts {
         }
     }
 
+    /** Messages have left an attempt that was sent, and wait again as calls of their own. */
+    void countAsReturned(int messages, long nowNanos) {
+        meter.returned(nowNanos, messages);
+    }
+
+    /** Ends an attempt that was sent, whose only message waits again as a call of its own. */
+    void endAsReturned(Attempt attempt, long nowNanos) {
+        attempt.refused();
+        end(attempt, nowNanos);
+        meter.repeated(nowNanos);
+    }
+
     /** The attempt keeps its slot, as {@code STREAMING} or {@code ORPHANED}, though no caller waits for it any more. */
     void keepSlot(Attempt attempt, Stage stage, long reminderNanos) {
         attempt.keepsSlot(stage);

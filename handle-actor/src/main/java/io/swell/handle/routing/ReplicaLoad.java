@@ -42,6 +42,7 @@ public final class ReplicaLoad {
     private final AtomicLong askedInPeriod = new AtomicLong(Long.MIN_VALUE);
     private final ReplicaId replica;
     private final String node;
+    private final boolean isHere;
     private final AtomicInteger reserved = new AtomicInteger();
     private final ReplicaScore score = new ReplicaScore();
     private final ReplicaPause pause = new ReplicaPause();
@@ -67,11 +68,17 @@ public final class ReplicaLoad {
 
     /** Of a replica in this process. */
     public ReplicaLoad(ReplicaId replica) {
-        this(replica, "");
+        this(replica, "", true);
+    }
+
+    /** Of a replica in another process. */
+    public ReplicaLoad(ReplicaId replica, String node) {
+        this(replica, node, false);
     }
 
     /** @param node the same for all replicas of one JVM */
-    public ReplicaLoad(ReplicaId replica, String node) {
+    public ReplicaLoad(ReplicaId replica, String node, boolean isHere) {
+        this.isHere = isHere;
         this.node = node;
         this.replica = replica;
         this.nameHash = KeyedChoice.hash(replica.suffix());
@@ -79,6 +86,11 @@ public final class ReplicaLoad {
 
     public ReplicaId replica() {
         return replica;
+    }
+
+    /** Whether it runs in this process. */
+    public boolean isHere() {
+        return isHere;
     }
 
     String node() {

@@ -83,11 +83,15 @@ public final class ReplicaReplies {
         }
         RequestOutcome outcome =
                 receipt.failures().isEmpty() ? HANDLED : removeFailed(attempt, receipt.failures(), now);
-        ongoing.answered(attempt, () -> outcome, now);
+        if (outcome == null) {
+            ongoing.attempts.endAsReturned(attempt, now);
+        } else {
+            ongoing.answered(attempt, () -> outcome, now);
+        }
     }
 
-    /** Returns the outcome of what remains. */
-    private RequestOutcome removeFailed(Attempt attempt, List<RunReceipt.FailedMessage> failures, long now) {
+    /** Returns the outcome of what remains; null if that is a message which waits again. */
+    private @Nullable RequestOutcome removeFailed(Attempt attempt, List<RunReceipt.FailedMessage> failures, long now) {
         Call call = attempt.call();
         List<RoutedMessage> all = call.run().messages();
         List<RoutedMessage> rest = new ArrayList<>(all);
@@ -96,9 +100,13 @@ public final class ReplicaReplies {
             RoutedMessage message = all.get(failed.index());
             HandlerFailed why = new HandlerFailed(ongoing.deployment, failed.errorType(), failed.error());
             if (rest.equals(List.of(message))) {
-                outcome = why;
+                outcome = staysHere(attempt, message, why, now) ? null : why;
             } else if (rest.remove(message)) {
-                ongoing.failMessages(call.part(List.of(message)), why, true, now);
+                if (staysHere(attempt, message, why, now)) {
+                    ongoing.attempts.countAsReturned(1, now);
+                } else {
+                    ongoing.failMessages(call.part(List.of(message)), why, true, now);
+                }
             }
         }
         int removed = all.size() - rest.size();
@@ -109,6 +117,11 @@ public final class ReplicaReplies {
             ongoing.replicas().history().record(attempt, CallHistory.Result.FAILED, removed, now);
         }
         return outcome;
+    }
+
+    private boolean staysHere(Attempt attempt, RoutedMessage message, HandlerFailed why, long now) {
+        Backlog backlog = ongoing.backlog();
+        return backlog != null && backlog.staying.takeUnread(attempt, message, why, now);
     }
 
     public void paceChanged(ReplicaId id, ReplicaPace pace, long now) {
@@ -138,16 +151,24 @@ public final class ReplicaReplies {
                 attempt.call().replicaCrashed();
             }
         }
-        ongoing.answered(
-                attempt,
-                () -> new HandlerFailed(
-                        ongoing.deployment,
-                        reply.errorType(),
-                        reply.message(),
-                        reply.thrown().map(Thrown::standIn)),
-                now);
+        Call call = attempt.call();
+        if (call.isMessage()
+                && call.size() == 1
+                && staysHere(attempt, call.run().first(), failureOf(reply), now)) {
+            ongoing.attempts.endAsReturned(attempt, now);
+        } else {
+            ongoing.answered(attempt, () -> failureOf(reply), now);
+        }
         dispatcher.slotFreed(now);
         return true;
+    }
+
+    private HandlerFailed failureOf(RequestFailed reply) {
+        return new HandlerFailed(
+                ongoing.deployment,
+                reply.errorType(),
+                reply.message(),
+                reply.thrown().map(Thrown::standIn));
     }
 
     public boolean refused(RequestRefused reply, long now) {

@@ -20,6 +20,12 @@ public interface ReplicaSender {
     /** Encodes messages for the {@link #execute} that follows. Returns how many from the front fit into that request, at least one. */
     int pack(List<RoutedMessage> messages, ReplicaId replica);
 
+    /** A replica in another process could not read the message. {@link #execute} should fail for the next one that is like it. */
+    void wasUnreadable(RoutedMessage message, ReplicaId replica, String error);
+
+    /** Reports a message that cannot reach another process, and waits for this replica. */
+    void stays(RoutedMessage message, ReplicaId keeper, String why);
+
     /** Asks a replica for the pace of its actor. */
     void askForPace(ReplicaId replica);
 

@@ -325,6 +325,7 @@ public final class RequestDispatcher {
         if (!attempt.wasSent() || replica.isSuspect()) {
             running.history().suspects().given(replica, attempt.call().size(), running.replicas());
         }
+        ReplicaLoad keeper = backlog == null ? null : backlog.order.keeperOf(attempt.call());
         ongoing.assign(attempt, replica, now);
         if (backlog != null) {
             backlog.moveUp(now);
@@ -342,7 +343,7 @@ public final class RequestDispatcher {
         sender.execute(attempt, waited, nextWaited).ifPresent(why -> {
             if (why instanceof RequestOutcome.Rejected) {
                 tryLater(attempt, now);
-            } else {
+            } else if (backlog == null || !backlog.staying.takeBack(attempt, keeper, why, now)) {
                 ongoing.fail(attempt, why, now);
             }
             line().slotFreed(turn);

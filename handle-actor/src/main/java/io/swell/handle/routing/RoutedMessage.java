@@ -16,6 +16,9 @@ public final class RoutedMessage {
         /** Its messages in the {@link Backlog}. */
         int waiting;
 
+        /** Its {@link StayingMessages} that wait. */
+        int staying;
+
         /** The number of its latest message that has gone to a replica. */
         long latestSent;
 

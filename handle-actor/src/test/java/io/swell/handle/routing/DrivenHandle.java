@@ -91,6 +91,12 @@ class DrivenHandle implements ReplicaSender, CallListener {
     }
 
     @Override
+    public void wasUnreadable(RoutedMessage message, ReplicaId replica, String error) {}
+
+    @Override
+    public void stays(RoutedMessage message, ReplicaId keeper, String why) {}
+
+    @Override
     public void askForPace(ReplicaId replica) {}
 
     @Override

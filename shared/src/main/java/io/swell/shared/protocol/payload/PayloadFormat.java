@@ -110,7 +110,7 @@ public final class PayloadFormat implements Extension {
     enum Receiver {
         /** Another process, which may know more classes than this one declares. */
         ANY_CODE,
-        /** This process, in place of another with the same code, which knows only the classes that the code declares. */
+        /** A process with the same code, which knows only the classes that the code declares; or this one in its place. */
         SAME_CODE;
 
         byte[] bytesOf(@Nullable Object value, TypeCodec codec) throws IOException {
@@ -313,6 +313,17 @@ public final class PayloadFormat implements Extension {
         return staysHere && !copiesLocalValues
                 ? new PackedRun.Front(Payload.of(run), run.size())
                 : PackedRun.write(run, this, staysHere ? Receiver.SAME_CODE : Receiver.ANY_CODE, refs());
+    }
+
+    /** As {@link #pack} for another process, which knows only the classes that this one declares. */
+    public PackedRun.Front packDeclared(MessageRun run) throws NotSerializableException {
+        return PackedRun.write(run, this, Receiver.SAME_CODE, refs());
+    }
+
+    /** The same for one message, and a process that reads this format. */
+    public Payload encodeDeclared(Object message, WireFormat readable) throws NotSerializableException {
+        Encoded encoded = encode(message, Receiver.SAME_CODE, readable);
+        return readable == WireFormat.PACKED ? Payload.packed(encoded) : Payload.fromWire(encoded);
     }
 
     private ActorRefResolver refs() {

@@ -1,0 +1,276 @@
+package io.swell.handle.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.probes.NodeState;
+import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
+import io.swell.shared.protocol.RequestOutcome.Failure;
+import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import io.swell.shared.protocol.hosts.ServingState;
+import io.swell.shared.protocol.runs.ReplicaPace;
+import io.swell.shared.protocol.runs.RunReceipt;
+import io.swell.shared.trace.CallContext;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Messages that cannot reach another process, with actors that the test lets work. */
+class StayingMessagesTest {
+
+    private static final ReplicaPace SLOW = new ReplicaPace(ServingState.SERVING, DrivenHandle.SECOND, 1, true);
+    private static final ReplicaPace QUICK = new ReplicaPace(ServingState.SERVING, 1_000, 1, true);
+
+    private final ReplicaLoad here = Loads.replica(0);
+    private final ReplicaLoad far = new ReplicaLoad(new ReplicaId(Loads.ECHO, "far"), "far");
+
+    @Test
+    void laterMessagesPassThoseThatWaitForABusyLocalActor() {
+        Story story = new Story(SLOW, here, far);
+        story.isUnsendable = number -> number < 5;
+
+        story.send(8);
+        story.finish(far);
+        assertThat(story.got(far)).containsExactly(5, 6, 7);
+
+        story.finish(here);
+        assertThat(story.got(here)).containsExactly(0, 1, 2, 3, 4);
+        story.assertIsEmpty();
+    }
+
+    @Test
+    void withoutALocalActorTheMessageFails() {
+        Story story = new Story(SLOW, far);
+        story.isUnsendable = number -> number == 0;
+
+        story.send(2);
+        story.finish(far);
+
+        assertThat(story.failed).containsExactly(0);
+        assertThat(story.got(far)).containsExactly(1);
+    }
+
+    @Test
+    void aDrainingActorTakesWhatHasWaitedForIt() {
+        Story story = new Story(SLOW, here, far);
+        story.isUnsendable = number -> true;
+        story.send(3);
+
+        here.drains();
+        story.routing.advance(0);
+        story.finish(here);
+
+        assertThat(story.got(here)).containsExactly(0, 1, 2);
+    }
+
+    @Test
+    void theyFailWhenTheLastLocalActorHasEnded() {
+        Story story = new Story(SLOW, here, far);
+        story.isUnsendable = number -> true;
+        story.send(3);
+        story.answer(here, false);
+
+        here.drains();
+        here.ends();
+        story.routing.advance(0);
+
+        assertThat(story.failed).containsExactly(2);
+    }
+
+    @Test
+    void aNodeThatStopsGivesThemToItsOwnActors() {
+        Story story = new Story(SLOW, here, far);
+        story.isUnsendable = number -> true;
+        story.send(StayingMessages.MOST_WAITING + 50);
+        assertThat(story.ongoing.attempts.queue().size()).isLessThanOrEqualTo(StayingMessages.MOST_WAITING + 1);
+
+        assertThat(story.routing.holdBacklog(0)).isEmpty();
+        story.routing.handOver();
+        story.routing.advance(0);
+
+        assertThat(story.ongoing.hasWaiting()).isFalse();
+        assertThat(story.failed).isEmpty();
+    }
+
+    @Test
+    void theLimitOfTheQueueAppliesToThem() {
+        Story story = new Story(SLOW, here, far);
+        RunningReplicas old = story.ongoing.replicas();
+        story.route(
+                new RunningReplicas(
+                        2,
+                        old.availability(),
+                        "",
+                        new RoutingLimits(3, 2, Optional.empty()),
+                        old.replicas(),
+                        old.line()),
+                0);
+        story.isUnsendable = number -> true;
+
+        story.send(5);
+
+        assertThat(story.failed).containsExactlyInAnyOrder(3, 4);
+        assertThat(story.memory.used()).isPositive();
+        story.finish(here);
+        story.assertIsEmpty();
+    }
+
+    @Test
+    void whatAnotherProcessCannotReadComesBack() {
+        Story story = new Story(SLOW, here, far);
+        story.isUnreadable = number -> true;
+        here.setNodeState(NodeState.UNREACHABLE);
+        story.send(1);
+        here.setNodeState(NodeState.REACHABLE);
+
+        story.finish(far);
+        story.finish(here);
+
+        assertThat(story.got(here)).containsExactly(0);
+    }
+
+    @Test
+    void eachMessageRunsOnceAndInOrderAndOnlyUnreadableOnesCanFail() {
+        for (int seed = 0; seed < 300; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            ReplicaLoad[] all = {
+                Loads.replica(0), Loads.replica(1), new ReplicaLoad(new ReplicaId(Loads.ECHO, "far"), "far")
+            };
+            Story story = new Story(random.nextBoolean() ? SLOW : QUICK, all);
+            int period = 1 + random.nextInt(6);
+            story.isUnsendable = number -> number % period == 0;
+            story.isUnreadable = number -> number % 7 < 3 && period > 3;
+            for (int step = 0; step < 200 || story.ongoing.unanswered() > 0; step++) {
+                assertThat(step).as("seed %d", seed).isLessThan(20_000);
+                if (step < 200 && random.nextInt(4) == 0) {
+                    story.send(1 + random.nextInt(8));
+                }
+                story.answer(all[random.nextInt(all.length)], random.nextInt(10) == 0);
+            }
+
+            List<Integer> ended = new ArrayList<>(story.failed);
+            for (ReplicaLoad replica : all) {
+                assertThat(story.got(replica)).as("seed %d", seed).isSorted();
+                ended.addAll(story.got(replica));
+            }
+            assertThat(ended).as("seed %d", seed).hasSize(story.count).doesNotHaveDuplicates();
+            assertThat(story.failed)
+                    .as("seed %d", seed)
+                    .allMatch(it -> story.isUnreadable.test(it) && !story.isUnsendable.test(it));
+            story.assertIsEmpty();
+        }
+    }
+
+    private static final class Story extends DrivenHandle {
+
+        final List<Integer> failed = new ArrayList<>();
+        final MessageRouting routing = new MessageRouting(dispatcher, Nanos.LONGEST, () -> CallContext.NONE);
+        IntPredicate isUnsendable = number -> false;
+        IntPredicate isUnreadable = number -> false;
+        int count;
+
+        private final RoutedMessage.Source router = Loads.router(failed);
+        private final Map<ReplicaLoad, List<Integer>> got = new HashMap<>();
+        private final Map<ReplicaLoad, Deque<Attempt>> open = new HashMap<>();
+        private final ReplicaPace pace;
+        private long now;
+
+        Story(ReplicaPace pace, ReplicaLoad... replicas) {
+            this.pace = pace;
+            route(Loads.table(3, List.of(replicas)), 0);
+            for (ReplicaLoad replica : replicas) {
+                replies.paceChanged(replica.replica(), pace, 0);
+            }
+        }
+
+        List<Integer> got(ReplicaLoad replica) {
+            return got.computeIfAbsent(replica, first -> new ArrayList<>());
+        }
+
+        private Deque<Attempt> openAt(ReplicaLoad replica) {
+            return open.computeIfAbsent(replica, first -> new ArrayDeque<>());
+        }
+
+        void send(int more) {
+            List<RoutedMessage> messages = IntStream.range(count, count + more)
+                    .mapToObj(number -> new RoutedMessage(number, null, router, null))
+                    .toList();
+            count += more;
+            routing.route(messages, null, now, now);
+        }
+
+        void finish(ReplicaLoad replica) {
+            while (!openAt(replica).isEmpty()) {
+                answer(replica, false);
+            }
+        }
+
+        /** Answers its oldest request, or refuses all. */
+        void answer(ReplicaLoad replica, boolean refuses) {
+            now += 20 * MILLI;
+            Deque<Attempt> requests = openAt(replica);
+            if (refuses) {
+                List<Long> ids = requests.stream().map(Attempt::id).toList();
+                requests.clear();
+                ids.forEach(id -> refuse(id, now));
+            } else if (!requests.isEmpty()) {
+                run(requests.remove(), replica);
+            }
+            dispatcher.dispatch(now);
+            routing.advance(now);
+        }
+
+        private void run(Attempt request, ReplicaLoad replica) {
+            List<Integer> numbers = Loads.numbersIn(request);
+            List<RunReceipt.FailedMessage> failures = new ArrayList<>();
+            for (int i = 0; i < numbers.size(); i++) {
+                if (!replica.isHere() && isUnreadable.test(numbers.get(i))) {
+                    failures.add(new RunReceipt.FailedMessage(i, HandlerFailed.REQUEST_UNREADABLE, "unknown"));
+                } else {
+                    got(replica).add(numbers.get(i));
+                }
+            }
+            if (numbers.size() == 1 && !failures.isEmpty()) {
+                fail(request.id(), HandlerFailed.REQUEST_UNREADABLE, now);
+            } else {
+                complete(request.id(), new RunReceipt(pace, 0, numbers.size(), failures), now);
+            }
+        }
+
+        void assertIsEmpty() {
+            assertThat(ongoing.unanswered()).isZero();
+            assertThat(meter.read(now).queued()).isZero();
+            assertThat(meter.ongoing()).isZero();
+            assertThat(memory.used()).isZero();
+            assertThat(ongoing.replicas().replicas()).allMatch(it -> it.reserved() == 0);
+        }
+
+        @Override
+        public int pack(List<RoutedMessage> messages, ReplicaId replica) {
+            boolean isHere = ongoing.replicas().find(replica).orElseThrow().isHere();
+            return (int) Math.max(
+                    1,
+                    messages.stream()
+                            .takeWhile(it -> isHere || !isUnsendable.test((Integer) it.content()))
+                            .count());
+        }
+
+        @Override
+        public Optional<Failure> execute(Attempt run, long waitedNanos, long nextWaitedNanos) {
+            if (!run.replica().isHere()
+                    && isUnsendable.test(Loads.numbersIn(run).get(0))) {
+                return Optional.of(new HandlerFailed(Loads.ECHO, HandlerFailed.REQUEST_UNSENDABLE, "has a thread"));
+            }
+            openAt(run.replica()).add(run);
+            return Optional.empty();
+        }
+    }
+}
