@@ -247,6 +247,7 @@ class IdleActorsTest {
     void anOperatorAndAnUpdateStopIdleActors() {
         Cluster cluster = new Cluster(README, A).peak(8).play(600);
         assertThat(cluster.peak(5).play(600).hostsOf(TAX)).hasSize(5);
+        assertThat(cluster.stops).hasSize(3).allMatch(why -> why.startsWith("an operator"));
 
         cluster.fleet.deploy(TAX, new ReplicaTemplate("2", ResourceAmounts.NONE, Duration.ofSeconds(10)));
         assertThat(cluster.play(60).replicas)

@@ -334,7 +334,8 @@ public final class DeploymentReconciler {
         if (!deployment.idle().isEmpty()) {
             retire(deployment, IdleActors.onVacatedHosts(deployment), DrainReason.NODE_LEAVES, now);
             retire(deployment, IdleActors.outdated(deployment), DrainReason.OUTDATED, now);
-            retire(deployment, IdleActors.beyondTerms(deployment), why, now);
+            boolean isBound = why == DrainReason.SURPLUS && IdleActors.room(deployment) < 0;
+            retire(deployment, IdleActors.beyondTerms(deployment), isBound ? DrainReason.BEYOND_BOUNDS : why, now);
         }
     }
 

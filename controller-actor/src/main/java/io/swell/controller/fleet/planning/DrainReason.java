@@ -13,6 +13,8 @@ enum DrainReason {
     /** It is outdated, and its replacement needs its room. */
     FREES_CAPACITY,
     SURPLUS,
+    /** The bounds of the deployment leave no room for it. */
+    BEYOND_BOUNDS,
     /** It is idle, and another replica needs its room. */
     GIVES_WAY,
     /** Its host had all replicas, and one has started elsewhere. */
@@ -27,6 +29,9 @@ enum DrainReason {
             case OUTDATED -> "replaced by version " + deployment.template().version();
             case FREES_CAPACITY -> "frees capacity: " + OUTDATED.words(deployment);
             case SURPLUS -> "the deployment scales down to " + deployment.target();
+            case BEYOND_BOUNDS ->
+                "an operator, a schedule, a budget or max-replicas allows only "
+                        + deployment.idleTerms().most();
             case GIVES_WAY -> "it is idle, and another replica needs its heap or what it has reserved";
             case SPREAD -> "its node had all replicas";
             case SURPLUS_CANARY -> "it is tried with fewer replicas";
