@@ -36,10 +36,7 @@ final class LaneActors {
     private final ActorSystem system;
     private final AtomicBoolean isNextSlow = new AtomicBoolean();
     private final LongAdder handled = new LongAdder();
-    private int alive;
-    private int starts;
-    private long actorNanos;
-    private long countedNanos = System.nanoTime();
+    private final LongAdder alive = new LongAdder();
 
     LaneActors(RouterLane lane, ActorSystem system) {
         this.lane = lane;
@@ -82,18 +79,8 @@ final class LaneActors {
                 : spawnRouter();
     }
 
-    synchronized Map<String, Number> counts() {
-        count(0);
-        return Map.of("actors", alive, "handled", handled.sum(), "starts", starts, "actorNanos", actorNanos);
-    }
-
-    /** @param change 1 for an actor that starts, and -1 for one that stops */
-    private synchronized void count(int change) {
-        long now = System.nanoTime();
-        actorNanos += alive * (now - countedNanos);
-        countedNanos = now;
-        alive += change;
-        starts += Math.max(0, change);
+    Map<String, Number> counts() {
+        return Map.of("actors", alive.sum(), "handled", handled.sum());
     }
 
     static void sleepUntil(long nanos) {
@@ -108,7 +95,7 @@ final class LaneActors {
 
     private Consumer<LaneMessage> newWorker() {
         long nanosPerMicro = isNextSlow.getAndSet(false) ? SLOWNESS * 1_000 : 1_000;
-        count(1);
+        alive.increment();
         return message -> {
             long sleptNanos = 0;
             if (message.micros() > 0) {
@@ -133,7 +120,7 @@ final class LaneActors {
                     },
                     (same, signal) -> {
                         if (signal instanceof PostStop) {
-                            count(-1);
+                            alive.decrement();
                         }
                         return Behaviors.same();
                     });
@@ -150,7 +137,7 @@ final class LaneActors {
 
         @Override
         public void postStop() {
-            count(-1);
+            alive.decrement();
         }
     }
 

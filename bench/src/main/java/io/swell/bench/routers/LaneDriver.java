@@ -37,13 +37,6 @@ final class LaneDriver {
 
     private static final Duration TRIP = Duration.ofMillis(5);
 
-    /** What a lane's actors have counted themselves. */
-    record Use(double actorSeconds, long starts) {
-        Use since(Use before) {
-            return new Use(actorSeconds - before.actorSeconds, starts - before.starts);
-        }
-    }
-
     private final List<ChildJvm> jvms;
     private final Map<RouterLane, List<ChildJvm>> callers = new HashMap<>();
 
@@ -160,11 +153,6 @@ final class LaneDriver {
     /** From the start of the latest closed load until its last reply. */
     double seconds(RouterLane lane) {
         return sum(callersOf(lane), "callers", lane, "nanos") / 1e9;
-    }
-
-    /** Since the start. */
-    Use use(RouterLane lane) {
-        return new Use(sum(jvms, "actors", lane, "actorNanos") / 1e9, sum(jvms, "actors", lane, "starts"));
     }
 
     /** Since the start. */

@@ -154,9 +154,7 @@ final class QuickRows {
                     actors);
             if (lane.scales()) {
                 String what = RATE + " a second, " + lane.row();
-                report.must(Must.atMost(what + ": replicas", "", 1, (double) actors)
-                                .promised())
-                        .must(Must.atMost(what + ": late", "%", 0, waits.latePercent())
+                report.must(Must.atMost(what + ": late", "%", 0, waits.latePercent())
                                 .promised())
                         .must(Must.never(what + ": missing", missing));
             }

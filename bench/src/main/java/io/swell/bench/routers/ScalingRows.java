@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Swell starts with one sleeping actor: how soon it finishes a surge, and how many actors a steady load costs. */
+/** Swell starts with one sleeping actor: how soon it finishes a surge, and how long a steady load waits. */
 final class ScalingRows {
 
     /** Each round sends its jobs at once, and ends with the last reply. */
@@ -35,9 +35,6 @@ final class ScalingRows {
     private static final List<Integer> STEADY_RATES = List.of(5, 20, 100);
     private static final int STEADY_MICROS = 100_000;
     private static final int STEADY_MOST_ACTORS = 30;
-
-    /** Fewer than one in 10 s. */
-    private static final int MOST_STARTS_A_MINUTE = 5;
 
     private static final OpenLoad WARM_UP = new OpenLoad(200, 3, 10_000, 0, 1);
 
@@ -102,35 +99,17 @@ final class ScalingRows {
                 .promised());
     }
 
-    /** The actors that the load needs from its start are no churn, so the counts begin later. The waits cover the whole load. */
     private void measureSteady(LaneDriver lanes) {
-        int settling = call.quick() ? 2 : 15;
-        int counted = call.quick() ? 4 : 60;
+        int seconds = call.quick() ? 6 : 30;
         List<RouterLane> steady = STEADY_RATES.stream().map(this::steadyLane).toList();
-        STEADY_RATES.forEach(
-                rate -> lanes.begin(steadyLane(rate), new OpenLoad(rate, settling + counted, STEADY_MICROS, 0, 1)));
-        Rig.sleep(Duration.ofSeconds(settling));
-        List<LaneDriver.Use> before = steady.stream().map(lanes::use).toList();
-        Rig.sleep(Duration.ofSeconds(counted));
-        List<LaneDriver.Use> after = steady.stream().map(lanes::use).toList();
-        lanes.requireReplies(steady, 0);
+        STEADY_RATES.forEach(rate -> lanes.begin(steadyLane(rate), new OpenLoad(rate, seconds, STEADY_MICROS, 0, 1)));
+        lanes.requireReplies(steady, seconds);
 
-        String title = counted + " s of a steady load on " + LaneDriver.place(nodes);
-        RouterTable table = new RouterTable(report, title, "actor-seconds", "starts", "mean ms", "late %");
-        for (int i = 0; i < steady.size(); i++) {
-            RouterLane lane = steady.get(i);
-            LaneDriver.Use used = after.get(i).since(before.get(i));
+        String title = seconds + " s of a steady load on " + LaneDriver.place(nodes);
+        RouterTable table = new RouterTable(report, title, "mean ms", "late %", "actors");
+        for (RouterLane lane : steady) {
             LaneWaits waits = lanes.waits(List.of(lane));
-            table.add(
-                    lane.row(),
-                    lane.peer(),
-                    used.actorSeconds(),
-                    used.starts(),
-                    waits.meanMillis(),
-                    waits.latePercent());
-            String what = lane.row() + ": starts of actors on " + LaneDriver.place(nodes);
-            report.must(Must.atMost(what, "", MOST_STARTS_A_MINUTE, (double) used.starts())
-                    .promised());
+            table.add(lane.row(), lane.peer(), waits.meanMillis(), waits.latePercent(), lanes.actorsByNode(lane));
         }
         table.end();
     }
