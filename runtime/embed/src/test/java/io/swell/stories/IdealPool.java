@@ -8,14 +8,14 @@ import java.util.stream.IntStream;
 
 /**
  * What a story's load needs, by calculation: {@link Story#MAX_REPLICAS} actors take its messages from one queue, and nothing goes
- * wrong. Waits and actors are judged against this, since a batch waits behind any router, and a burst needs many actors.
+ * wrong. Waits and a handle's replicas are judged against this, since a batch waits behind any router, and a burst needs many actors.
  */
 final class IdealPool {
 
     /** A message may wait this many times as long as here, and the goal's time on top. */
     private static final double SLOWER = 1.1;
 
-    /** An actor may stay so long after it was last needed. */
+    /** A handle's replica may stay so long after it was last needed. */
     private static final int KEPT_SECONDS = 30;
 
     /** One for a message that comes while all are busy, and one in place of an actor in trouble. */
@@ -59,7 +59,7 @@ final class IdealPool {
     }
 
     /** For the time of the load. Each second allows the most actors that were needed lately, and the spare ones. */
-    int allowedActorSeconds() {
+    int allowedReplicaSeconds() {
         return IntStream.range(0, (int) story.load().seconds())
                 .map(second -> SPARE_ACTORS + mostNeeded(second - KEPT_SECONDS, second + 1))
                 .sum();

@@ -192,7 +192,7 @@ final class Ledger {
     }
 
     /** From the start, as the actors themselves have counted. */
-    synchronized double actorSeconds(double until) {
+    synchronized double replicaSeconds(double until) {
         List<Life> all = new ArrayList<>(ended);
         aliveSince.values().forEach(since -> all.add(new Life(since, NEVER)));
         return all.stream()

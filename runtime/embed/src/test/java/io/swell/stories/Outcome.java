@@ -17,8 +17,10 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
         LOST,
         /** Over five points more than in the control have waited longer than the {@link IdealPool} allows, or are lost. */
         LATE,
-        /** More actor-seconds than the {@link IdealPool} allows. */
+        /** A handle's replicas have run for longer than the {@link IdealPool} allows. A router's idle actors may stay. */
         COSTLY,
+        /** The target was above {@code max-replicas}. */
+        TOO_MANY,
         DOUBLED,
         OVERTAKEN,
         /** Swell's counts of completed and failed messages disagree with the sender. */
@@ -110,7 +112,10 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
         return switch (fault) {
             case LOST -> losesMore(swell, control);
             case LATE -> lateShare(swell) - lateShare(control) > MORE_LATE;
-            case COSTLY -> actorSeconds() > swell.ideal.allowedActorSeconds();
+            case COSTLY ->
+                story().caller() == Caller.HANDLE
+                        && swell.ledger.replicaSeconds(story().load().seconds()) > swell.ideal.allowedReplicaSeconds();
+            case TOO_MANY -> statuses.stream().anyMatch(seen -> seen.status().target() > Story.MAX_REPLICAS);
             case DOUBLED -> swell.ledger.doubled() > 0;
             case OVERTAKEN -> story().caller() == Caller.ROUTER && swell.ledger.overtaken() > 0;
             // A message that is still open is in neither count.
@@ -183,10 +188,6 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
         return share(lateOrLost(side, 0, side.ledger.sent()), side);
     }
 
-    private double actorSeconds() {
-        return swell.ledger.actorSeconds(story().load().seconds());
-    }
-
     String lateness() {
         return "%.0f %% against %.0f %%".formatted(100 * lateShare(swell), 100 * lateShare(control));
     }
@@ -228,7 +229,7 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
                 .map(seen -> seen.status().detail())
                 .filter(it -> !it.isEmpty())
                 .reduce("", (earlier, later) -> later);
-        return "%s %s lost %d of %d (control %d of %d); late %s; over the goal %d; %s; actor-seconds %.0f (allowed %d); actors started %d; detail: %s"
+        return "%s %s lost %d of %d (control %d of %d); late %s; over the goal %d; %s; actors started %d; detail: %s"
                 .formatted(
                         story(),
                         faults(),
@@ -239,8 +240,6 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
                         lateness(),
                         overGoal(0, swell.ledger.sent(), 0) - swell.ledger.lost(),
                         counted,
-                        actorSeconds(),
-                        swell.ideal.allowedActorSeconds(),
                         swell.ledger.actorsStarted(),
                         lastDetail);
     }

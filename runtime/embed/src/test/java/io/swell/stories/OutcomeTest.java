@@ -25,18 +25,25 @@ class OutcomeTest {
     private static final Load BATCH = new Load(new Shape.Batch(100, 0), 100, 90, 0.5, Sizes.EVEN, 10, 1);
 
     @Test
-    void tenActorsAreTooManyWhereOneSuffices() {
+    void tenReplicasAreTooManyForAHandleWhereOneSuffices() {
         for (Work work : Work.values()) {
-            assertThat(withActors(10, story(work, LIGHT)).faults()).contains(Fault.COSTLY);
-            assertThat(withActors(3, story(work, LIGHT)).faults()).doesNotContain(Fault.COSTLY);
+            Story story = story(work, LIGHT).behind(Caller.HANDLE, 0);
+
+            assertThat(withActors(10, story).faults()).contains(Fault.COSTLY);
+            assertThat(withActors(3, story).faults()).doesNotContain(Fault.COSTLY);
         }
     }
 
     @Test
-    void theActorsOfABatchMayStayForHalfAMinute() {
-        assertThat(new IdealPool(story(Work.RECEIVE, BATCH)).allowedActorSeconds())
+    void aRouterMayKeepAllItsActors() {
+        assertThat(withActors(10, story(Work.RECEIVE, LIGHT)).faults()).doesNotContain(Fault.COSTLY);
+    }
+
+    @Test
+    void aHandleMayKeepTheReplicasOfABatchForHalfAMinute() {
+        assertThat(new IdealPool(story(Work.RECEIVE, BATCH)).allowedReplicaSeconds())
                 .isEqualTo(35 * 12 + 55 * 3);
-        assertThat(new IdealPool(story(Work.FUTURE, BATCH)).allowedActorSeconds())
+        assertThat(new IdealPool(story(Work.FUTURE, BATCH)).allowedReplicaSeconds())
                 .isEqualTo(90 * 3);
     }
 
