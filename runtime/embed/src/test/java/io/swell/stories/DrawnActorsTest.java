@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.stories.Outcome.Fault;
 import io.swell.stories.Story.Caller;
+import io.swell.stories.Story.Trouble;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +50,7 @@ class DrawnActorsTest {
 
         failed.sort(Comparator.comparing(outcome -> outcome.story().number()));
         List<String> unequal = unequalTwins(lostPoints);
-        String summary = summary(seed, stories.size(), failed)
+        String summary = summary(seed, stories, failed)
                 + (HAS_TWINS ? "\nsummary: handle and router lose over two points apart in " + unequal : "");
         System.out.println(summary);
         assertThat(failed).withFailMessage(() -> summary).isEmpty();
@@ -86,21 +87,28 @@ class DrawnActorsTest {
         return stories;
     }
 
-    /** A line for the late stories, and one for each other fault that occurred. */
-    private static String summary(long seed, int played, List<Outcome> failed) {
+    /** A line for the losses without trouble, one for the late stories, and one for each other fault that occurred. */
+    private static String summary(long seed, List<Story> played, List<Outcome> failed) {
+        long untroubled = played.stream().filter(story -> story.trouble() == Trouble.NONE).count();
+        List<String> losing = failed.stream()
+                .filter(outcome -> outcome.has(Fault.LOST_WITHOUT_TROUBLE))
+                .map(outcome -> outcome.story().number() + " (" + outcome.losses() + ")")
+                .toList();
         List<String> late = failed.stream()
                 .filter(outcome -> outcome.has(Fault.LATE))
                 .map(outcome -> outcome.story().number() + " (" + outcome.lateness() + ")")
                 .toList();
         List<String> lines = new ArrayList<>();
+        lines.add("summary: %d of %d stories without trouble of seed %d lost a message: %s"
+                .formatted(losing.size(), untroubled, seed, losing));
         lines.add("summary: %d of %d stories of seed %d are over five points later than their control: %s"
-                .formatted(late.size(), played, seed, late));
+                .formatted(late.size(), played.size(), seed, late));
         for (Fault fault : Fault.values()) {
             List<Integer> numbers = failed.stream()
                     .filter(outcome -> outcome.has(fault))
                     .map(outcome -> outcome.story().number())
                     .toList();
-            if (fault != Fault.LATE && !numbers.isEmpty()) {
+            if (fault != Fault.LATE && fault != Fault.LOST_WITHOUT_TROUBLE && !numbers.isEmpty()) {
                 lines.add("summary: %d with %s: %s".formatted(numbers.size(), fault, numbers));
             }
         }

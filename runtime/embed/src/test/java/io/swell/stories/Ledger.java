@@ -21,6 +21,9 @@ final class Ledger {
     /** The README's {@code slo.wait}. */
     static final double LATE_SECONDS = 0.5;
 
+    /** Once no work takes time, even a busy machine gets some message done in this time. */
+    private static final double MISSING_SECONDS = 10;
+
     private static final double NEVER = Double.POSITIVE_INFINITY;
 
     private record Life(double from, double to) {}
@@ -30,6 +33,7 @@ final class Ledger {
     private final double[] work;
     private final BitSet received = new BitSet();
     private final BitSet begun = new BitSet();
+    private final BitSet everDone = new BitSet();
     private final Map<Integer, CompletableFuture<Boolean>> awaited = new HashMap<>();
     private final Map<String, Integer> latestByActor = new HashMap<>();
     private final Set<String> actors = new HashSet<>();
@@ -56,9 +60,10 @@ final class Ledger {
         ended.clear();
     }
 
-    /** What is not done by now stays lost. */
+    /** What is not done by now counts as lost, though not as {@link #missing}. */
     synchronized void close() {
         isClosed = true;
+        lastDoneAt = now();
     }
 
     synchronized double now() {
@@ -110,10 +115,11 @@ final class Ledger {
 
     /** Its reply has arrived; or it gets none, and its work has ended. */
     synchronized void done(int number) {
+        everDone.set(number);
+        lastDoneAt = now();
         if (isClosed) {
             return;
         }
-        lastDoneAt = now();
         doneAt[number] = lastDoneAt;
         CompletableFuture<Boolean> caller = awaited.remove(number);
         if (caller != null) {
@@ -123,12 +129,22 @@ final class Ledger {
 
     /** An error has arrived as its reply. */
     synchronized void reject(int number) {
-        rejected++;
+        rejected += isClosed ? 0 : 1;
         done(number);
     }
 
     synchronized boolean isQuietFor(double seconds) {
         return lost() == 0 || now() - lastDoneAt > seconds;
+    }
+
+    /** The messages that were never done, not even after {@link #close}. */
+    synchronized int missing() {
+        return sent - everDone.cardinality();
+    }
+
+    /** Whether none is missing, or those that are can no longer be expected. */
+    synchronized boolean isFinal() {
+        return missing() == 0 || now() - lastDoneAt > MISSING_SECONDS;
     }
 
     synchronized int sent() {

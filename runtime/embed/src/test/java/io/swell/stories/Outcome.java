@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
 
     enum Fault {
+        /** Over two points more than in the control were not done when the story ended. */
         LOST,
+        /** A story without trouble has lost a message for good, whatever its control did. */
+        LOST_WITHOUT_TROUBLE,
         /** Over five points more than in the control have waited longer than the {@link IdealPool} allows, or are lost. */
         LATE,
         /** A handle's replicas have run for longer than the {@link IdealPool} allows. A router's idle actors may stay. */
@@ -111,6 +114,7 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
         int failed = lost + swell.ledger.rejected();
         return switch (fault) {
             case LOST -> losesMore(swell, control);
+            case LOST_WITHOUT_TROUBLE -> story().trouble() == Story.Trouble.NONE && swell.ledger.missing() > 0;
             case LATE -> lateShare(swell) - lateShare(control) > MORE_LATE;
             case COSTLY ->
                 story().caller() == Caller.HANDLE
@@ -188,6 +192,10 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
         return share(lateOrLost(side, 0, side.ledger.sent()), side);
     }
 
+    String losses() {
+        return "%d of %d, control %d".formatted(swell.ledger.missing(), swell.ledger.sent(), control.ledger.missing());
+    }
+
     String lateness() {
         return "%.0f %% against %.0f %%".formatted(100 * lateShare(swell), 100 * lateShare(control));
     }
@@ -229,7 +237,7 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
                 .map(seen -> seen.status().detail())
                 .filter(it -> !it.isEmpty())
                 .reduce("", (earlier, later) -> later);
-        return "%s %s lost %d of %d (control %d of %d); late %s; over the goal %d; %s; actors started %d; detail: %s"
+        return "%s %s lost %d of %d (control %d of %d); for good %d; late %s; over the goal %d; %s; actors started %d; detail: %s"
                 .formatted(
                         story(),
                         faults(),
@@ -237,6 +245,7 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
                         swell.ledger.sent(),
                         control.ledger.lost(),
                         control.ledger.sent(),
+                        swell.ledger.missing(),
                         lateness(),
                         overGoal(0, swell.ledger.sent(), 0) - swell.ledger.lost(),
                         counted,

@@ -57,6 +57,26 @@ class OutcomeTest {
     }
 
     @Test
+    void aStoryWithoutTroubleMayLoseNoMessage() {
+        Outcome outcome = withActors(1, story(Work.RECEIVE, LIGHT));
+        Ledger ledger = outcome.swell().ledger;
+        IntStream.range(0, 500).forEach(each -> ledger.done(ledger.send()));
+        ledger.send();
+
+        assertThat(outcome.faults()).contains(Fault.LOST_WITHOUT_TROUBLE).doesNotContain(Fault.LOST);
+    }
+
+    @Test
+    void aMessageThatIsDoneAfterTheEndIsOnlyLate() {
+        Outcome outcome = withActors(1, story(Work.RECEIVE, LIGHT));
+        int number = outcome.swell().ledger.send();
+        outcome.swell().hurry();
+        outcome.swell().ledger.done(number);
+
+        assertThat(outcome.faults()).contains(Fault.LATE).doesNotContain(Fault.LOST_WITHOUT_TROUBLE);
+    }
+
+    @Test
     void aStoryWithoutStatusesFails() {
         assertThat(withActors(1, story(Work.RECEIVE, LIGHT)).faults()).containsExactly(Fault.SILENT);
     }

@@ -208,6 +208,21 @@ final class Play {
         return new Outcome(swell, control, Outcome.Counts.of(meters, story.deployment()), statuses);
     }
 
+    /** Ends the timing. Without trouble, the story goes on until it {@link #isFinal}. */
+    void windUp() {
+        for (Side side : List.of(swell, control)) {
+            if (story.trouble() == Trouble.NONE) {
+                side.hurry();
+            } else {
+                side.end();
+            }
+        }
+    }
+
+    boolean isFinal() {
+        return story.trouble() != Trouble.NONE || swell.ledger.isFinal();
+    }
+
     void end() {
         swell.end();
         control.end();

@@ -32,6 +32,7 @@ final class Side {
     private final int badMessage;
 
     private final CountDownLatch over = new CountDownLatch(1);
+    private final CompletableFuture<Void> hurried = new CompletableFuture<>();
     private volatile String brokenActor = "";
 
     Side(Story story) {
@@ -75,13 +76,13 @@ final class Side {
     }
 
     void work(Job job, ActorSystem<?> node) throws InterruptedException {
-        if (!over.await(timeOf(job).toNanos(), TimeUnit.NANOSECONDS)) {
+        if (!over.await(timeOf(job).toNanos(), TimeUnit.NANOSECONDS) || hurried.isDone()) {
             finish(job, node);
         }
     }
 
     CompletionStage<Finished> workLater(Job job) {
-        return new CompletableFuture<Finished>()
+        return hurried.thenApply(now -> new Finished(job))
                 .completeOnTimeout(new Finished(job), timeOf(job).toNanos(), TimeUnit.NANOSECONDS);
     }
 
@@ -95,6 +96,13 @@ final class Side {
         } else {
             ask.replyTo().tell(ask.number());
         }
+    }
+
+    /** Ends the timing, and lets all work finish at once. A message that was only late is then done soon, and a lost one never. */
+    void hurry() {
+        ledger.close();
+        hurried.complete(null);
+        over.countDown();
     }
 
     /** Frees the threads that hang. */

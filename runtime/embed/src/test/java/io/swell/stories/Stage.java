@@ -172,7 +172,10 @@ final class Stage implements AutoCloseable {
         System.out.printf(
                 "played %d stories; a trip to the other node took %.0f ms, at most %d%n",
                 plays.size(), trips.getAverage(), trips.getMax());
-        return plays.stream().map(play -> play.outcome(meters)).toList();
+        List<Outcome> outcomes = plays.stream().map(play -> play.outcome(meters)).toList();
+        plays.forEach(Play::windUp);
+        await().forever().dontCatchUncaughtExceptions().until(() -> plays.stream().allMatch(Play::isFinal));
+        return outcomes;
     }
 
     static ActorSelection otherReplier(ActorSystem<?> node) {
