@@ -4,6 +4,7 @@ import akka.actor.AbstractActor;
 import akka.actor.AbstractActor.ActorContext;
 import akka.actor.AbstractActor.Receive;
 import akka.actor.AbstractActorWithStash;
+import akka.actor.AbstractActorWithTimers;
 import akka.actor.ActorRef;
 import akka.actor.OneForOneStrategy;
 import akka.actor.Props;
@@ -24,6 +25,7 @@ import io.swell.stories.Message.Ask;
 import io.swell.stories.Message.Finished;
 import io.swell.stories.Message.Job;
 import io.swell.stories.Message.Question;
+import io.swell.stories.Message.RowIsDue;
 import io.swell.stories.Story.Work;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +47,7 @@ final class ClassicClerk {
     private final ActorContext context;
     private final ActorSystem<?> node;
     private final String name;
+    private final RowWriter rows;
     private final List<ActorRef> children = new ArrayList<>();
     private Optional<Job> awaited = Optional.empty();
     private int passedOn;
@@ -83,6 +86,10 @@ final class ClassicClerk {
         this.context = context;
         this.node = Adapter.toTyped(context.getSystem());
         this.name = context.getSelf().path().toStringWithAddress(node.address());
+        this.rows = new RowWriter(
+                side,
+                this::startTimer,
+                number -> context.actorOf(Props.create(RowChild.class, () -> new RowChild(side, number))));
         side.ledger.started(name);
         while (side.story.kind().work() == Work.CHILDREN && children.size() < Story.CHILDREN) {
             children.add(context.actorOf(
@@ -90,16 +97,23 @@ final class ClassicClerk {
         }
     }
 
+    private void startTimer(RowIsDue due) {
+        ActorRef self = context.getSelf();
+        context.getSystem().scheduler().scheduleOnce(Story.ROW_DELAY, self, due, context.getDispatcher(), self);
+    }
+
     private Receive receive(Runnable stash, Runnable unstashAll) {
         return ReceiveBuilder.create()
                 .match(Question.class, it -> onJob(new Ask(it.number(), Adapter.toTyped(context.getSender())), stash))
                 .match(Job.class, job -> onJob(job, stash))
                 .match(Finished.class, finished -> onFinished(finished, unstashAll))
+                .match(RowIsDue.class, rows::onTimer)
                 .build();
     }
 
     private void onEnd() {
         side.ledger.stopped(name);
+        rows.onStop();
     }
 
     private void onJob(Job job, Runnable stash) throws InterruptedException {
@@ -112,6 +126,7 @@ final class ClassicClerk {
             context.stop(context.getSelf());
             return;
         }
+        rows.onJob(job.number());
         if (side.isImmediate(job)) {
             side.finish(job, node);
             return;
@@ -205,6 +220,25 @@ final class ClassicClerk {
                     .match(
                             Job.class,
                             job -> side.work(job, Adapter.toTyped(getContext().getSystem())))
+                    .build();
+        }
+    }
+
+    private static final class RowChild extends AbstractActorWithTimers {
+        private final Side side;
+
+        RowChild(Side side, int number) {
+            this.side = side;
+            getTimers().startSingleTimer("row", new RowIsDue(number), Story.ROW_DELAY);
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .match(RowIsDue.class, due -> {
+                        side.write(due.number());
+                        getContext().stop(getSelf());
+                    })
                     .build();
         }
     }

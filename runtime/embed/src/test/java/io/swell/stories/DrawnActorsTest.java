@@ -89,7 +89,8 @@ class DrawnActorsTest {
 
     /** A line for the losses without trouble, one for the late stories, and one for each other fault that occurred. */
     private static String summary(long seed, List<Story> played, List<Outcome> failed) {
-        long untroubled = played.stream().filter(story -> story.trouble() == Trouble.NONE).count();
+        long untroubled =
+                played.stream().filter(story -> story.trouble() == Trouble.NONE).count();
         List<String> losing = failed.stream()
                 .filter(outcome -> outcome.has(Fault.LOST_WITHOUT_TROUBLE))
                 .map(outcome -> outcome.story().number() + " (" + outcome.losses() + ")")

@@ -34,6 +34,7 @@ final class Ledger {
     private final BitSet received = new BitSet();
     private final BitSet begun = new BitSet();
     private final BitSet everDone = new BitSet();
+    private final BitSet owedRows = new BitSet();
     private final Map<Integer, CompletableFuture<Boolean>> awaited = new HashMap<>();
     private final Map<String, Integer> latestByActor = new HashMap<>();
     private final Set<String> actors = new HashSet<>();
@@ -41,6 +42,7 @@ final class Ledger {
     private final List<Life> ended = new ArrayList<>();
     private long startNanos = System.nanoTime();
     private double lastDoneAt;
+    private double rowsDueAt;
     private int sent;
     private int rejected;
     private int overtaken;
@@ -127,6 +129,15 @@ final class Ledger {
         }
     }
 
+    synchronized void owesRow(int number) {
+        owedRows.set(number);
+        rowsDueAt = now() + Story.ROW_DELAY.toSeconds();
+    }
+
+    synchronized void wroteRow(int number) {
+        owedRows.clear(number);
+    }
+
     /** An error has arrived as its reply. */
     synchronized void reject(int number) {
         rejected += isClosed ? 0 : 1;
@@ -137,14 +148,16 @@ final class Ledger {
         return lost() == 0 || now() - lastDoneAt > seconds;
     }
 
-    /** The messages that were never done, not even after {@link #close}. */
+    /** The messages that were never done, not even after {@link #close}, or whose row is not written. */
     synchronized int missing() {
-        return sent - everDone.cardinality();
+        return (int) IntStream.range(0, sent)
+                .filter(number -> !everDone.get(number) || owedRows.get(number))
+                .count();
     }
 
     /** Whether none is missing, or those that are can no longer be expected. */
     synchronized boolean isFinal() {
-        return missing() == 0 || now() - lastDoneAt > MISSING_SECONDS;
+        return missing() == 0 || now() - Math.max(lastDoneAt, rowsDueAt) > MISSING_SECONDS;
     }
 
     synchronized int sent() {

@@ -19,4 +19,7 @@ interface Message {
 
     /** The result of a future. */
     record Finished(Job job) implements Message {}
+
+    /** The timer that a job has set for its row. */
+    record RowIsDue(int number) implements Message {}
 }

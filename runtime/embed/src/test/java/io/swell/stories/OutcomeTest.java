@@ -10,6 +10,7 @@ import io.swell.stories.Story.Kind;
 import io.swell.stories.Story.Load;
 import io.swell.stories.Story.Origin;
 import io.swell.stories.Story.Replies;
+import io.swell.stories.Story.Rows;
 import io.swell.stories.Story.Sizes;
 import io.swell.stories.Story.Supervisor;
 import io.swell.stories.Story.Trouble;
@@ -74,6 +75,37 @@ class OutcomeTest {
         outcome.swell().ledger.done(number);
 
         assertThat(outcome.faults()).contains(Fault.LATE).doesNotContain(Fault.LOST_WITHOUT_TROUBLE);
+    }
+
+    @Test
+    void anAnsweredMessageIsLostWithoutItsRow() {
+        Outcome outcome = withActors(1, story(Work.RECEIVE, LIGHT));
+        Ledger ledger = outcome.swell().ledger;
+        int number = ledger.send();
+        ledger.owesRow(number);
+        ledger.done(number);
+        assertThat(outcome.faults()).contains(Fault.LOST_WITHOUT_TROUBLE);
+
+        ledger.wroteRow(number);
+        assertThat(outcome.faults()).doesNotContain(Fault.LOST_WITHOUT_TROUBLE);
+    }
+
+    @Test
+    void rowsAreDrawnOnlyWhereNoActorMayStop() {
+        List<Story> withRows = IntStream.range(0, 300)
+                .mapToObj(number -> StoryDraw.of(1, number))
+                .filter(story -> story.kind().rows() != Rows.NONE)
+                .toList();
+
+        assertThat(withRows)
+                .extracting(story -> story.kind().rows())
+                .contains(Rows.BUFFER, Rows.TIMER, Rows.SINK, Rows.CHILD);
+        assertThat(withRows).allSatisfy(story -> {
+            assertThat(story.caller()).isEqualTo(Caller.ROUTER);
+            assertThat(story.suitsAHandle()).isFalse();
+            assertThat(story.trouble()).isEqualTo(Trouble.NONE);
+            assertThat(story.load().minReplicas()).isEqualTo(1);
+        });
     }
 
     @Test

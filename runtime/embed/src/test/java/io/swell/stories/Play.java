@@ -220,7 +220,7 @@ final class Play {
     }
 
     boolean isFinal() {
-        return story.trouble() != Trouble.NONE || swell.ledger.isFinal();
+        return story.trouble() != Trouble.NONE || (swell.ledger.isFinal() && control.ledger.isFinal());
     }
 
     void end() {

@@ -59,6 +59,21 @@ sealed interface Shape {
         }
     }
 
+    /** A peak of so many messages within a few seconds. The others are a light load, which goes on for a minute after it. */
+    record Calm(int peak, double at, double lasting) implements Shape {
+        @Override
+        public DoubleStream times(SplittableRandom random, double[] work, double seconds) {
+            return IntStream.range(0, work.length)
+                    .mapToDouble(
+                            number -> number < peak ? at + lasting * random.nextDouble() : random.nextDouble(seconds));
+        }
+
+        @Override
+        public String toString() {
+            return "calm(after %d in %.0fs)@%.0fs".formatted(peak, lasting, at);
+        }
+    }
+
     /** So many messages at once, again and again, as in a scatter-gather. */
     record Bursts(int size, double at, double every) implements Shape {
         @Override

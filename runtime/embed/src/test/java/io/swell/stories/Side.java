@@ -34,6 +34,7 @@ final class Side {
     private final CountDownLatch over = new CountDownLatch(1);
     private final CompletableFuture<Void> hurried = new CompletableFuture<>();
     private volatile String brokenActor = "";
+    private volatile boolean isSinkClosed;
 
     Side(Story story) {
         this.story = story;
@@ -96,6 +97,17 @@ final class Side {
         } else {
             ask.replyTo().tell(ask.number());
         }
+    }
+
+    /** A closed sink drops the row without a word. */
+    void write(int number) {
+        if (!isSinkClosed) {
+            ledger.wroteRow(number);
+        }
+    }
+
+    void closeSink() {
+        isSinkClosed = true;
     }
 
     /** Ends the timing, and lets all work finish at once. A message that was only late is then done soon, and a lost one never. */

@@ -101,7 +101,7 @@ final class Stage implements AutoCloseable {
     static void warmUp() {
         Story.Load brief = new Story.Load(160, 8, 0.1, Story.Sizes.EVEN, 4, 1);
         try (Stage stage = new Stage(IntStream.range(0, 12)
-                .mapToObj(number -> StoryDraw.of(0, number).with(brief))
+                .mapToObj(number -> StoryDraw.withoutCalm(0, number).with(brief))
                 .toList())) {
             stage.silenceLogs();
             stage.startNodes(Duration.ZERO);
@@ -172,9 +172,11 @@ final class Stage implements AutoCloseable {
         System.out.printf(
                 "played %d stories; a trip to the other node took %.0f ms, at most %d%n",
                 plays.size(), trips.getAverage(), trips.getMax());
-        List<Outcome> outcomes = plays.stream().map(play -> play.outcome(meters)).toList();
+        List<Outcome> outcomes =
+                plays.stream().map(play -> play.outcome(meters)).toList();
         plays.forEach(Play::windUp);
-        await().forever().dontCatchUncaughtExceptions().until(() -> plays.stream().allMatch(Play::isFinal));
+        await().forever().dontCatchUncaughtExceptions().until(() -> plays.stream()
+                .allMatch(Play::isFinal));
         return outcomes;
     }
 

@@ -95,9 +95,22 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
         DOWNSCALE
     }
 
-    record Kind(Api api, Supervisor supervisor, Work work, Replies replies, Origin origin, Mailbox mailbox) {
+    /** Beside its work, the actor may write a row for each message. These ways are safe in a pool, whose actors never stop. */
+    enum Rows {
+        NONE,
+        /** Written at {@link Story#BUFFERED_ROWS}, or {@link Story#ROW_DELAY} after the first. */
+        BUFFER,
+        /** Each is written by a timer of its own, after {@link Story#ROW_DELAY}. */
+        TIMER,
+        /** Written at once to a sink that all actors share, and that each closes when it stops. */
+        SINK,
+        /** Each is written by a child of its own, which takes {@link Story#ROW_DELAY} and does not reply. */
+        CHILD
+    }
+
+    record Kind(Api api, Supervisor supervisor, Work work, Replies replies, Origin origin, Mailbox mailbox, Rows rows) {
         Kind(Api api, Supervisor supervisor, Work work, Replies replies, Origin origin) {
-            this(api, supervisor, work, replies, origin, Mailbox.DEFAULT);
+            this(api, supervisor, work, replies, origin, Mailbox.DEFAULT, Rows.NONE);
         }
     }
 
@@ -119,10 +132,14 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
     static final Duration BACK_OFF = Duration.ofSeconds(3);
     static final int CHILDREN = 2;
     static final int MAX_REPLICAS = 10;
+    static final int BUFFERED_ROWS = 100;
 
-    /** Each call needs a response of its class. */
+    /** Longer than the 30 s for which a handle keeps an idle replica. */
+    static final Duration ROW_DELAY = Duration.ofSeconds(45);
+
+    /** Each call needs a response of its class, and a handle's replicas must bear being stopped. */
     boolean suitsAHandle() {
-        return kind.replies() == Replies.ALL && load.sizes() != Sizes.INVALID;
+        return kind.replies() == Replies.ALL && load.sizes() != Sizes.INVALID && kind.rows() == Rows.NONE;
     }
 
     Story behind(Caller other, int newNumber) {
@@ -182,7 +199,7 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
 
     @Override
     public String toString() {
-        return "story %d: %s %s supervisor=%s work=%s mailbox=%s %s %d messages in %.0fs, %s %.0fms min-replicas=%d replies=%s from=%s trouble=%s@%.0fs"
+        return "story %d: %s %s supervisor=%s work=%s mailbox=%s rows=%s %s %d messages in %.0fs, %s %.0fms min-replicas=%d replies=%s from=%s trouble=%s@%.0fs"
                 .formatted(
                         number,
                         kind.api(),
@@ -190,6 +207,7 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
                         kind.supervisor(),
                         kind.work(),
                         kind.mailbox(),
+                        kind.rows(),
                         load.shape(),
                         load.messages(),
                         load.seconds(),

@@ -7,6 +7,7 @@ import io.swell.stories.Story.Load;
 import io.swell.stories.Story.Mailbox;
 import io.swell.stories.Story.Origin;
 import io.swell.stories.Story.Replies;
+import io.swell.stories.Story.Rows;
 import io.swell.stories.Story.Sizes;
 import io.swell.stories.Story.Supervisor;
 import io.swell.stories.Story.Trouble;
@@ -18,8 +19,14 @@ final class StoryDraw {
 
     private static final double SECONDS = 45;
 
-    /** Of one story in 15. Swell's timeouts of a minute expire in it, and the actors of a surge must go. */
+    /** Of one story in 15. Swell's timeouts of a minute expire in it, and a handle's replicas must go after a surge. */
     private static final double LONG_SECONDS = 90;
+
+    /** The latest peak is worked off after 15 s, and a minute of calm follows. */
+    private static final double CALM_SECONDS = 75;
+
+    /** One story in so many is calm. Of 300, these and the long ones then fill two stages, each of which takes a minute longer. */
+    private static final int CALM_EVERY = 8;
 
     /** Longer work is always even, since 20 times as much would outlast the story. */
     private static final double MOST_UNEVEN_WORK = 0.5;
@@ -39,7 +46,17 @@ final class StoryDraw {
 
     /** The same story for a seed and a number, whichever others are drawn. */
     static Story of(long seed, int number) {
-        return new StoryDraw(new SplittableRandom(new SplittableRandom(seed).nextLong() + number)).story(number);
+        SplittableRandom ofCalm = random(seed, number).split();
+        return ofCalm.nextInt(CALM_EVERY) == 0 ? new StoryDraw(ofCalm).calmStory(number) : withoutCalm(seed, number);
+    }
+
+    /** Its actor writes no rows, so it suits any other load too. */
+    static Story withoutCalm(long seed, int number) {
+        return new StoryDraw(random(seed, number)).story(number);
+    }
+
+    private static SplittableRandom random(long seed, int number) {
+        return new SplittableRandom(new SplittableRandom(seed).nextLong() + number);
     }
 
     private Story story(int number) {
@@ -61,7 +78,29 @@ final class StoryDraw {
                 work,
                 load.shape() instanceof Shape.Callers ? Replies.ALL : any(Replies.values()),
                 any(Origin.values()),
-                choosesMailbox ? any(Mailbox.PRIORITY, Mailbox.BOUNDED) : Mailbox.DEFAULT);
+                choosesMailbox ? any(Mailbox.PRIORITY, Mailbox.BOUNDED) : Mailbox.DEFAULT,
+                Rows.NONE);
+        return story(number, kind, load);
+    }
+
+    /** Rows come without trouble, since a restart loses them in a pool too. Nor may the last actor go, by {@code min-replicas = 0}. */
+    private Story calmStory(int number) {
+        Rows rows = any(Rows.values());
+        Replies replies = rows == Rows.CHILD ? Replies.NONE : any(Replies.values());
+        Kind kind = new Kind(
+                any(Api.values()),
+                any(Supervisor.values()),
+                work,
+                replies,
+                any(Origin.values()),
+                Mailbox.DEFAULT,
+                rows);
+        return rows == Rows.NONE
+                ? story(number, kind, calm(minReplicas()))
+                : new Story(number, random.nextLong(), Caller.ROUTER, kind, calm(1), Trouble.NONE, 0);
+    }
+
+    private Story story(int number, Kind kind, Load load) {
         Story story =
                 new Story(number, random.nextLong(), Caller.ROUTER, kind, load, trouble(load), random.nextInt(4, 10));
         return story.suitsAHandle() && random.nextBoolean() ? story.behind(Caller.HANDLE, number) : story;
@@ -116,13 +155,29 @@ final class StoryDraw {
         return load(new Shape.Batch(size, start()), size, random.nextDouble(65, 80));
     }
 
-    /** One deployment in eight starts without an actor. */
+    /** The peak takes all actors up to 5 s, and comes at once or within half that time. The light load fills a fifth of an actor. */
+    private Load calm(int minReplicas) {
+        double meanWork = spread(0.1, 0.5);
+        double busySeconds = random.nextDouble(2, 5);
+        int peak = Math.min(LARGEST_BATCH, (int) (busySeconds * capacity() / meanWork));
+        Shape shape = new Shape.Calm(peak, start(), any(0.0, busySeconds / 2));
+        int messages = peak + (int) (0.2 * CALM_SECONDS / meanWork);
+        return new Load(shape, messages, CALM_SECONDS, meanWork, sizes(meanWork), Story.MAX_REPLICAS, minReplicas);
+    }
+
     private Load load(Shape shape, double messages, double meanWork) {
-        Sizes sizes = meanWork > MOST_UNEVEN_WORK
+        return new Load(shape, (int) messages, seconds, meanWork, sizes(meanWork), Story.MAX_REPLICAS, minReplicas());
+    }
+
+    private Sizes sizes(double meanWork) {
+        return meanWork > MOST_UNEVEN_WORK
                 ? Sizes.EVEN
                 : any(Sizes.EVEN, Sizes.EVEN, Sizes.UNEVEN, Sizes.UNEVEN, Sizes.CACHED, Sizes.INVALID);
-        int minReplicas = random.nextInt(8) == 0 ? 0 : 1;
-        return new Load(shape, (int) messages, seconds, meanWork, sizes, Story.MAX_REPLICAS, minReplicas);
+    }
+
+    /** One deployment in eight starts without an actor. */
+    private int minReplicas() {
+        return random.nextInt(8) == 0 ? 0 : 1;
     }
 
     /** Of a surge. One in three comes before Swell has seen any message. */

@@ -11,8 +11,10 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.StashBuffer;
+import akka.actor.typed.javadsl.TimerScheduler;
 import io.swell.stories.Message.Finished;
 import io.swell.stories.Message.Job;
+import io.swell.stories.Message.RowIsDue;
 import io.swell.stories.Story.Work;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,13 +26,15 @@ final class TypedClerk extends AbstractBehavior<Message> {
     private final Side side;
     private final String name;
     private final StashBuffer<Message> stash;
+    private final RowWriter rows;
     private final List<ActorRef<Job>> children = new ArrayList<>();
     private Optional<Job> awaited = Optional.empty();
     private int passedOn;
 
     static Behavior<Message> create(Side side) {
-        Behavior<Message> clerk = Behaviors.setup(context ->
-                Behaviors.withStash(side.story.load().messages(), stash -> new TypedClerk(context, stash, side)));
+        Behavior<Message> clerk = Behaviors.setup(context -> Behaviors.withStash(
+                side.story.load().messages(),
+                stash -> Behaviors.withTimers(timers -> new TypedClerk(context, stash, timers, side))));
         return switch (side.story.kind().supervisor()) {
             case NONE -> clerk;
             case RESTART -> Behaviors.supervise(clerk).onFailure(SupervisorStrategy.restart());
@@ -46,10 +50,15 @@ final class TypedClerk extends AbstractBehavior<Message> {
         return Behaviors.supervise(create(side)).onFailure(Throwable.class, SupervisorStrategy.restart());
     }
 
-    private TypedClerk(ActorContext<Message> context, StashBuffer<Message> stash, Side side) {
+    private TypedClerk(
+            ActorContext<Message> context, StashBuffer<Message> stash, TimerScheduler<Message> timers, Side side) {
         super(context);
         this.side = side;
         this.stash = stash;
+        this.rows = new RowWriter(
+                side,
+                due -> timers.startSingleTimer(due, Story.ROW_DELAY),
+                number -> context.spawnAnonymous(rowChild(side, number)));
         this.name =
                 context.getSelf().path().toStringWithAddress(context.getSystem().address());
         side.ledger.started(name);
@@ -65,11 +74,22 @@ final class TypedClerk extends AbstractBehavior<Message> {
         });
     }
 
+    private static Behavior<RowIsDue> rowChild(Side side, int number) {
+        return Behaviors.withTimers(timers -> {
+            timers.startSingleTimer(new RowIsDue(number), Story.ROW_DELAY);
+            return Behaviors.receiveMessage(due -> {
+                side.write(due.number());
+                return Behaviors.stopped();
+            });
+        });
+    }
+
     @Override
     public Receive<Message> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Job.class, this::onJob)
                 .onMessage(Finished.class, this::onFinished)
+                .onMessage(RowIsDue.class, this::onRowIsDue)
                 .onSignal(PreRestart.class, signal -> onEnd())
                 .onSignal(PostStop.class, signal -> onEnd())
                 .build();
@@ -77,6 +97,12 @@ final class TypedClerk extends AbstractBehavior<Message> {
 
     private Behavior<Message> onEnd() {
         side.ledger.stopped(name);
+        rows.onStop();
+        return this;
+    }
+
+    private Behavior<Message> onRowIsDue(RowIsDue due) {
+        rows.onTimer(due);
         return this;
     }
 
@@ -89,6 +115,7 @@ final class TypedClerk extends AbstractBehavior<Message> {
         if (!side.begin(name, job)) {
             return Behaviors.stopped();
         }
+        rows.onJob(job.number());
         if (side.isImmediate(job)) {
             side.finish(job, getContext().getSystem());
             return this;
