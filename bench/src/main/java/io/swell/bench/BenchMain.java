@@ -2,6 +2,7 @@ package io.swell.bench;
 
 import io.swell.bench.cost.Costs;
 import io.swell.bench.cost.FirstHour;
+import io.swell.bench.idle.IdleActors;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.nodes.ColdNodes;
 import io.swell.bench.nodes.NodeKills;
@@ -119,6 +120,7 @@ public final class BenchMain {
         benches.put("tenants", new Tenants());
         benches.put("calls", new Calls());
         benches.put("routers", new RouterBench());
+        benches.put("idle-actors", new IdleActors());
         benches.put("values", new ValueFormats());
         benches.put("http", new HttpCalls());
         benches.put("kills", TroubledCalls.KILLS);

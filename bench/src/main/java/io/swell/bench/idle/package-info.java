@@ -1,0 +1,5 @@
+/** Internal. The bench of routers' actors that stay after a surge. */
+@NullMarked
+package io.swell.bench.idle;
+
+import org.jspecify.annotations.NullMarked;
