@@ -57,14 +57,15 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     private volatile @Nullable RouteeReplies repliesToOldRouters;
 
     public RouteeHandler(Class<? extends M> messageType, Routee<M> routee, ActorSystem<?> system) {
-        this(messageType, () -> routee, 0, system);
+        this(messageType, () -> routee, system);
     }
 
-    /**
-     * If {@code latest} changes, the actor starts anew with that behavior before its next message.
-     *
-     * @param poolSize see {@link RouteeTraits}
-     */
+    /** If {@code latest} changes, the actor starts anew with that behavior before its next message. */
+    public RouteeHandler(Class<? extends M> messageType, Supplier<Routee<M>> latest, ActorSystem<?> system) {
+        this(messageType, latest, 0, system);
+    }
+
+    /** The same for an actor that replaces a pool of this size. */
     public RouteeHandler(
             Class<? extends M> messageType, Supplier<Routee<M>> latest, int poolSize, ActorSystem<?> system) {
         this.messageType = MethodType.methodType(messageType).wrap().returnType();
