@@ -25,11 +25,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
  * Each seed draws warm-ups, canaries, measured heaps and CPU use, crashes, hangs, quiet deployments, rolls and fail-overs together. Once the
- * faults end, every deployment must get its replicas.
+ * faults end, every deployment must get its replicas. Each seed also draws a {@link RouterStory}.
  *
  * <p>{@code -Dseeds=2000 -Dtranscript=FILE} writes all commands and status texts to a file. A change that should not alter behaviour must
  * leave that file the same.
@@ -60,16 +62,33 @@ class DrawnFleetTest {
         FAIL_OVER
     }
 
-    @Test
-    void everyDeploymentGetsItsReplicasOnceTheFaultsEnd() throws IOException {
+    private static PrintWriter transcript;
+
+    @BeforeAll
+    static void openTranscript() throws IOException {
         String file = System.getProperty("transcript");
-        try (PrintWriter transcript =
-                new PrintWriter(file == null ? Writer.nullWriter() : Files.newBufferedWriter(Path.of(file)))) {
-            Seeds.check(1, 30, seed -> {
-                transcript.println("seed " + seed);
-                new Story(new SplittableRandom(seed), transcript).play();
-            });
-        }
+        transcript = new PrintWriter(file == null ? Writer.nullWriter() : Files.newBufferedWriter(Path.of(file)));
+    }
+
+    @AfterAll
+    static void closeTranscript() {
+        transcript.close();
+    }
+
+    @Test
+    void everyDeploymentGetsItsReplicasOnceTheFaultsEnd() {
+        Seeds.check(1, 30, seed -> {
+            transcript.println("seed " + seed);
+            new Story(new SplittableRandom(seed), transcript).play();
+        });
+    }
+
+    @Test
+    void theMessagesOfARouterAreOnTimeOnceItsTroublesEnd() {
+        Seeds.check(1, 100, seed -> {
+            transcript.println("router " + seed);
+            new RouterStory(new SplittableRandom(seed), transcript).play();
+        });
     }
 
     /** How the code of one deployment behaves. */

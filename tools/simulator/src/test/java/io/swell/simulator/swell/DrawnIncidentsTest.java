@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Plays drawn services and servers with {@code max-ongoing-requests = auto}, and gives each a bad minute when its policy is a minute old, and
  * when it is a day old. A quarter of the services have {@code stop-at-bottleneck}. The controls are the same story without the incident, and
- * for a service five slots.
+ * for a service five slots. Each seed also draws a router's {@link Surge}.
  *
  * <p>{@code -Dseeds=80 -Dtranscript=FILE} writes the replicas, slots and decisions of each second to a file. A change that should not alter
  * behaviour must leave that file the same. {@code -Dfirst=N -Dseeds=1} plays one seed.
@@ -122,6 +122,15 @@ class DrawnIncidentsTest {
                         leaking.failedShare(story.incidentAt()))
                 .as("failed in the leak")
                 .isGreaterThan(0.1));
+    }
+
+    @Test
+    void aRouterGivesItsNodesBackAfterASurge() {
+        Seeds.check(Long.getLong("first", 1), 40, seed -> {
+            ClusterOutcome outcome = Surge.play(seed, transcript);
+
+            assertThat(outcome.nodes().get(outcome.nodes().size() - 1)).isLessThanOrEqualTo(2);
+        });
     }
 
     private interface Expectations {
