@@ -79,7 +79,16 @@ public record ControllerState(
                 pools,
                 new RoutingBook(term, settings.metricsPusher().interval().toNanos() / 1_000),
                 new HostBook(resolver),
-                new StatusBoard(term, autoscaler, fleet, turn, pools, specs, wallOffsetMicros),
+                new StatusBoard(
+                        term,
+                        autoscaler,
+                        fleet,
+                        nodes,
+                        turn.diagnoses(),
+                        turn.verdicts(),
+                        pools,
+                        specs,
+                        wallOffsetMicros),
                 new ReportPace(settings.metricsPusher().interval(), nowMicros));
     }
 

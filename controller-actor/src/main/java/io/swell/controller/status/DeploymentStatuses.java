@@ -19,7 +19,6 @@ import io.swell.controller.nodes.ServerAdvice;
 import io.swell.controller.slots.ActorWindows;
 import io.swell.controller.status.DecisionText.Subject;
 import io.swell.controller.throughput.Window;
-import io.swell.controller.turn.Turn;
 import io.swell.controller.verdict.VerdictKeeper;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
@@ -65,15 +64,17 @@ final class DeploymentStatuses {
             Autoscaler autoscaler,
             ReplicaFleet fleet,
             DeployedSpecs specs,
-            Turn turn,
+            ServerAdvice advice,
+            Diagnoses diagnoses,
+            VerdictKeeper verdicts,
             long wallOffsetMicros) {
         this.term = term;
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.specs = specs;
-        this.advice = turn.nodes().advice();
-        this.verdicts = turn.verdicts();
-        this.diagnoses = turn.diagnoses();
+        this.advice = advice;
+        this.verdicts = verdicts;
+        this.diagnoses = diagnoses;
         this.wallOffsetMicros = wallOffsetMicros;
     }
 

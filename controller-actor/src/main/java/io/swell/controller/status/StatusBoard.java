@@ -3,6 +3,7 @@ package io.swell.controller.status;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
 import io.swell.controller.deploy.applied.AppliedPools;
+import io.swell.controller.diagnosis.Diagnoses;
 import io.swell.controller.diagnosis.Diagnosis;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.FleetView;
@@ -18,7 +19,7 @@ import io.swell.controller.pace.ReportPace;
 import io.swell.controller.routes.PublishedRoutes;
 import io.swell.controller.status.ClusterMetrics.Cause;
 import io.swell.controller.status.ClusterMetrics.OfDeployment;
-import io.swell.controller.turn.Turn;
+import io.swell.controller.verdict.VerdictKeeper;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;
@@ -58,7 +59,8 @@ public final class StatusBoard {
     private final Term term;
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
-    private final Turn turn;
+    private final Diagnoses diagnoses;
+    private final VerdictKeeper verdicts;
     private final NodeScaler nodes;
     private final PoolStatuses pools;
     private final DeployedSpecs specs;
@@ -81,18 +83,22 @@ public final class StatusBoard {
             Term term,
             Autoscaler autoscaler,
             ReplicaFleet fleet,
-            Turn turn,
+            NodeScaler nodes,
+            Diagnoses diagnoses,
+            VerdictKeeper verdicts,
             AppliedPools pools,
             DeployedSpecs specs,
             long wallOffsetMicros) {
         this.term = term;
         this.autoscaler = autoscaler;
         this.fleet = fleet;
-        this.turn = turn;
-        this.nodes = turn.nodes();
+        this.diagnoses = diagnoses;
+        this.verdicts = verdicts;
+        this.nodes = nodes;
         this.pools = new PoolStatuses(nodes.planner(), pools, nodes.advice());
         this.specs = specs;
-        this.statuses = new DeploymentStatuses(term, autoscaler, fleet, specs, turn, wallOffsetMicros);
+        this.statuses = new DeploymentStatuses(
+                term, autoscaler, fleet, specs, nodes.advice(), diagnoses, verdicts, wallOffsetMicros);
     }
 
     public void count(MetricsReport report, Receipt.Filed filed) {
@@ -191,7 +197,7 @@ public final class StatusBoard {
     private OfDeployment metrics(DeploymentConfig config) {
         DeploymentId id = config.id();
         DeploymentLoad load = autoscaler.load().load(id);
-        Diagnosis diagnosis = turn.diagnoses().of(id);
+        Diagnosis diagnosis = diagnoses.of(id);
         return new OfDeployment(
                 id,
                 load.queued(),
@@ -209,15 +215,12 @@ public final class StatusBoard {
                 diagnosis.bottleneck(),
                 autoscaler.of(id).slots().present(),
                 autoscaler.of(id).slots().use().cpu(),
-                turn.verdicts()
-                        .status(config, false)
-                        .flatMap(ServerStatus::verdict)
-                        .map(ServerStatus.Verdict::totals));
+                verdicts.status(config, false).flatMap(ServerStatus::verdict).map(ServerStatus.Verdict::totals));
     }
 
     /** Why a deployment is degraded; empty if it is not, or if that is not known yet. */
     public Optional<String> degradation(DeploymentId deployment) {
-        return Optional.of(turn.diagnoses().of(deployment))
+        return Optional.of(diagnoses.of(deployment))
                 .filter(diagnosis -> diagnosis.isDegraded() && fleet.isComplete())
                 .map(diagnosis -> statuses.detail(diagnosis, fleet.of(deployment)));
     }

@@ -143,7 +143,16 @@ final class PlayedActors implements Effects {
         fleet = new ReplicaFleet(
                 settings.controller(), Duration.ofSeconds(3), () -> "r" + ++starts, new SplittableRandom(1), 0);
         turn = new Turn(settings, specs, autoscaler, fleet, 0);
-        board = new StatusBoard(new Term(1, 1), autoscaler, fleet, turn, new AppliedPools(List.of()), specs, 0);
+        board = new StatusBoard(
+                new Term(1, 1),
+                autoscaler,
+                fleet,
+                turn.nodes(),
+                turn.diagnoses(),
+                turn.verdicts(),
+                new AppliedPools(List.of()),
+                specs,
+                0);
         autoscaler.deploy(config, 0);
         autoscaler.load().admit(NODE, true, isNewNode);
         deploy("1");

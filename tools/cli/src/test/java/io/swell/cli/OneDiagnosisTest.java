@@ -369,7 +369,16 @@ class OneDiagnosisTest {
             fleet = new ReplicaFleet(
                     settings.controller(), Duration.ofSeconds(3), () -> "r" + ++replicas, new SplittableRandom(1), 0);
             turn = new Turn(settings, specs, autoscaler, fleet, detectors -> id -> seen.symptoms(config), 0);
-            board = new StatusBoard(new Term(1, 1), autoscaler, fleet, turn, new AppliedPools(List.of()), specs, 0);
+            board = new StatusBoard(
+                    new Term(1, 1),
+                    autoscaler,
+                    fleet,
+                    turn.nodes(),
+                    turn.diagnoses(),
+                    turn.verdicts(),
+                    new AppliedPools(List.of()),
+                    specs,
+                    0);
             autoscaler.deploy(config, 0);
             autoscaler.adopt(SHOP, 3);
             autoscaler.load().admit(CALLER, true, true);
