@@ -29,11 +29,11 @@ public record ConnectionBudget(Open open, OptionalInt limit, Rollout rollout) {
     public record Open(int nodes, int least, int most, long sum) {
 
         /** What is known while no node runs; 0 if none has reported a database pool. */
-        static Open ofEach(int connections) {
+        public static Open ofEach(int connections) {
             return new Open(0, connections, connections, 0);
         }
 
-        static Open of(IntSummaryStatistics byNode) {
+        public static Open of(IntSummaryStatistics byNode) {
             return new Open((int) byNode.getCount(), byNode.getMin(), byNode.getMax(), byNode.getSum());
         }
     }
@@ -75,7 +75,7 @@ public record ConnectionBudget(Open open, OptionalInt limit, Rollout rollout) {
     }
 
     /** After each node has got so many more connections. */
-    ConnectionBudget plus(int connections) {
+    public ConnectionBudget plus(int connections) {
         return new ConnectionBudget(Open.ofEach(ofNode() + connections), limit, rollout);
     }
 }

@@ -1,12 +1,13 @@
 package io.swell.controller.diagnosis;
 
+import io.swell.controller.nodes.NodeLimits;
 import io.swell.shared.id.DeploymentId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
 
 /** The one diagnosis of each deployment in a turn. It is made when it is first read, since most of thousands are not. One thread only. */
-public final class Diagnoses {
+public final class Diagnoses implements NodeLimits {
 
     /** Where the evidence comes from. */
     public interface Source {
@@ -38,7 +39,13 @@ public final class Diagnoses {
     }
 
     /** The same as {@link Diagnosis#usefulReplicas}, which the node planner needs of every deployment each second. */
+    @Override
     public OptionalInt usefulReplicas(DeploymentId deployment) {
         return source.hasPlateau(deployment) ? of(deployment).usefulReplicas() : OptionalInt.empty();
+    }
+
+    @Override
+    public int mostNodes(DeploymentId deployment) {
+        return of(deployment).evidence().findings().connections().mostNodes();
     }
 }

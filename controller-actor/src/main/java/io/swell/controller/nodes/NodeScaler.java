@@ -4,7 +4,6 @@ import io.swell.controller.cure.ConnectionBudget;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.decision.ReplicaNeed;
-import io.swell.controller.diagnosis.Diagnoses;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.ReplicaFleet;
@@ -69,7 +68,7 @@ public final class NodeScaler {
     private final NodesForLoad nodesForLoad;
     private final ServingNodes servers;
     private final ServerAdvice advice;
-    private final Diagnoses diagnoses;
+    private final NodeLimits limits;
 
     /** Limits on how many of the replicas that the load needs get nodes. The fleet then applies its limits on starts. */
     private final List<ToIntFunction<DeploymentId>> limitsOnNodes =
@@ -91,7 +90,7 @@ public final class NodeScaler {
             Autoscaler autoscaler,
             ReplicaFleet fleet,
             DeployedSpecs specs,
-            Diagnoses diagnoses,
+            NodeLimits limits,
             long nowMicros) {
         this.planner = new NodePlanner(pools);
         this.autoscaler = autoscaler;
@@ -103,8 +102,8 @@ public final class NodeScaler {
         this.sampleMicros = nowMicros;
         this.nodesForLoad = new NodesForLoad(autoscaler, specs, planner, nowMicros);
         this.servers = new ServingNodes(autoscaler, fleet, specs, planner);
-        this.diagnoses = diagnoses;
-        this.advice = new ServerAdvice(autoscaler, fleet, planner, diagnoses);
+        this.limits = limits;
+        this.advice = new ServerAdvice(autoscaler, fleet, planner, limits);
         fleet.setReservations(reservations::forTarget);
         fleet.setCalls(id -> {
             DeploymentLoad load = autoscaler.load().find(id);
@@ -297,7 +296,7 @@ public final class NodeScaler {
 
     /** A bottleneck behind the handler needs no room beyond the replicas that fill it. */
     private int usefulBeforeBottleneck(DeploymentId id) {
-        return diagnoses.usefulReplicas(id).orElse(Integer.MAX_VALUE);
+        return limits.usefulReplicas(id).orElse(Integer.MAX_VALUE);
     }
 
     /** A backlog that will be gone before a node has started needs none. */

@@ -2,8 +2,6 @@ package io.swell.controller.nodes;
 
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
-import io.swell.controller.diagnosis.Diagnoses;
-import io.swell.controller.diagnosis.Diagnosis;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.Times;
@@ -23,13 +21,13 @@ public final class ServerAdvice {
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
     private final NodePlanner planner;
-    private final Diagnoses diagnoses;
+    private final NodeLimits limits;
 
     private List<Capacity> measured = List.of();
     private long dueMicros = Long.MIN_VALUE;
 
-    ServerAdvice(Autoscaler autoscaler, ReplicaFleet fleet, NodePlanner planner, Diagnoses diagnoses) {
-        this.diagnoses = diagnoses;
+    ServerAdvice(Autoscaler autoscaler, ReplicaFleet fleet, NodePlanner planner, NodeLimits limits) {
+        this.limits = limits;
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.planner = planner;
@@ -74,11 +72,8 @@ public final class ServerAdvice {
 
     /** The number for an HPA. */
     public int wanted(DeploymentConfig server) {
-        Diagnosis diagnosis = diagnoses.of(server.id());
-        int useful = Math.max(nodes(server), diagnosis.usefulReplicas().orElse(Integer.MAX_VALUE));
-        return Math.min(
-                diagnosis.evidence().findings().connections().mostNodes(),
-                terms(server).nodesFor(Math.min(useful, decided(server))));
+        int useful = Math.max(nodes(server), limits.usefulReplicas(server.id()).orElse(Integer.MAX_VALUE));
+        return Math.min(limits.mostNodes(server.id()), terms(server).nodesFor(Math.min(useful, decided(server))));
     }
 
     /** The number of the latest decision, before a pool's terms and a bottleneck. */
