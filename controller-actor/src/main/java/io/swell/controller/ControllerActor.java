@@ -34,6 +34,7 @@ import io.swell.shared.protocol.Term;
 import io.swell.shared.timer.PreciseTimer;
 import io.swell.shared.transport.PayloadChannel;
 import io.swell.shared.transport.ServiceKeys;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -139,7 +140,8 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 wallOffsetMicros,
                 setup.random());
         this.hostIntake = new HostIntake(state);
-        this.silence = new SilenceWatch(state, settings.controller().reportExpiry(), context.getLog());
+        Duration reportExpiry = settings.controller().reportExpiry();
+        this.silence = new SilenceWatch(state, reportExpiry, context.getLog());
         RoutePublisher routes = new RoutePublisher(state, context.getLog());
         this.deployer = new Deployer(state, saved, routes, wallMillis, context.getLog());
         this.backlogs = new BacklogOffers(state, (id, target) -> deployer.grant(id, target, nowMicros()));
@@ -158,7 +160,8 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 context.getLog());
         state.pace().setInterval(deployments.reportInterval(), nowMicros);
         this.saved = saved;
-        this.operators = new OperatorRequests(context, setup, state, deployments, saved, deployer, this::takeTurn);
+        this.operators = new OperatorRequests(
+                context, reportExpiry, wallMillis, state, deployments, saved, deployer, this::takeTurn);
         this.readings = new ReadingsIntake(state, backlogs, hostIntake, operators);
         this.crashes = new CrashFindings(
                 state.fleet().quarantine(), deployments, saved, deployer, wallOffsetMicros, context.getLog());

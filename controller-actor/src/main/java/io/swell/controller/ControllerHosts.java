@@ -8,6 +8,7 @@ import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import io.swell.controller.history.HistoryActor;
+import io.swell.controller.saved.ControllerData;
 import io.swell.shared.protocol.HistoryCommand;
 import java.util.List;
 import java.util.stream.StreamSupport;
@@ -23,7 +24,7 @@ public final class ControllerHosts {
     /** The present host first, then the others in the order in which they would take over. */
     public static List<Member> inOrder(ActorSystem<?> system) {
         return StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
-                .filter(member -> member.hasRole(ControllerSingleton.ROLE)
+                .filter(member -> member.hasRole(ControllerData.ROLE)
                         && (member.status().equals(MemberStatus.up())
                                 || member.status().equals(MemberStatus.leaving())))
                 .sorted(Member.ageOrdering())
@@ -33,7 +34,7 @@ public final class ControllerHosts {
     /** Starts the actor that keeps the history of the last hour, if this process may host the controller. */
     static void startHistory(ActorSystem<?> system) {
         Member self = Cluster.get(system).selfMember();
-        if (self.hasRole(ControllerSingleton.ROLE)) {
+        if (self.hasRole(ControllerData.ROLE)) {
             system.systemActorOf(
                     HistoryActor.create(() -> inOrder(system).stream()
                             .filter(member -> !member.equals(self))

@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
 public final class ControllerSingleton {
 
     /** Processes with this role may host the controller. */
-    public static final String ROLE = "controller";
+    public static final String ROLE = ControllerData.ROLE;
 
     /** Akka derives the paths of the singleton's actors from it. */
     public static final String NAME = "controller";

@@ -8,6 +8,7 @@ import io.swell.controller.ClusterWatch.ReachabilityChanged;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.routes.RoutingBook;
+import io.swell.controller.saved.ControllerData;
 import io.swell.controller.turn.Turn;
 import io.swell.controller.workers.BacklogOffers;
 import io.swell.shared.id.ProcessId;
@@ -66,7 +67,7 @@ final class Membership {
     void joined(ProcessJoined joined, boolean isNew) {
         boolean reports = joined.roles().contains(ClusterWatch.HANDLE_ROLE) && !joined.leaving();
         autoscaler.load().admit(joined.process(), reports, isNew);
-        if (joined.roles().contains(ControllerSingleton.ROLE)) {
+        if (joined.roles().contains(ControllerData.ROLE)) {
             fleet.mayRunController(joined.process());
         }
         if (joined.roles().contains(ClusterWatch.REPLICA_ROLE)) {

@@ -32,6 +32,7 @@ import io.swell.shared.protocol.OrderAnswer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /** Answers operators' questions and carries out their commands, on the controller's thread. */
 final class OperatorRequests {
@@ -48,7 +49,8 @@ final class OperatorRequests {
     /** @param turn takes a turn immediately, so that a command and its answer see the effect of all earlier messages */
     OperatorRequests(
             ActorContext<ControllerCommand> context,
-            ControllerActor.Setup setup,
+            Duration reportExpiry,
+            LongSupplier wallMillis,
             ControllerState state,
             AppliedDeployments deployments,
             SavedTexts saved,
@@ -57,10 +59,10 @@ final class OperatorRequests {
         this.state = state;
         this.saved = saved;
         this.deployer = deployer;
-        this.changes = new DeploymentChanges(context, state, deployments, saved, deployer, setup.wallMillis());
-        this.pools = new PoolChanges(context, state, saved, setup.wallMillis());
-        this.trials = new CanaryTrials(context, state, deployments, saved, deployer, setup.wallMillis());
-        this.reportExpiry = setup.settings().controller().reportExpiry();
+        this.changes = new DeploymentChanges(context, state, deployments, saved, deployer, wallMillis);
+        this.pools = new PoolChanges(context, state, saved, wallMillis);
+        this.trials = new CanaryTrials(context, state, deployments, saved, deployer, wallMillis);
+        this.reportExpiry = reportExpiry;
         this.turn = turn;
     }
 

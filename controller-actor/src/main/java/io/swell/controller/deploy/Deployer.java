@@ -1,6 +1,5 @@
 package io.swell.controller.deploy;
 
-import io.swell.controller.ControlLoop;
 import io.swell.controller.ControllerState;
 import io.swell.controller.RoutePublisher;
 import io.swell.controller.decision.Autoscaler;
@@ -31,7 +30,7 @@ import org.slf4j.Logger;
 
 /**
  * Tells the parts of the controller which deployments exist and which overrides operators have set; the next turn of the
- * {@link ControlLoop} acts on that. A new controller continues with the saved targets and the replicas it finds.
+ * {@code ControlLoop} acts on that. A new controller continues with the saved targets and the replicas it finds.
  */
 public final class Deployer {
 

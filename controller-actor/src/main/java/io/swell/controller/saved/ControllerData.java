@@ -16,7 +16,6 @@ import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
 import akka.cluster.typed.Cluster;
 import akka.japi.function.Function;
-import io.swell.controller.ControllerSingleton;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.protocol.ControllerCommand;
 import java.time.Duration;
@@ -42,6 +41,9 @@ import java.util.function.Supplier;
  * command. Writing only with a majority of all nodes ever known would leave a lone node without a memory.
  */
 public final class ControllerData implements Extension {
+
+    /** The role of the nodes that keep this data, and may run the controller. */
+    public static final String ROLE = "controller";
 
     private static final ExtensionId<ControllerData> ID = new ExtensionId<>() {
         @Override
@@ -70,7 +72,7 @@ public final class ControllerData implements Extension {
         // Deltas of many maps would be sent as one message, which could exceed Artery's frame and be lost. Whole maps
         // are small, and gossip about several is split to fit.
         ReplicatorSettings settings = akka.cluster.ddata.typed.javadsl.ReplicatorSettings.create(system)
-                .withRole(ControllerSingleton.ROLE)
+                .withRole(ROLE)
                 .withDeltaCrdtEnabled(false);
         this.saved = ClusterSettings.fromConfig(system.settings().config())
                 .stateFile(system.settings().config().getInt("akka.remote.artery.canonical.port"))

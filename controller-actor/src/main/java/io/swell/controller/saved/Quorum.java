@@ -14,7 +14,6 @@ import akka.cluster.MemberStatus;
 import akka.cluster.ddata.Replicator.ReadMajorityPlus;
 import akka.cluster.ddata.Replicator.WriteMajorityPlus;
 import akka.cluster.ddata.typed.javadsl.Replicator;
-import io.swell.controller.ControllerSingleton;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -108,8 +107,7 @@ final class Quorum {
 
         private void onMember(MemberEvent event) {
             Member member = event.member();
-            if (!member.hasRole(ControllerSingleton.ROLE)
-                    || member.uniqueAddress().equals(cluster.selfUniqueAddress())) {
+            if (!member.hasRole(ControllerData.ROLE) || member.uniqueAddress().equals(cluster.selfUniqueAddress())) {
                 return;
             }
             long uid = member.uniqueAddress().longUid();

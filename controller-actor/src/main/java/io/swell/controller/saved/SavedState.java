@@ -3,7 +3,6 @@ package io.swell.controller.saved;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Member;
 import akka.cluster.typed.Cluster;
-import io.swell.controller.ControllerSingleton;
 import io.swell.controller.saved.file.DamagedState;
 import io.swell.controller.saved.file.FileClaim;
 import io.swell.controller.saved.file.LaterState;
@@ -109,7 +108,7 @@ public final class SavedState implements Closeable {
      * <p>Renames a file or two. Calling it again does nothing, as does calling it on a node that saves no state.
      */
     public static void discard(ActorSystem<?> system) {
-        if (Cluster.get(system).selfMember().hasRole(ControllerSingleton.ROLE)) {
+        if (Cluster.get(system).selfMember().hasRole(ControllerData.ROLE)) {
             ControllerData.get(system).saved().ifPresent(SavedState::discard);
         }
     }

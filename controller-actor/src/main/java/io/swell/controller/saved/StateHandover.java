@@ -15,7 +15,6 @@ import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.typed.Cluster;
 import akka.japi.function.Function;
 import akka.pattern.Patterns;
-import io.swell.controller.ControllerSingleton;
 import io.swell.controller.saved.file.SavedEntry.Kind;
 import java.time.Duration;
 import java.util.Collection;
@@ -86,7 +85,7 @@ final class StateHandover {
         }
         return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
                 .filter(member -> !member.equals(self)
-                        && member.hasRole(ControllerSingleton.ROLE)
+                        && member.hasRole(ControllerData.ROLE)
                         && member.status().equals(MemberStatus.up()))
                 .toList();
     }

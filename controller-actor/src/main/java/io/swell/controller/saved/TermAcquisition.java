@@ -9,7 +9,6 @@ import akka.cluster.ddata.LWWMapKey;
 import akka.cluster.ddata.SelfUniqueAddress;
 import akka.cluster.ddata.typed.javadsl.Replicator;
 import akka.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
-import io.swell.controller.ControllerActor;
 import io.swell.controller.saved.file.SavedEntry.Kind;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.Term;
@@ -90,7 +89,8 @@ public final class TermAcquisition {
      */
     public static Behavior<ControllerCommand> then(Term heard, Function<Term, Behavior<ControllerCommand>> next) {
         return Behaviors.setup(context -> {
-            context.setLoggerName(ControllerActor.class); // or it would have that of the first class that logs
+            // Otherwise the controller's logger would be named after the first class that logs.
+            context.setLoggerName("io.swell.controller.ControllerActor");
             return new TermAcquisition(context, heard, next).begin();
         });
     }
