@@ -468,7 +468,7 @@ public final class Autoscaler {
                 scaled.state.account().countedMicros(scaled.load.integralMicros(nowMicros), nowMicros),
                 scaled.running,
                 lastCoverage,
-                scaled.load,
+                new LoadCounts(scaled.load),
                 scaled.metrics);
     }
 

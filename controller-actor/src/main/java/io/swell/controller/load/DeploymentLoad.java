@@ -8,11 +8,10 @@ import static io.swell.shared.load.LoadCounters.QUEUED_MICROS;
 import static io.swell.shared.load.LoadCounters.REJECTIONS;
 import static io.swell.shared.load.LoadCounters.RUNNING_MICROS;
 
-import io.swell.controller.autoscaling.load.RequestCounts;
 import io.swell.shared.id.DeploymentId;
 
 /** One deployment's load over all processes: a view of its row in {@link DeploymentLoads}. */
-public final class DeploymentLoad implements RequestCounts {
+public final class DeploymentLoad {
 
     private final DeploymentId id;
     private final int ordinal;
@@ -71,7 +70,6 @@ public final class DeploymentLoad implements RequestCounts {
     }
 
     /** Requests that user code answered. */
-    @Override
     public long answers() {
         return loads.counted(ordinal, COMPLETIONS);
     }
@@ -117,17 +115,14 @@ public final class DeploymentLoad implements RequestCounts {
                 loads.counted(ordinal, LATE_WAITS));
     }
 
-    @Override
     public long arrivals() {
         return loads.counted(ordinal, ARRIVALS);
     }
 
-    @Override
     public long ends() {
         return loads.counted(ordinal, COMPLETIONS) + loads.counted(ordinal, FAILURES);
     }
 
-    @Override
     public long lateWaits() {
         return loads.counted(ordinal, LATE_WAITS);
     }
