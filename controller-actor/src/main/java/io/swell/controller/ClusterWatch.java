@@ -22,13 +22,13 @@ import java.util.List;
 import java.util.Set;
 
 /** Converts Akka's events about members, reachability and replica hosts to messages for the controller. */
-final class ClusterWatch {
+public final class ClusterWatch {
 
     /** A process whose handles report has this role. */
-    static final String HANDLE_ROLE = "handle";
+    public static final String HANDLE_ROLE = "handle";
 
     /** A process that may run replicas has this role. */
-    static final String REPLICA_ROLE = "replica";
+    public static final String REPLICA_ROLE = "replica";
 
     /**
      * A process is a member of the cluster.
@@ -36,19 +36,19 @@ final class ClusterWatch {
      * @param leaving whether it leaves the cluster; then no load reports are expected
      * @param upNumber see {@link Host#upNumber}
      */
-    record ProcessJoined(ProcessId process, Set<String> roles, boolean leaving, int upNumber)
+    public record ProcessJoined(ProcessId process, Set<String> roles, boolean leaving, int upNumber)
             implements ControllerCommand.Local {
 
-        ProcessJoined(ProcessId process, Set<String> roles, boolean leaving) {
+        public ProcessJoined(ProcessId process, Set<String> roles, boolean leaving) {
             this(process, roles, leaving, Host.NOT_UP);
         }
     }
 
-    record ProcessGone(ProcessId process) implements ControllerCommand.Local {}
+    public record ProcessGone(ProcessId process) implements ControllerCommand.Local {}
 
-    record ReachabilityChanged(ProcessId process, boolean reachable) implements ControllerCommand.Local {}
+    public record ReachabilityChanged(ProcessId process, boolean reachable) implements ControllerCommand.Local {}
 
-    record HostsFound(Set<ActorRef<HostCommand>> hosts) implements ControllerCommand.Local {}
+    public record HostsFound(Set<ActorRef<HostCommand>> hosts) implements ControllerCommand.Local {}
 
     private enum Irrelevant implements ControllerCommand.Local {
         INSTANCE
@@ -57,7 +57,7 @@ final class ClusterWatch {
     private ClusterWatch() {}
 
     /** Subscribes the actor to changes, and returns the present members. */
-    static List<ProcessJoined> begin(ActorContext<ControllerCommand> context) {
+    public static List<ProcessJoined> begin(ActorContext<ControllerCommand> context) {
         Cluster cluster = Cluster.get(context.getSystem());
         List<ProcessJoined> present = new ArrayList<>();
         for (Member member : cluster.state().getMembers()) {
@@ -87,7 +87,7 @@ final class ClusterWatch {
      * Reports processes as gone that are no longer members. One that was removed just before the subscription would
      * otherwise be expected to report for ever, and no deployment would scale down.
      */
-    static void findRemoved(ActorContext<ControllerCommand> context, List<ProcessJoined> present) {
+    public static void findRemoved(ActorContext<ControllerCommand> context, List<ProcessJoined> present) {
         ActorRef<ClusterEvent.CurrentClusterState> latest =
                 context.messageAdapter(ClusterEvent.CurrentClusterState.class, state -> {
                     Set<ProcessId> members = new HashSet<>();
@@ -101,7 +101,7 @@ final class ClusterWatch {
         Cluster.get(context.getSystem()).subscriptions().tell(new GetCurrentState(latest));
     }
 
-    static ProcessId processOf(UniqueAddress address) {
+    public static ProcessId processOf(UniqueAddress address) {
         return ProcessId.of(address.address().toString(), address.longUid());
     }
 

@@ -32,7 +32,7 @@ public final class ControllerHosts {
     }
 
     /** Starts the actor that keeps the history of the last hour, if this process may host the controller. */
-    static void startHistory(ActorSystem<?> system) {
+    public static void startHistory(ActorSystem<?> system) {
         Member self = Cluster.get(system).selfMember();
         if (self.hasRole(ControllerData.ROLE)) {
             system.systemActorOf(

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /** Reads what earlier controllers saved, before a new one decides: targets, applied configurations, pools, and the states of policies. */
-final class ControllerRecall {
+public final class ControllerRecall {
 
     private ControllerRecall() {}
 
@@ -26,7 +26,7 @@ final class ControllerRecall {
      *
      * @param isRepeated whether this actor has been the controller before, with a lower term
      */
-    static Behavior<ControllerCommand> then(
+    public static Behavior<ControllerCommand> then(
             ActorContext<ControllerCommand> context,
             SavedTexts saved,
             SwellSettings settings,
@@ -67,7 +67,7 @@ final class ControllerRecall {
         }
     }
 
-    static List<?> firstTen(List<?> names) {
+    public static List<?> firstTen(List<?> names) {
         return names.subList(0, Math.min(10, names.size()));
     }
 }

@@ -50,7 +50,7 @@ public record ControllerState(
      * @param wallOffsetMicros microseconds since 1970 less those of monotonic time
      * @param random for the jitter of retries
      */
-    static ControllerState of(
+    public static ControllerState of(
             Term term,
             DeployedSpecs specs,
             SwellSettings settings,

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /** Warns once when a deployment has become degraded, and says when that is over. */
-final class HealthLog {
+public final class HealthLog {
 
     private static final long INTERVAL_MICROS = 2_000_000;
 
@@ -35,13 +35,13 @@ final class HealthLog {
     private long dueMicros = Long.MIN_VALUE;
     private int next;
 
-    HealthLog(Function<DeploymentId, Optional<String>> degradation, Logger log) {
+    public HealthLog(Function<DeploymentId, Optional<String>> degradation, Logger log) {
         this.degradation = degradation;
         this.log = log;
     }
 
     /** To be called after each turn. */
-    void write(Supplier<List<DeploymentId>> deployments, long nowMicros) {
+    public void write(Supplier<List<DeploymentId>> deployments, long nowMicros) {
         if (nowMicros < dueMicros) {
             return;
         }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Subscribers work on threads of their own. It never wakes the controller, and reads only the deployments that were reported or use CPU,
  * unless replicas or members have changed.
  */
-final class HistoryWriter {
+public final class HistoryWriter {
 
     private static final long INTERVAL_MICROS = 2_000_000;
 
@@ -113,7 +113,7 @@ final class HistoryWriter {
     private @Nullable Reporters readReporters;
 
     /** @param wallOffsetMicros microseconds since 1970 less those of monotonic time */
-    HistoryWriter(ActorSystem<?> system, ControllerState state, long wallOffsetMicros, long nowMicros) {
+    public HistoryWriter(ActorSystem<?> system, ControllerState state, long wallOffsetMicros, long nowMicros) {
         this.system = system;
         this.autoscaler = state.autoscaler();
         this.fleet = state.fleet();
@@ -170,7 +170,7 @@ final class HistoryWriter {
     }
 
     /** To be called after each turn. */
-    void write(long nowMicros) {
+    public void write(long nowMicros) {
         followDeployments(nowMicros);
         autoscaler.load().takeUnrecorded(ordinal -> {
             unread.set(ordinal);

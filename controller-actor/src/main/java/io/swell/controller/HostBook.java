@@ -31,12 +31,12 @@ public final class HostBook {
     private final ActorRefResolver resolver;
     private int lastParent;
 
-    HostBook(ActorRefResolver resolver) {
+    public HostBook(ActorRefResolver resolver) {
         this.resolver = resolver;
     }
 
     /** Hosts that were found and do not know this controller yet. */
-    Set<ActorRef<HostCommand>> introduce(Set<ActorRef<HostCommand>> found) {
+    public Set<ActorRef<HostCommand>> introduce(Set<ActorRef<HostCommand>> found) {
         Set<ActorRef<HostCommand>> strangers = new HashSet<>(found);
         strangers.removeAll(introduced);
         introduced.retainAll(found);
@@ -45,14 +45,14 @@ public final class HostBook {
     }
 
     /** Hosts that have not answered the controller's introduction, which may be lost. */
-    Set<ActorRef<HostCommand>> unanswered() {
+    public Set<ActorRef<HostCommand>> unanswered() {
         Set<ActorRef<HostCommand>> silent = new HashSet<>(introduced);
         silent.removeAll(hosts.values());
         return silent;
     }
 
     /** The report that this part completes; empty if others are missing. */
-    Optional<HostReport> whole(HostReport part) {
+    public Optional<HostReport> whole(HostReport part) {
         return parts.whole(part);
     }
 
@@ -78,7 +78,7 @@ public final class HostBook {
                 report.handlers());
     }
 
-    void remove(ProcessId process) {
+    public void remove(ProcessId process) {
         hosts.remove(process);
         parents.remove(process);
         parts.forget(process);

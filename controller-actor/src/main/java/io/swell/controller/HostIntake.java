@@ -14,7 +14,7 @@ import java.util.Optional;
  * Takes in reports of replica hosts and acknowledges each. Reports of a host that is no known member are ignored; it
  * repeats them until it is known or has left.
  */
-final class HostIntake {
+public final class HostIntake {
 
     private final Term term;
     private final HostBook hosts;
@@ -22,7 +22,7 @@ final class HostIntake {
     private final Autoscaler autoscaler;
     private final StatusBoard status;
 
-    HostIntake(ControllerState state) {
+    public HostIntake(ControllerState state) {
         this.term = state.term();
         this.hosts = state.hosts();
         this.fleet = state.fleet();
@@ -31,7 +31,7 @@ final class HostIntake {
     }
 
     /** Whether this part completed the host's report, which was then acknowledged. */
-    boolean take(HostReport part, long nowMicros) {
+    public boolean take(HostReport part, long nowMicros) {
         Optional<HostReport> whole = fleet.isHost(part.process()) ? hosts.whole(part) : Optional.empty();
         whole.ifPresent(report -> takeWhole(report, nowMicros));
         return whole.isPresent();
@@ -48,7 +48,7 @@ final class HostIntake {
     }
 
     /** Whether the sender is a known host. */
-    boolean take(HostMetrics message) {
+    public boolean take(HostMetrics message) {
         boolean isHost = fleet.isHost(message.process());
         if (isHost) {
             autoscaler.metrics().record(message);

@@ -23,7 +23,7 @@ import java.util.Set;
  * Tells the parts of the controller when nodes join, leave or become unreachable. It introduces the controller to each replica host
  * that is found, and repeats that until the host answers.
  */
-final class Membership {
+public final class Membership {
 
     private final Term term;
     private final ActorRef<ControllerCommand> controller;
@@ -37,7 +37,7 @@ final class Membership {
     private long introducedMicros;
 
     /** @param introduction how long a host has to answer an introduction before it is repeated */
-    Membership(
+    public Membership(
             ControllerState state,
             BacklogOffers backlogs,
             ActorRef<ControllerCommand> controller,
@@ -55,7 +55,7 @@ final class Membership {
         this.introducedMicros = nowMicros;
     }
 
-    void addTo(MessageCases cases) {
+    public void addTo(MessageCases cases) {
         cases.onChange(ProcessJoined.class, (joined, now) -> joined(joined, true))
                 .onChange(SayGoodbye.class, (goodbye, now) -> saidGoodbye(goodbye.process(), now))
                 .onChange(ProcessGone.class, (gone, now) -> gone(gone.process(), now))
@@ -64,7 +64,7 @@ final class Membership {
     }
 
     /** @param isNew whether the process joined after this controller had started */
-    void joined(ProcessJoined joined, boolean isNew) {
+    public void joined(ProcessJoined joined, boolean isNew) {
         boolean reports = joined.roles().contains(ClusterWatch.HANDLE_ROLE) && !joined.leaving();
         autoscaler.load().admit(joined.process(), reports, isNew);
         if (joined.roles().contains(ControllerData.ROLE)) {
@@ -107,7 +107,7 @@ final class Membership {
     }
 
     /** Repeats introductions that were not answered. */
-    void introduceAgain(long nowMicros) {
+    public void introduceAgain(long nowMicros) {
         if (nowMicros - introducedMicros >= introductionMicros) {
             introducedMicros = nowMicros;
             hosts.unanswered().forEach(this::introduce);

@@ -7,10 +7,10 @@ import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 
 /** Lets a part of the controller add its messages to the actor's {@link ReceiveBuilder}. A handler gets the time in microseconds. */
-record MessageCases(ReceiveBuilder<ControllerCommand> receive, LongSupplier nowMicros, Runnable turnSoon) {
+public record MessageCases(ReceiveBuilder<ControllerCommand> receive, LongSupplier nowMicros, Runnable turnSoon) {
 
     /** A message that changes nothing. */
-    <M extends ControllerCommand> MessageCases onQuestion(Class<M> type, ObjLongConsumer<M> handler) {
+    public <M extends ControllerCommand> MessageCases onQuestion(Class<M> type, ObjLongConsumer<M> handler) {
         receive.onMessage(type, message -> {
             handler.accept(message, nowMicros.getAsLong());
             return Behaviors.same();
@@ -19,7 +19,7 @@ record MessageCases(ReceiveBuilder<ControllerCommand> receive, LongSupplier nowM
     }
 
     /** A message that a turn must follow. */
-    <M extends ControllerCommand> MessageCases onChange(Class<M> type, ObjLongConsumer<M> handler) {
+    public <M extends ControllerCommand> MessageCases onChange(Class<M> type, ObjLongConsumer<M> handler) {
         receive.onMessage(type, message -> {
             handler.accept(message, nowMicros.getAsLong());
             turnSoon.run();

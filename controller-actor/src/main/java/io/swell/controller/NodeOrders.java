@@ -28,10 +28,10 @@ import java.util.Objects;
 import org.slf4j.Logger;
 
 /** Sends the node planner's commands to hosts and providers, logs them, and saves what it has measured. */
-final class NodeOrders {
+public final class NodeOrders {
 
     /** @param term of the controller that asked; it may have taken another since */
-    record Answered(Term term, ProviderAnswer answer) implements ControllerCommand.Local {}
+    public record Answered(Term term, ProviderAnswer answer) implements ControllerCommand.Local {}
 
     /** A crash loses the node-seconds of at most this time. */
     private static final long SAVE_MICROS = 30_000_000;
@@ -50,7 +50,7 @@ final class NodeOrders {
     private long savedMicros;
     private boolean hasSent;
 
-    NodeOrders(
+    public NodeOrders(
             ActorContext<ControllerCommand> context,
             ControllerState state,
             List<NodePoolConfig> pools,
@@ -77,14 +77,14 @@ final class NodeOrders {
         }
     }
 
-    void take(Answered answered, long nowMicros) {
+    public void take(Answered answered, long nowMicros) {
         if (answered.term().equals(state.term())) {
             scaler.answered(answered.answer(), nowMicros);
         }
     }
 
     /** Tells the planner what the cluster permits. */
-    void beforeTurn(long nowMicros) {
+    public void beforeTurn(long nowMicros) {
         if (scaler.planner().hasPools() && isLastAndEnds()) {
             scaler.planner().clusterEnds();
         }
@@ -92,7 +92,7 @@ final class NodeOrders {
         scaler.planner().suspend(permit.doubt(), permit.mayGrow(), nowMicros);
     }
 
-    void afterTurn(long nowMicros) {
+    public void afterTurn(long nowMicros) {
         if (hasSent) {
             hasSent = false;
             scaler.planner().troubles().forEach((pool, troubles) -> warn(pool, troubles, nowMicros));
@@ -104,7 +104,7 @@ final class NodeOrders {
     }
 
     /** Its replicas are replaced now. The removal from the cluster takes seconds, and longer if other nodes are unreachable. */
-    void remove(ProcessId ended) {
+    public void remove(ProcessId ended) {
         Cluster cluster = Cluster.get(system);
         for (Member member : cluster.state().getMembers()) {
             if (ClusterWatch.processOf(member.uniqueAddress()).equals(ended)) {
@@ -118,7 +118,7 @@ final class NodeOrders {
     }
 
     /** Saves start times, node-seconds, verdicts and cures for the next controller. */
-    void save() {
+    public void save() {
         state.turn().verdicts().all().takeChanged().ifPresent(saved::saveVerdicts);
         state.turn().cures().takeChanged().ifPresent(saved::saveCures);
         if (scaler.planner().hasPools()) {
@@ -127,14 +127,14 @@ final class NodeOrders {
     }
 
     /** Whether this node shuts down, and no other can take over the controller. */
-    boolean isLastAndEnds() {
+    public boolean isLastAndEnds() {
         return CoordinatedShutdown.get(system).getShutdownReason().isPresent()
                 && ControllerHosts.inOrder(system).stream()
                         .allMatch(member -> member.equals(Cluster.get(system).selfMember())
                                 || !member.status().equals(MemberStatus.up()));
     }
 
-    void send(NodeCommand command) {
+    public void send(NodeCommand command) {
         hasSent = true;
         if (command instanceof NodeCommand.Call call) {
             call.growTo().ifPresent(count -> log.info("Requesting nodes. pool={} size={}", call.pool(), count));

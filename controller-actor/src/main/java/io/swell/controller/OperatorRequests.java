@@ -35,7 +35,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /** Answers operators' questions and carries out their commands, on the controller's thread. */
-final class OperatorRequests {
+public final class OperatorRequests {
 
     private final ControllerState state;
     private final SavedTexts saved;
@@ -47,7 +47,7 @@ final class OperatorRequests {
     private final LongConsumer turn;
 
     /** @param turn takes a turn immediately, so that a command and its answer see the effect of all earlier messages */
-    OperatorRequests(
+    public OperatorRequests(
             ActorContext<ControllerCommand> context,
             Duration reportExpiry,
             LongSupplier wallMillis,
@@ -66,7 +66,7 @@ final class OperatorRequests {
         this.turn = turn;
     }
 
-    void addTo(MessageCases cases) {
+    public void addTo(MessageCases cases) {
         addQuestions(cases, state.status());
         addCommands(cases);
         addLaterSteps(cases);
@@ -133,21 +133,21 @@ final class OperatorRequests {
     }
 
     /** Continues the canaries of earlier controllers. */
-    void resumeTrials() {
+    public void resumeTrials() {
         trials.update();
     }
 
-    void count(CanaryReading reading) {
+    public void count(CanaryReading reading) {
         trials.take(reading);
     }
 
     /** Asks a new host whether it has the handlers of all applied configurations. */
-    void askNewHost(ProcessId host) {
+    public void askNewHost(ProcessId host) {
         changes.askNewHost(host);
     }
 
     /** Saves the progress of rolls and drains; to be called after each turn. */
-    void saveProgress() {
+    public void saveProgress() {
         pools.saveProgress();
     }
 }

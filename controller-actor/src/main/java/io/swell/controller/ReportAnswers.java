@@ -22,7 +22,7 @@ import org.slf4j.Logger;
  * Acknowledges load reports, with the time until the next one. A report that came in its round is acknowledged together
  * with the others of the round; see {@link io.swell.controller.pace.ReportRounds}.
  */
-final class ReportAnswers {
+public final class ReportAnswers {
 
     private record Answer(ActorRef<PusherCommand> pusher, PusherCommand message) {}
 
@@ -36,7 +36,7 @@ final class ReportAnswers {
     private @Nullable Reporters expected;
     private long expectedIntervalMicros;
 
-    ReportAnswers(ControllerState state, BacklogOffers backlogs, Logger log) {
+    public ReportAnswers(ControllerState state, BacklogOffers backlogs, Logger log) {
         this.backlogs = backlogs;
         this.term = state.term();
         this.load = state.autoscaler().load();
@@ -45,7 +45,7 @@ final class ReportAnswers {
     }
 
     /** Whether other reports of the same round are expected: then the acknowledgement waits for {@link #send}. */
-    boolean add(PushMetrics message, Receipt receipt, long nowMicros) {
+    public boolean add(PushMetrics message, Receipt receipt, long nowMicros) {
         MetricsReport report = message.report();
         updateExpected();
         if (receipt instanceof Receipt.Held held) {
@@ -72,7 +72,7 @@ final class ReportAnswers {
     }
 
     /** Sends the acknowledgements that wait. */
-    void send() {
+    public void send() {
         for (Answer answer : answers) {
             answer.pusher().tell(answer.message());
         }
@@ -80,7 +80,7 @@ final class ReportAnswers {
     }
 
     /** Stops waiting for processes of the round that have not reported. */
-    void roundIsOver() {
+    public void roundIsOver() {
         attendance.over();
     }
 

@@ -28,7 +28,7 @@ public final class RoutePublisher {
     /** Whether the routes of all deployments have been published once. */
     private boolean publishedAll;
 
-    RoutePublisher(ControllerState state, Logger log) {
+    public RoutePublisher(ControllerState state, Logger log) {
         this.load = state.autoscaler().load();
         this.routing = state.routing();
         this.status = state.status();
@@ -42,7 +42,7 @@ public final class RoutePublisher {
     }
 
     /** Sends routes, and returns whether more must follow. */
-    boolean publish(long nowMicros) {
+    public boolean publish(long nowMicros) {
         for (Interest interest : load.takeInterests()) {
             routing.interest(interest.process(), interest.deployment(), interest.interested());
         }

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
  * Warns when replicas of a deployment have fitted on no node for some seconds; once for each shortage. Shorter waits are usual while
  * nodes start or an update runs.
  */
-final class ShortageLog {
+public final class ShortageLog {
 
     private static final long INTERVAL_MICROS = 10_000_000;
 
@@ -23,14 +23,14 @@ final class ShortageLog {
     private Set<DeploymentId> before = Set.of();
     private long checkedMicros;
 
-    ShortageLog(ReplicaFleet fleet, Logger log, long nowMicros) {
+    public ShortageLog(ReplicaFleet fleet, Logger log, long nowMicros) {
         this.fleet = fleet;
         this.log = log;
         this.checkedMicros = nowMicros;
     }
 
     /** To be called after each turn. */
-    void write(long nowMicros) {
+    public void write(long nowMicros) {
         if (nowMicros - checkedMicros < INTERVAL_MICROS) {
             return;
         }

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
  * for too long counts as missing; after a pause of the controller, or with a full mailbox, reports are older than they seem. See
  * docs/development/adr/0012-missing-reporters-damp.md.
  */
-final class SilenceWatch {
+public final class SilenceWatch {
 
     private final Autoscaler autoscaler;
     private final ReportPace pace;
@@ -19,7 +19,7 @@ final class SilenceWatch {
     private long pausedUntilMicros = Long.MIN_VALUE;
 
     /** @param reportExpiry how long a process that reports at the configured interval may be silent */
-    SilenceWatch(ControllerState state, Duration reportExpiry, Logger log) {
+    public SilenceWatch(ControllerState state, Duration reportExpiry, Logger log) {
         this.autoscaler = state.autoscaler();
         this.pace = state.pace();
         this.reportExpiry = reportExpiry;
@@ -31,7 +31,7 @@ final class SilenceWatch {
      *
      * @param lateMicros how much later than planned the controller runs this
      */
-    void check(long lateMicros, long nowMicros) {
+    public void check(long lateMicros, long nowMicros) {
         long expiryMicros = expiryMicros();
         if (lateMicros > expiryMicros) {
             log.warn(
@@ -44,7 +44,7 @@ final class SilenceWatch {
     }
 
     /** Notes how long a message has waited in the controller's mailbox. */
-    void waited(long waitMicros, long nowMicros) {
+    public void waited(long waitMicros, long nowMicros) {
         pace.waited(waitMicros, nowMicros);
         distrust();
     }
@@ -55,7 +55,7 @@ final class SilenceWatch {
     }
 
     /** When the next process may have been silent for too long. */
-    long dueMicros() {
+    public long dueMicros() {
         return autoscaler.load().silenceMicros(expiryMicros());
     }
 

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 
 /** Warns, once for each deployment, of a fixed {@code max-ongoing-requests} that costs much. */
-final class SlotAdviceLog {
+public final class SlotAdviceLog {
 
     private static final long INTERVAL_MICROS = 10_000_000;
 
@@ -16,13 +16,13 @@ final class SlotAdviceLog {
     private final Set<DeploymentId> logged = new HashSet<>();
     private long dueMicros = Long.MIN_VALUE;
 
-    SlotAdviceLog(ControllerState state, Logger log) {
+    public SlotAdviceLog(ControllerState state, Logger log) {
         this.state = state;
         this.log = log;
     }
 
     /** To be called after each turn. */
-    void write(long nowMicros) {
+    public void write(long nowMicros) {
         if (nowMicros < dueMicros) {
             return;
         }

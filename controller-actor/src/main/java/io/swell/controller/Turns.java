@@ -12,20 +12,20 @@ import java.time.Duration;
  * Schedules the controller's work. Decides when the controller takes a turn: when it has read the messages in its mailbox, with the
  * last report of a round, or when something is due. It sends the controller a message then.
  */
-final class Turns implements AutoCloseable {
+public final class Turns implements AutoCloseable {
 
     /** Something may be due. */
-    enum Tick implements ControllerCommand.Local {
+    public enum Tick implements ControllerCommand.Local {
         INSTANCE
     }
 
     /** The controller no longer waits for the round's missing reports. */
-    enum RoundOver implements ControllerCommand.Local {
+    public enum RoundOver implements ControllerCommand.Local {
         INSTANCE
     }
 
     /** Comes after all messages that were in the mailbox, and so measures how long they wait. */
-    record Settle(long sentMicros) implements ControllerCommand.Local {}
+    public record Settle(long sentMicros) implements ControllerCommand.Local {}
 
     private final ActorRef<ControllerCommand> controller;
     private final TimerScheduler<ControllerCommand> timers;
@@ -35,7 +35,7 @@ final class Turns implements AutoCloseable {
     private boolean awaitsRound;
 
     /** @param roundTimer is closed with this object */
-    Turns(
+    public Turns(
             ActorRef<ControllerCommand> controller,
             TimerScheduler<ControllerCommand> timers,
             SingleTimer roundTimer,
@@ -47,7 +47,7 @@ final class Turns implements AutoCloseable {
     }
 
     /** Takes a turn after the messages that wait in the mailbox: many reports then cost one decision. */
-    void soon(long nowMicros) {
+    public void soon(long nowMicros) {
         if (!isSoon) {
             isSoon = true;
             controller.tell(new Settle(nowMicros));
@@ -55,7 +55,7 @@ final class Turns implements AutoCloseable {
     }
 
     /** Takes a turn after the other reports of the round, which share it. */
-    void withTheRound() {
+    public void withTheRound() {
         if (!isSoon && !awaitsRound) {
             awaitsRound = true;
             roundTimer.set(ReportRounds.SPREAD.toNanos(), () -> controller.tell(RoundOver.INSTANCE));
@@ -63,12 +63,12 @@ final class Turns implements AutoCloseable {
     }
 
     /** The planned turn begins. */
-    void settling() {
+    public void settling() {
         isSoon = false;
     }
 
     /** A turn was taken; nothing waits for a round now. */
-    void taken() {
+    public void taken() {
         if (awaitsRound) {
             awaitsRound = false;
             roundTimer.cancel();
@@ -76,19 +76,19 @@ final class Turns implements AutoCloseable {
     }
 
     /** How late the present tick is. */
-    long ticked(long nowMicros) {
+    public long ticked(long nowMicros) {
         long lateMicros = ticks.lateMicros(nowMicros);
         ticks.ticked(nowMicros);
         return lateMicros;
     }
 
     /** Whether a tick is planned. */
-    boolean isArmed() {
+    public boolean isArmed() {
         return ticks.isSet();
     }
 
     /** Plans a tick for the time at which something is due, unless one comes earlier. */
-    void arm(long dueMicros, long nowMicros) {
+    public void arm(long dueMicros, long nowMicros) {
         if (ticks.mustBeSet(dueMicros)) {
             long wait = ticks.set(dueMicros) - nowMicros;
             timers.startSingleTimer(Tick.INSTANCE, Duration.ofNanos(1_000 * Math.max(0, wait)));
