@@ -1,6 +1,8 @@
 package io.swell.controller;
 
 import akka.actor.typed.ActorRef;
+import io.swell.controller.cycle.Effects;
+import io.swell.controller.cycle.Turn;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.deploy.Deployer;
 import io.swell.controller.fleet.DeployedSpecs;
@@ -11,8 +13,6 @@ import io.swell.controller.load.Receipt;
 import io.swell.controller.load.Receipt.RefusedEntry;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.saved.SavedTexts;
-import io.swell.controller.turn.Effects;
-import io.swell.controller.turn.Turn;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;

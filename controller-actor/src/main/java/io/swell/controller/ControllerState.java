@@ -1,15 +1,15 @@
 package io.swell.controller;
 
 import akka.actor.typed.ActorRefResolver;
+import io.swell.controller.cycle.Turn;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.deploy.applied.AppliedPools;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.fleet.routes.RoutingBook;
+import io.swell.controller.load.pace.ReportPace;
 import io.swell.controller.nodes.NodeScaler;
-import io.swell.controller.pace.ReportPace;
-import io.swell.controller.routes.RoutingBook;
 import io.swell.controller.status.StatusBoard;
-import io.swell.controller.turn.Turn;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.Term;
 import java.util.function.LongSupplier;

@@ -1,8 +1,8 @@
 package io.swell.controller;
 
+import io.swell.controller.cycle.Turn;
+import io.swell.controller.cycle.workers.BacklogOffers;
 import io.swell.controller.decision.Autoscaler;
-import io.swell.controller.turn.Turn;
-import io.swell.controller.workers.BacklogOffers;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.Readings;
 

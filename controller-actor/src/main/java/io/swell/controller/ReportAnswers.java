@@ -1,13 +1,13 @@
 package io.swell.controller;
 
 import akka.actor.typed.ActorRef;
+import io.swell.controller.cycle.workers.BacklogOffers;
 import io.swell.controller.load.ClusterLoad;
 import io.swell.controller.load.Receipt;
 import io.swell.controller.load.Reporters;
-import io.swell.controller.pace.ReportPace;
-import io.swell.controller.pace.ReportRounds;
-import io.swell.controller.pace.RoundAttendance;
-import io.swell.controller.workers.BacklogOffers;
+import io.swell.controller.load.pace.ReportPace;
+import io.swell.controller.load.pace.ReportRounds;
+import io.swell.controller.load.pace.RoundAttendance;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.PusherCommand;
@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 
 /**
  * Acknowledges load reports, with the time until the next one. A report that came in its round is acknowledged together
- * with the others of the round; see {@link io.swell.controller.pace.ReportRounds}.
+ * with the others of the round; see {@link io.swell.controller.load.pace.ReportRounds}.
  */
 public final class ReportAnswers {
 

@@ -1,9 +1,9 @@
 package io.swell.controller;
 
+import io.swell.controller.fleet.routes.PublishedRoutes;
+import io.swell.controller.fleet.routes.RoutingBook;
 import io.swell.controller.load.ClusterLoad;
 import io.swell.controller.load.ClusterLoad.Interest;
-import io.swell.controller.routes.PublishedRoutes;
-import io.swell.controller.routes.RoutingBook;
 import io.swell.controller.status.StatusBoard;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;

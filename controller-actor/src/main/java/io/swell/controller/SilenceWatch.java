@@ -1,7 +1,7 @@
 package io.swell.controller;
 
 import io.swell.controller.decision.Autoscaler;
-import io.swell.controller.pace.ReportPace;
+import io.swell.controller.load.pace.ReportPace;
 import java.time.Duration;
 import org.slf4j.Logger;
 

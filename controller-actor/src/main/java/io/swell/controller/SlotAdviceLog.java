@@ -1,6 +1,6 @@
 package io.swell.controller;
 
-import io.swell.controller.slots.CallUse;
+import io.swell.controller.load.slots.CallUse;
 import io.swell.shared.id.DeploymentId;
 import java.util.HashSet;
 import java.util.Set;

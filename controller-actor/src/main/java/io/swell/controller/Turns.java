@@ -2,8 +2,8 @@ package io.swell.controller;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.TimerScheduler;
-import io.swell.controller.pace.ReportRounds;
-import io.swell.controller.pace.TickSchedule;
+import io.swell.controller.load.pace.ReportRounds;
+import io.swell.controller.load.pace.TickSchedule;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.timer.SingleTimer;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package io.swell.controller.autoscaling;
 
-import io.swell.controller.account.ChainLoad;
-import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.adaptive.ActorSizing;
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
 import io.swell.controller.autoscaling.adaptive.Facts;
@@ -9,14 +7,16 @@ import io.swell.controller.autoscaling.adaptive.Hold;
 import io.swell.controller.autoscaling.adaptive.Interval;
 import io.swell.controller.autoscaling.adaptive.Interval.Pace;
 import io.swell.controller.autoscaling.adaptive.Nouns;
-import io.swell.controller.slots.ActorCounts;
-import io.swell.controller.slots.ActorWindows;
-import io.swell.controller.slots.CallUse;
-import io.swell.controller.slots.Fullness;
-import io.swell.controller.slots.IdleTerms;
-import io.swell.controller.slots.SlotConfig;
-import io.swell.controller.slots.SlotLimit;
-import io.swell.controller.slots.Slowdown;
+import io.swell.controller.load.account.ChainLoad;
+import io.swell.controller.load.account.LoadAccount;
+import io.swell.controller.load.slots.ActorCounts;
+import io.swell.controller.load.slots.ActorWindows;
+import io.swell.controller.load.slots.CallUse;
+import io.swell.controller.load.slots.Fullness;
+import io.swell.controller.load.slots.IdleTerms;
+import io.swell.controller.load.slots.SlotConfig;
+import io.swell.controller.load.slots.SlotLimit;
+import io.swell.controller.load.slots.Slowdown;
 import io.swell.shared.config.AutoscalingConfig;
 import org.jspecify.annotations.Nullable;
 

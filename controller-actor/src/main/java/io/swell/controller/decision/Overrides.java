@@ -1,14 +1,14 @@
 package io.swell.controller.decision;
 
-import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
-import io.swell.controller.bottleneck.Limit;
 import io.swell.controller.decision.Decision.Delay;
 import io.swell.controller.decision.Decision.Overridden;
-import io.swell.controller.slots.ActorCounts;
-import io.swell.controller.slots.ActorStates;
-import io.swell.controller.slots.IdleTerms;
+import io.swell.controller.load.account.LoadAccount;
+import io.swell.controller.load.bottleneck.Limit;
+import io.swell.controller.load.slots.ActorCounts;
+import io.swell.controller.load.slots.ActorStates;
+import io.swell.controller.load.slots.IdleTerms;
 import io.swell.shared.config.FallbackConfig;
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
 package io.swell.controller.decision;
 
-import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.autoscaling.PolicyLimit;
 import io.swell.controller.autoscaling.metric.RecordedMetrics;
-import io.swell.controller.chain.Chains;
-import io.swell.controller.chain.Link;
 import io.swell.controller.decision.Budgets.SharedBudget;
 import io.swell.controller.load.ClusterLoad;
 import io.swell.controller.load.DeploymentLoad;
-import io.swell.controller.slots.IdleTerms;
+import io.swell.controller.load.account.LoadAccount;
+import io.swell.controller.load.chain.Chains;
+import io.swell.controller.load.chain.Link;
+import io.swell.controller.load.slots.IdleTerms;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.id.DeploymentId;

@@ -1,7 +1,7 @@
 package io.swell.controller.decision;
 
 import io.swell.controller.autoscaling.adaptive.Hold;
-import io.swell.controller.slots.ActorStates;
+import io.swell.controller.load.slots.ActorStates;
 
 /**
  * The replicas that a deployment gets beyond its policy's number, in place of sick ones: the most that were sick together in the last

@@ -11,7 +11,7 @@ import io.swell.controller.deploy.applied.ChangeJudge;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.RoutableReplica;
-import io.swell.controller.routes.RoutingBook;
+import io.swell.controller.fleet.routes.RoutingBook;
 import io.swell.controller.saved.AppliedDeployment;
 import io.swell.controller.saved.AppliedDeployment.Canary;
 import io.swell.controller.saved.SavedTexts;

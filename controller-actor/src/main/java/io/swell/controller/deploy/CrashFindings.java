@@ -1,9 +1,9 @@
 package io.swell.controller.deploy;
 
-import io.swell.controller.crashes.DeploymentVersion;
 import io.swell.controller.deploy.applied.AppliedDeployments;
 import io.swell.controller.deploy.applied.ChangeJudge;
 import io.swell.controller.fleet.Quarantine;
+import io.swell.controller.fleet.crashes.DeploymentVersion;
 import io.swell.controller.saved.AppliedDeployment;
 import io.swell.controller.saved.SavedTexts;
 import java.time.Duration;

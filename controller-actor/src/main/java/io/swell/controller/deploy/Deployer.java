@@ -2,6 +2,7 @@ package io.swell.controller.deploy;
 
 import io.swell.controller.ControllerState;
 import io.swell.controller.RoutePublisher;
+import io.swell.controller.cycle.Turn;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.decision.QueueLimits;
@@ -11,7 +12,6 @@ import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.saved.GrantedTarget;
 import io.swell.controller.saved.SavedTexts;
 import io.swell.controller.saved.file.SavedEntry.Kind;
-import io.swell.controller.turn.Turn;
 import io.swell.shared.config.BudgetConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.ServerDeployments;

@@ -8,7 +8,7 @@ import io.swell.controller.deploy.applied.AppliedDeployments;
 import io.swell.controller.deploy.applied.ChangeJudge;
 import io.swell.controller.deploy.applied.ChangeJudge.Verdict;
 import io.swell.controller.fleet.ReplicaFleet;
-import io.swell.controller.pace.ReportPace;
+import io.swell.controller.load.pace.ReportPace;
 import io.swell.controller.saved.AppliedDeployment;
 import io.swell.controller.saved.Durability;
 import io.swell.controller.saved.SavedTexts;

@@ -2,7 +2,7 @@ package io.swell.controller.fleet;
 
 import static java.util.Objects.requireNonNull;
 
-import io.swell.controller.crashes.Restraint;
+import io.swell.controller.fleet.crashes.Restraint;
 import io.swell.controller.fleet.deployments.DeploymentState;
 import io.swell.controller.fleet.deployments.HostDoubt;
 import io.swell.controller.fleet.deployments.ReplicaTemplate;

@@ -1,6 +1,6 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.crashes.Restraint;
+import io.swell.controller.fleet.crashes.Restraint;
 import io.swell.controller.fleet.deployments.DeploymentState;
 import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.Hosts;

@@ -1,12 +1,12 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.crashes.CrashSearch;
-import io.swell.controller.crashes.DeploymentVersion;
-import io.swell.controller.crashes.NodeLoss;
-import io.swell.controller.crashes.NodeLoss.Activity;
-import io.swell.controller.crashes.NodeLoss.Resident;
-import io.swell.controller.crashes.Restraint;
-import io.swell.controller.crashes.Restraint.Standing;
+import io.swell.controller.fleet.crashes.CrashSearch;
+import io.swell.controller.fleet.crashes.DeploymentVersion;
+import io.swell.controller.fleet.crashes.NodeLoss;
+import io.swell.controller.fleet.crashes.NodeLoss.Activity;
+import io.swell.controller.fleet.crashes.NodeLoss.Resident;
+import io.swell.controller.fleet.crashes.Restraint;
+import io.swell.controller.fleet.crashes.Restraint.Standing;
 import io.swell.controller.fleet.deployments.Attention;
 import io.swell.controller.fleet.deployments.DeploymentState;
 import io.swell.controller.fleet.hosts.Host;

@@ -1,6 +1,5 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.bottleneck.ProcessorUse;
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.deployments.Attention;
 import io.swell.controller.fleet.deployments.DeploymentState;
@@ -27,8 +26,9 @@ import io.swell.controller.fleet.planning.OrderBook;
 import io.swell.controller.fleet.planning.RollingUpdate;
 import io.swell.controller.fleet.planning.Spreading;
 import io.swell.controller.fleet.planning.StartLines;
-import io.swell.controller.slots.ActorStates;
-import io.swell.controller.slots.IdleTerms;
+import io.swell.controller.load.bottleneck.ProcessorUse;
+import io.swell.controller.load.slots.ActorStates;
+import io.swell.controller.load.slots.IdleTerms;
 import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;

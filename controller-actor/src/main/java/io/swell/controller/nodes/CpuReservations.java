@@ -1,6 +1,5 @@
 package io.swell.controller.nodes;
 
-import io.swell.controller.account.ChainLoad;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.fleet.DeployedSpecs;
@@ -8,9 +7,10 @@ import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.deployments.Reservation;
 import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.load.DeploymentLoad;
+import io.swell.controller.load.account.ChainLoad;
+import io.swell.controller.load.slots.CallUse;
+import io.swell.controller.load.slots.UsualTime;
 import io.swell.controller.nodes.machines.Times;
-import io.swell.controller.slots.CallUse;
-import io.swell.controller.slots.UsualTime;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;

@@ -1,6 +1,6 @@
 package io.swell.controller.nodes;
 
-import io.swell.controller.slots.UsualTime;
+import io.swell.controller.load.slots.UsualTime;
 
 /**
  * Notices that a deployment's replicas delay each other when more of them share a JVM than their declared CPU allows, as they do behind

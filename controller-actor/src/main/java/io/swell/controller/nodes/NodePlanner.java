@@ -2,7 +2,6 @@ package io.swell.controller.nodes;
 
 import static java.util.Objects.requireNonNull;
 
-import io.swell.controller.cure.ConnectionBudget;
 import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Code;
@@ -25,6 +24,7 @@ import io.swell.controller.nodes.planning.NodeExchange;
 import io.swell.controller.nodes.planning.Removals;
 import io.swell.controller.nodes.planning.Room.Shape;
 import io.swell.controller.nodes.planning.SpareRoom;
+import io.swell.controller.status.cure.ConnectionBudget;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.NodePoolConfig;

@@ -1,6 +1,5 @@
 package io.swell.controller.nodes;
 
-import io.swell.controller.cure.ConnectionBudget;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.decision.ReplicaNeed;
@@ -15,6 +14,7 @@ import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.machines.ProviderAnswer;
 import io.swell.controller.nodes.machines.Times;
 import io.swell.controller.nodes.planning.NodeDemand;
+import io.swell.controller.status.cure.ConnectionBudget;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BacklogConfig;

@@ -1,11 +1,11 @@
 package io.swell.controller.status;
 
-import static io.swell.controller.throughput.MeasuredText.number;
+import static io.swell.controller.load.throughput.MeasuredText.number;
 
-import io.swell.controller.bottleneck.ProcessorUse;
-import io.swell.controller.diagnosis.Diagnosis;
-import io.swell.controller.diagnosis.Symptoms;
-import io.swell.controller.throughput.Window;
+import io.swell.controller.load.bottleneck.ProcessorUse;
+import io.swell.controller.load.throughput.Window;
+import io.swell.controller.status.diagnosis.Diagnosis;
+import io.swell.controller.status.diagnosis.Symptoms;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -1,7 +1,7 @@
 package io.swell.controller.status;
 
-import io.swell.controller.chain.Link;
-import io.swell.controller.diagnosis.Diagnosis;
+import io.swell.controller.load.chain.Link;
+import io.swell.controller.status.diagnosis.Diagnosis;
 import io.swell.shared.load.Part;
 
 /** Tells operators for which other deployment requests wait. */

@@ -1,10 +1,10 @@
 package io.swell.controller.status;
 
 import akka.actor.typed.ActorRef;
-import io.swell.controller.bottleneck.Bottleneck;
 import io.swell.controller.decision.DecisionReason;
 import io.swell.controller.decision.QueueLimits;
 import io.swell.controller.load.ProcessView;
+import io.swell.controller.load.bottleneck.Bottleneck;
 import io.swell.controller.nodes.planning.NodeDemand;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;

@@ -1,18 +1,18 @@
 package io.swell.controller.status;
 
-import static io.swell.controller.throughput.MeasuredText.nodes;
-import static io.swell.controller.throughput.MeasuredText.number;
-import static io.swell.controller.throughput.MeasuredText.percent;
-import static io.swell.controller.throughput.MeasuredText.time;
+import static io.swell.controller.load.throughput.MeasuredText.nodes;
+import static io.swell.controller.load.throughput.MeasuredText.number;
+import static io.swell.controller.load.throughput.MeasuredText.percent;
+import static io.swell.controller.load.throughput.MeasuredText.time;
 
-import io.swell.controller.cure.ConnectionBudget;
-import io.swell.controller.cure.Peak;
-import io.swell.controller.cure.Remedy;
-import io.swell.controller.diagnosis.Alarm;
-import io.swell.controller.diagnosis.Cause;
-import io.swell.controller.diagnosis.Diagnosis;
-import io.swell.controller.diagnosis.Diagnosis.Advice;
-import io.swell.controller.diagnosis.Symptoms;
+import io.swell.controller.status.cure.ConnectionBudget;
+import io.swell.controller.status.cure.Peak;
+import io.swell.controller.status.cure.Remedy;
+import io.swell.controller.status.diagnosis.Alarm;
+import io.swell.controller.status.diagnosis.Cause;
+import io.swell.controller.status.diagnosis.Diagnosis;
+import io.swell.controller.status.diagnosis.Diagnosis.Advice;
+import io.swell.controller.status.diagnosis.Symptoms;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.load.Part;

@@ -1,11 +1,11 @@
 package io.swell.controller.status;
 
-import static io.swell.controller.throughput.MeasuredText.number;
-import static io.swell.controller.throughput.MeasuredText.time;
+import static io.swell.controller.load.throughput.MeasuredText.number;
+import static io.swell.controller.load.throughput.MeasuredText.time;
 
-import io.swell.controller.diagnosis.Cause;
-import io.swell.controller.diagnosis.Diagnosis;
-import io.swell.controller.diagnosis.Symptoms;
+import io.swell.controller.status.diagnosis.Cause;
+import io.swell.controller.status.diagnosis.Diagnosis;
+import io.swell.controller.status.diagnosis.Symptoms;
 import io.swell.shared.input.DurationText;
 import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ClusterStatus.Lateness;

@@ -1,12 +1,12 @@
 package io.swell.controller.status;
 
-import static io.swell.controller.throughput.MeasuredText.percent;
-import static io.swell.controller.throughput.MeasuredText.time;
+import static io.swell.controller.load.throughput.MeasuredText.percent;
+import static io.swell.controller.load.throughput.MeasuredText.time;
 
-import io.swell.controller.account.RecentMisses.Counts;
-import io.swell.controller.diagnosis.Diagnosis;
-import io.swell.controller.diagnosis.Symptoms;
-import io.swell.controller.diagnosis.Vitals;
+import io.swell.controller.load.account.RecentMisses.Counts;
+import io.swell.controller.status.diagnosis.Diagnosis;
+import io.swell.controller.status.diagnosis.Symptoms;
+import io.swell.controller.status.diagnosis.Vitals;
 import io.swell.shared.input.DurationText;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ClusterStatus.Lateness;

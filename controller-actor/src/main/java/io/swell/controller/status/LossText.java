@@ -1,11 +1,11 @@
 package io.swell.controller.status;
 
-import static io.swell.controller.throughput.MeasuredText.percent;
+import static io.swell.controller.load.throughput.MeasuredText.percent;
 
-import io.swell.controller.account.OutcomeStep.Lost;
-import io.swell.controller.diagnosis.Excess;
-import io.swell.controller.diagnosis.Symptoms;
 import io.swell.controller.fleet.FleetView;
+import io.swell.controller.load.account.OutcomeStep.Lost;
+import io.swell.controller.status.diagnosis.Excess;
+import io.swell.controller.status.diagnosis.Symptoms;
 
 /** Tells operators how many requests are lost, or end with an error. */
 final class LossText {

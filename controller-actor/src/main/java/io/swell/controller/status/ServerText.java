@@ -1,10 +1,10 @@
 package io.swell.controller.status;
 
-import static io.swell.controller.throughput.MeasuredText.number;
+import static io.swell.controller.load.throughput.MeasuredText.number;
 
-import io.swell.controller.diagnosis.Diagnosis;
-import io.swell.controller.diagnosis.Symptoms;
-import io.swell.controller.slots.NewNodes;
+import io.swell.controller.load.slots.NewNodes;
+import io.swell.controller.status.diagnosis.Diagnosis;
+import io.swell.controller.status.diagnosis.Symptoms;
 import io.swell.shared.load.Part;
 
 /** Tells operators what fills the nodes of a server. */

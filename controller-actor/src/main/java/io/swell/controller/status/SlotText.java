@@ -1,17 +1,17 @@
 package io.swell.controller.status;
 
-import static io.swell.controller.throughput.MeasuredText.number;
+import static io.swell.controller.load.throughput.MeasuredText.number;
 
-import io.swell.controller.account.LoadAccount;
 import io.swell.controller.decision.ReplicaNeed;
 import io.swell.controller.decision.WorkerTraits;
-import io.swell.controller.diagnosis.Symptoms;
-import io.swell.controller.slots.ActorWindows;
-import io.swell.controller.slots.AutoSlots;
-import io.swell.controller.slots.CallProfile;
-import io.swell.controller.slots.Capacity;
-import io.swell.controller.slots.SlotLimit;
-import io.swell.controller.throughput.Window;
+import io.swell.controller.load.account.LoadAccount;
+import io.swell.controller.load.slots.ActorWindows;
+import io.swell.controller.load.slots.AutoSlots;
+import io.swell.controller.load.slots.CallProfile;
+import io.swell.controller.load.slots.Capacity;
+import io.swell.controller.load.slots.SlotLimit;
+import io.swell.controller.load.throughput.Window;
+import io.swell.controller.status.diagnosis.Symptoms;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.protocol.hosts.ActorUse;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.load.RequestCounts;
-import io.swell.controller.slots.SlotConfig;
+import io.swell.controller.load.slots.SlotConfig;
 import io.swell.controller.status.DecisionText;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

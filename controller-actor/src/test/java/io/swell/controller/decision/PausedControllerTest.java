@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.load.Reported;
-import io.swell.controller.slots.CallUse;
+import io.swell.controller.load.slots.CallUse;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadSnapshot;

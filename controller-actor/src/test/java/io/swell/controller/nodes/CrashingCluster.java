@@ -1,7 +1,7 @@
 package io.swell.controller.nodes;
 
-import io.swell.controller.crashes.DeploymentVersion;
 import io.swell.controller.fleet.FleetView;
+import io.swell.controller.fleet.crashes.DeploymentVersion;
 import io.swell.controller.nodes.machines.Times;
 import io.swell.provider.NodeListing;
 import io.swell.shared.id.DeploymentId;

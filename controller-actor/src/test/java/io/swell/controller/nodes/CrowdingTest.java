@@ -2,8 +2,8 @@ package io.swell.controller.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.slots.UsualTime;
-import io.swell.controller.throughput.Window;
+import io.swell.controller.load.slots.UsualTime;
+import io.swell.controller.load.throughput.Window;
 import org.junit.jupiter.api.Test;
 
 class CrowdingTest {

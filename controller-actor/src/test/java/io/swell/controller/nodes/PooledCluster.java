@@ -3,6 +3,8 @@ package io.swell.controller.nodes;
 import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.ConfigFactory;
+import io.swell.controller.cycle.Effects;
+import io.swell.controller.cycle.Turn;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.ScalingOrder;
 import io.swell.controller.fleet.DeployedSpecs;
@@ -14,8 +16,6 @@ import io.swell.controller.nodes.machines.NodeCommand.Call;
 import io.swell.controller.nodes.machines.ProviderAnswer;
 import io.swell.controller.nodes.machines.ProviderAnswer.Method;
 import io.swell.controller.nodes.machines.Times;
-import io.swell.controller.turn.Effects;
-import io.swell.controller.turn.Turn;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.config.SwellSettings;

@@ -2,10 +2,10 @@ package io.swell.controller.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.bottleneck.ProcessorUse;
-import io.swell.controller.diagnosis.Seen;
-import io.swell.controller.diagnosis.Symptoms.Plateau;
-import io.swell.controller.slots.Slowdown;
+import io.swell.controller.load.bottleneck.ProcessorUse;
+import io.swell.controller.load.slots.Slowdown;
+import io.swell.controller.status.diagnosis.Seen;
+import io.swell.controller.status.diagnosis.Symptoms.Plateau;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.decision.Autoscaler;
-import io.swell.controller.diagnosis.Symptoms;
 import io.swell.controller.load.Reported;
-import io.swell.controller.slots.ServerNodes;
+import io.swell.controller.load.slots.ServerNodes;
+import io.swell.controller.status.diagnosis.Symptoms;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;

@@ -3,8 +3,8 @@ package io.swell.controller.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.swell.controller.cure.Remedy;
-import io.swell.controller.diagnosis.Seen;
+import io.swell.controller.status.cure.Remedy;
+import io.swell.controller.status.diagnosis.Seen;
 import io.swell.shared.load.Part;
 import io.swell.shared.load.PoolReading.Holds;
 import io.swell.shared.protocol.ClusterStatus.Cure;

@@ -2,8 +2,8 @@ package io.swell.controller.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.account.RecentMisses;
-import io.swell.controller.diagnosis.Seen;
+import io.swell.controller.load.account.RecentMisses;
+import io.swell.controller.status.diagnosis.Seen;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.Part;
 import io.swell.shared.load.Unexplained;

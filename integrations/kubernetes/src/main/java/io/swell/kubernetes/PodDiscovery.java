@@ -6,7 +6,7 @@ import akka.discovery.Lookup;
 import akka.discovery.ServiceDiscovery;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
-import io.swell.controller.pools.PlatformHosts;
+import io.swell.controller.nodes.providers.PlatformHosts;
 import io.swell.node.PodDefaults;
 import io.swell.node.membership.Ipv6;
 import io.swell.node.membership.MissingMembers;

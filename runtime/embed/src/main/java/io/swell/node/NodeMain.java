@@ -11,7 +11,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
 import io.swell.controller.ControllerSingleton;
-import io.swell.controller.pools.NodeProviders;
+import io.swell.controller.nodes.providers.NodeProviders;
 import io.swell.node.checks.LibraryVersions;
 import io.swell.node.checks.MergedJar;
 import io.swell.node.management.ManagementEndpoint;

@@ -11,23 +11,23 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
-import io.swell.controller.account.LoadAccount;
-import io.swell.controller.bottleneck.BottleneckWatch;
-import io.swell.controller.bottleneck.Finding;
-import io.swell.controller.bottleneck.ProcessorUse;
-import io.swell.controller.cure.CureFinder;
 import io.swell.controller.decision.Autoscaler;
-import io.swell.controller.diagnosis.Diagnoses;
-import io.swell.controller.diagnosis.Diagnosis;
-import io.swell.controller.diagnosis.Examination;
 import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.load.account.LoadAccount;
+import io.swell.controller.load.bottleneck.BottleneckWatch;
+import io.swell.controller.load.bottleneck.Finding;
+import io.swell.controller.load.bottleneck.ProcessorUse;
+import io.swell.controller.load.slots.ServerNodes;
+import io.swell.controller.load.slots.Slowdown;
 import io.swell.controller.nodes.NodePlanner;
 import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.planning.Removals;
-import io.swell.controller.slots.ServerNodes;
-import io.swell.controller.slots.Slowdown;
-import io.swell.controller.verdict.VerdictKeeper;
+import io.swell.controller.status.cure.CureFinder;
+import io.swell.controller.status.diagnosis.Diagnoses;
+import io.swell.controller.status.diagnosis.Diagnosis;
+import io.swell.controller.status.diagnosis.Examination;
+import io.swell.controller.status.verdict.VerdictKeeper;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.testsupport.PurePackages;
 import java.util.HashMap;
@@ -52,22 +52,22 @@ class ArchitectureTest {
     @ParameterizedTest(name = "{0}")
     @ValueSource(
             strings = {
-                "io.swell.controller.account",
+                "io.swell.controller.load.account",
                 "io.swell.controller.autoscaling",
-                "io.swell.controller.chain",
-                "io.swell.controller.crashes",
-                "io.swell.controller.cure",
+                "io.swell.controller.load.chain",
+                "io.swell.controller.fleet.crashes",
+                "io.swell.controller.status.cure",
                 "io.swell.controller.deploy.applied",
-                "io.swell.controller.diagnosis",
+                "io.swell.controller.status.diagnosis",
                 "io.swell.controller.fleet",
                 "io.swell.controller.load",
-                "io.swell.controller.bottleneck",
-                "io.swell.controller.slots",
-                "io.swell.controller.throughput",
-                "io.swell.controller.turn",
-                "io.swell.controller.verdict",
+                "io.swell.controller.load.bottleneck",
+                "io.swell.controller.load.slots",
+                "io.swell.controller.load.throughput",
+                "io.swell.controller.cycle",
+                "io.swell.controller.status.verdict",
                 "io.swell.controller.nodes",
-                "io.swell.controller.pace",
+                "io.swell.controller.load.pace",
                 "io.swell.controller.decision",
                 "io.swell.handle.routing",
                 "io.swell.replica.pace",
@@ -91,11 +91,11 @@ class ArchitectureTest {
 
     @Test
     void theHistoryPackageIsPureExceptForItsActors() {
-        PurePackages.check(PurePackages.classesOf("io.swell.controller.history")
+        PurePackages.check(PurePackages.classesOf("io.swell.controller.status.history")
                 .that(DescribedPredicate.describe(
                         "are neither the actor nor its copies elsewhere",
-                        type -> !type.getName().startsWith("io.swell.controller.history.HistoryActor")
-                                && !type.getName().startsWith("io.swell.controller.history.HistoryCopies"))));
+                        type -> !type.getName().startsWith("io.swell.controller.status.history.HistoryActor")
+                                && !type.getName().startsWith("io.swell.controller.status.history.HistoryCopies"))));
     }
 
     @Test
@@ -240,7 +240,7 @@ class ArchitectureTest {
         assertThat(callersOf(NodeScaler.class, "<init>", "plan")).containsOnly("Turn");
         assertThat(callersOf(NodePlanner.class, "<init>", "plan")).containsOnly("NodeScaler");
         assertThat(callersOf(VerdictKeeper.class, "<init>", "update")).containsOnly("Turn");
-        doesNotDependOn("io.swell.controller.nodes..", "io.swell.controller.verdict");
+        doesNotDependOn("io.swell.controller.nodes..", "io.swell.controller.status.verdict");
     }
 
     @Test
@@ -248,7 +248,7 @@ class ArchitectureTest {
         check(noClasses()
                 .that(JavaClass.Predicates.resideInAnyPackage(
                         "io.swell.controller.status",
-                        "io.swell.controller.verdict",
+                        "io.swell.controller.status.verdict",
                         "io.swell.controller.nodes..",
                         "io.swell.node..",
                         "io.swell.cli.."))

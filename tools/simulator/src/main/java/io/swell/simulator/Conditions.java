@@ -1,7 +1,7 @@
 package io.swell.simulator;
 
 import io.swell.controller.fleet.hosts.Packing;
-import io.swell.controller.slots.SlotConfig;
+import io.swell.controller.load.slots.SlotConfig;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.NodePoolConfig;

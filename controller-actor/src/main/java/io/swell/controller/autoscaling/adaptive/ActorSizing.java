@@ -1,12 +1,12 @@
 package io.swell.controller.autoscaling.adaptive;
 
-import io.swell.controller.account.ChainLoad;
-import io.swell.controller.account.LoadAccount;
 import io.swell.controller.autoscaling.WholeReplicas;
 import io.swell.controller.autoscaling.adaptive.ActorReason.Stop;
-import io.swell.controller.slots.ActorStates;
-import io.swell.controller.throughput.KeptTotals;
-import io.swell.controller.throughput.Totals;
+import io.swell.controller.load.account.ChainLoad;
+import io.swell.controller.load.account.LoadAccount;
+import io.swell.controller.load.slots.ActorStates;
+import io.swell.controller.load.throughput.KeptTotals;
+import io.swell.controller.load.throughput.Totals;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.load.Patience;
 import io.swell.shared.protocol.hosts.ActorUse;

@@ -1,7 +1,7 @@
 package io.swell.controller.autoscaling.adaptive;
 
-import io.swell.controller.account.ChainLoad;
 import io.swell.controller.autoscaling.WholeReplicas;
+import io.swell.controller.load.account.ChainLoad;
 import io.swell.shared.config.AutoscalingConfig;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.swell.controller.autoscaling.adaptive;
 
-import io.swell.controller.throughput.MeasuredText;
+import io.swell.controller.load.throughput.MeasuredText;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 

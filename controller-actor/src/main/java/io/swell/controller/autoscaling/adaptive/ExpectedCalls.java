@@ -1,7 +1,7 @@
 package io.swell.controller.autoscaling.adaptive;
 
-import io.swell.controller.account.ChainLoad.Held;
 import io.swell.controller.autoscaling.WholeReplicas;
+import io.swell.controller.load.account.ChainLoad.Held;
 
 /**
  * The replicas for the calls that callers hold back. Those may never come, as when a cache answers the callers' requests. So nothing is

@@ -1,7 +1,7 @@
 package io.swell.controller.autoscaling.adaptive;
 
-import io.swell.controller.account.LoadAccount;
-import io.swell.controller.slots.SlotConfig;
+import io.swell.controller.load.account.LoadAccount;
+import io.swell.controller.load.slots.SlotConfig;
 
 /**
  * What the controller knows of a deployment beyond its load, at one decision. The policy {@code adaptive} gets it in no other way.

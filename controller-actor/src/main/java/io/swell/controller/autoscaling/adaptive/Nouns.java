@@ -1,6 +1,6 @@
 package io.swell.controller.autoscaling.adaptive;
 
-import io.swell.controller.account.LoadAccount;
+import io.swell.controller.load.account.LoadAccount;
 
 /** What a reason calls the load and the replicas of a deployment. */
 public enum Nouns {

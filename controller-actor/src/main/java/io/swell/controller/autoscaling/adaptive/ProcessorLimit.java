@@ -1,6 +1,6 @@
 package io.swell.controller.autoscaling.adaptive;
 
-import io.swell.controller.slots.CallUse;
+import io.swell.controller.load.slots.CallUse;
 
 /** Stops the growth of actors that compute once they fill the processors of their nodes. */
 final class ProcessorLimit {

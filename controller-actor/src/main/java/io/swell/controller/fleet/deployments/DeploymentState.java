@@ -2,8 +2,7 @@ package io.swell.controller.fleet.deployments;
 
 import static java.util.Objects.requireNonNull;
 
-import io.swell.controller.bottleneck.ProcessorUse;
-import io.swell.controller.crashes.Restraint;
+import io.swell.controller.fleet.crashes.Restraint;
 import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.Hosts;
@@ -12,7 +11,8 @@ import io.swell.controller.fleet.hosts.Neighbours;
 import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.fleet.hosts.Replica;
 import io.swell.controller.fleet.hosts.ReplicaLife;
-import io.swell.controller.slots.IdleTerms;
+import io.swell.controller.load.bottleneck.ProcessorUse;
+import io.swell.controller.load.slots.IdleTerms;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;

@@ -1,6 +1,6 @@
 package io.swell.controller.fleet.deployments;
 
-import io.swell.controller.crashes.Restraint;
+import io.swell.controller.fleet.crashes.Restraint;
 import io.swell.controller.fleet.hosts.Micros;
 import io.swell.controller.fleet.hosts.Packing;
 import io.swell.shared.config.ResourceAmounts;

@@ -1,6 +1,6 @@
 package io.swell.controller.fleet.hosts;
 
-import io.swell.controller.crashes.Restraint.Sharing;
+import io.swell.controller.fleet.crashes.Restraint.Sharing;
 import io.swell.controller.fleet.hosts.Holdings.Holding;
 import io.swell.controller.fleet.hosts.ReplicaLife.Stopped;
 import io.swell.shared.config.ResourceAmounts;

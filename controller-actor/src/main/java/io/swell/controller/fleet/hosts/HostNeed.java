@@ -1,6 +1,6 @@
 package io.swell.controller.fleet.hosts;
 
-import io.swell.controller.crashes.Restraint.Sharing;
+import io.swell.controller.fleet.crashes.Restraint.Sharing;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import java.util.Set;

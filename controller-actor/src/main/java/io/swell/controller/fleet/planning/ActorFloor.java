@@ -6,7 +6,7 @@ import io.swell.controller.fleet.hosts.HostNeed;
 import io.swell.controller.fleet.hosts.Hosts;
 import io.swell.controller.fleet.hosts.Neighbours;
 import io.swell.controller.fleet.hosts.Replica;
-import io.swell.controller.slots.IdleTerms;
+import io.swell.controller.load.slots.IdleTerms;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

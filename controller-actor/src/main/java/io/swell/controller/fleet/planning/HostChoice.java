@@ -2,7 +2,7 @@ package io.swell.controller.fleet.planning;
 
 import static java.util.Objects.requireNonNull;
 
-import io.swell.controller.crashes.Restraint.Sharing;
+import io.swell.controller.fleet.crashes.Restraint.Sharing;
 import io.swell.controller.fleet.deployments.DeploymentState;
 import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.deployments.Reservation;

@@ -2,7 +2,7 @@ package io.swell.controller.autoscaling.adaptive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.account.LoadAccount;
+import io.swell.controller.load.account.LoadAccount;
 import java.util.List;
 import java.util.Random;
 import java.util.function.DoubleUnaryOperator;

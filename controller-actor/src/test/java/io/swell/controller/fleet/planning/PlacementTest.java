@@ -3,7 +3,7 @@ package io.swell.controller.fleet.planning;
 import static io.swell.controller.fleet.Scene.cpu;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.crashes.Restraint.Sharing;
+import io.swell.controller.fleet.crashes.Restraint.Sharing;
 import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.HostChanges;

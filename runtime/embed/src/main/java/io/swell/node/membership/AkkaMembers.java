@@ -6,7 +6,7 @@ import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import com.typesafe.config.Config;
 import io.swell.controller.ControllerSingleton;
-import io.swell.controller.pools.ListedMachines;
+import io.swell.controller.nodes.providers.ListedMachines;
 import io.swell.node.membership.Majority.Kind;
 import io.swell.node.membership.MemberView.Node;
 import io.swell.node.membership.MemberView.Report;

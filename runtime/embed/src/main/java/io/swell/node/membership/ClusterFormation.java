@@ -5,7 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
-import io.swell.controller.pools.PoolGate;
+import io.swell.controller.nodes.providers.PoolGate;
 import io.swell.node.Joining;
 import io.swell.node.remoting.MovedHosts;
 import io.swell.node.remoting.OwnMessages;

@@ -1,6 +1,6 @@
 package io.swell.node.membership;
 
-import io.swell.controller.pools.ListedMachines;
+import io.swell.controller.nodes.providers.ListedMachines;
 import io.swell.node.membership.Majority.Kind;
 import io.swell.node.membership.Majority.Presence;
 import io.swell.node.membership.Majority.Voter;

@@ -1,6 +1,6 @@
 package io.swell.node.membership;
 
-import io.swell.controller.pools.ListedMachines;
+import io.swell.controller.nodes.providers.ListedMachines;
 import io.swell.node.membership.Downing.Cause;
 import io.swell.node.membership.Founding.Contact;
 import io.swell.node.membership.Majority.Kind;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.swell.controller.pools.PoolGate;
+import io.swell.controller.nodes.providers.PoolGate;
 import io.swell.node.NodeMain;
 import io.swell.node.membership.Downing.Cause;
 import io.swell.node.membership.Founding.Contact;

@@ -10,7 +10,7 @@ import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.machines.NodeCommand.Call;
 import io.swell.controller.nodes.machines.Pool;
 import io.swell.controller.nodes.machines.ProviderAnswer;
-import io.swell.controller.pools.PoolGate;
+import io.swell.controller.nodes.providers.PoolGate;
 import io.swell.node.membership.Downing.Cause;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;

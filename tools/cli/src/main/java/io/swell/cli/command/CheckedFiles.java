@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.swell.cli.settings.SettingsFiles;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
-import io.swell.controller.pools.NodeProviders;
+import io.swell.controller.nodes.providers.NodeProviders;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.service.running.ServiceHandlers;
 import io.swell.shared.config.ConfigProblem;

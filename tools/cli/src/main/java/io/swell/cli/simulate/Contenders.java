@@ -2,7 +2,7 @@ package io.swell.cli.simulate;
 
 import io.swell.cli.settings.SettingsFiles;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
-import io.swell.controller.slots.SlotConfig;
+import io.swell.controller.load.slots.SlotConfig;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.ConfigurationFile;
 import io.swell.shared.config.DeploymentConfig;

@@ -7,7 +7,7 @@ import io.swell.controller.autoscaling.tracking.ScalingRules.Step;
 import io.swell.controller.autoscaling.tracking.ScalingRules.Unit;
 import io.swell.controller.autoscaling.tracking.Tolerance;
 import io.swell.controller.autoscaling.tracking.TrackedScale;
-import io.swell.controller.verdict.FollowingHpa;
+import io.swell.controller.status.verdict.FollowingHpa;
 import io.swell.simulator.Conditions;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,6 +2,8 @@ package io.swell.simulator.swell;
 
 import static java.util.Objects.requireNonNull;
 
+import io.swell.controller.cycle.Effects;
+import io.swell.controller.cycle.Turn;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
@@ -11,8 +13,6 @@ import io.swell.controller.fleet.hosts.HostChanges;
 import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.machines.ProviderAnswer;
-import io.swell.controller.turn.Effects;
-import io.swell.controller.turn.Turn;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.SwellSettings;

@@ -1,7 +1,7 @@
 package io.swell.simulator.swell;
 
 import io.swell.controller.decision.Autoscaler;
-import io.swell.controller.slots.SlotConfig;
+import io.swell.controller.load.slots.SlotConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.measure.WarmUp;
 import io.swell.simulator.Agenda;

@@ -2,7 +2,7 @@ package io.swell.simulator.swell;
 
 import io.swell.controller.load.ClusterLoad;
 import io.swell.controller.load.Receipt;
-import io.swell.controller.pace.ReportRounds;
+import io.swell.controller.load.pace.ReportRounds;
 import io.swell.shared.config.MetricsPusherSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;

@@ -2,10 +2,10 @@ package io.swell.simulator.swell;
 
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
-import io.swell.controller.pace.TickSchedule;
-import io.swell.controller.slots.ActorCounts;
-import io.swell.controller.slots.ActorStates;
-import io.swell.controller.slots.CallUse;
+import io.swell.controller.load.pace.TickSchedule;
+import io.swell.controller.load.slots.ActorCounts;
+import io.swell.controller.load.slots.ActorStates;
+import io.swell.controller.load.slots.CallUse;
 import io.swell.controller.status.DecisionText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadMeter;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.typesafe.config.ConfigFactory;
-import io.swell.controller.history.ClusterHistory;
-import io.swell.controller.history.ClusterSample;
-import io.swell.controller.history.DeploymentSample;
+import io.swell.controller.status.history.ClusterHistory;
+import io.swell.controller.status.history.ClusterSample;
+import io.swell.controller.status.history.DeploymentSample;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.SwellSettings;

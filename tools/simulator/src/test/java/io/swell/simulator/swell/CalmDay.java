@@ -3,7 +3,7 @@ package io.swell.simulator.swell;
 import static io.swell.simulator.swell.SimulatedPusher.nanos;
 
 import io.swell.controller.decision.Autoscaler;
-import io.swell.controller.slots.CallUse;
+import io.swell.controller.load.slots.CallUse;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadCounters;
 import io.swell.shared.load.LoadMeter;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.decision.Autoscaler;
-import io.swell.controller.slots.CallUse;
+import io.swell.controller.load.slots.CallUse;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;

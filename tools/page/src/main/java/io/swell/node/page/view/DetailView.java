@@ -1,7 +1,7 @@
 package io.swell.node.page.view;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
-import io.swell.controller.slots.SlotConfig;
+import io.swell.controller.load.slots.SlotConfig;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BacklogConfig;

@@ -2,7 +2,7 @@ package io.swell.node.page.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.history.ClusterHistory;
+import io.swell.controller.status.history.ClusterHistory;
 import org.junit.jupiter.api.Test;
 
 class SparklinesViewTest {

@@ -1,5 +1,0 @@
-/** Internal. Keeps account of what fills a deployment, and of why its calls are slow. Pure; start with {@code LoadAccount}. */
-@NullMarked
-package io.swell.controller.account;
-
-import org.jspecify.annotations.NullMarked;

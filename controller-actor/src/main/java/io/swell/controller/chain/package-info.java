@@ -1,5 +1,0 @@
-/** Internal. Passes demand down, and waits up, between deployments that call each other. Pure; start with {@code Chains}. */
-@NullMarked
-package io.swell.controller.chain;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Internal. Finds the deployment that crashes nodes. Pure: no Akka, no clock, no log; times are monotonic microseconds. Read
- * {@link io.swell.controller.crashes.CrashSearch} first.
- */
-@NullMarked
-package io.swell.controller.crashes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-package io.swell.controller.cure;
-
-/** A deployment's counters at one instant. The {@code ongoing} requests include the {@code queued} ones. */
-public record RequestCounters(long atMicros, long ended, int ongoing, int queued) {}

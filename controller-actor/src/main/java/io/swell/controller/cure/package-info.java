@@ -1,5 +1,0 @@
-/** Internal. Finds the cheapest cure for each cause of waits, and the evidence for it. */
-@NullMarked
-package io.swell.controller.cure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,167 @@
+package io.swell.controller.cycle;
+
+import static java.util.Objects.requireNonNull;
+
+import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.decision.DeploymentScaler;
+import io.swell.controller.fleet.DeployedSpecs;
+import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.nodes.NodeScaler;
+import io.swell.controller.status.cure.CureFinder;
+import io.swell.controller.status.diagnosis.Diagnoses;
+import io.swell.controller.status.diagnosis.Examination;
+import io.swell.controller.status.verdict.VerdictKeeper;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * The controller's turn: it decides targets, diagnoses, plans nodes, counts for the verdicts, plans replicas, and tells the autoscaler what runs. No other class calls these
+ * steps, so the cluster, the simulator and the tests cannot differ in them. Between turns, their reports go straight to the three parts.
+ *
+ * <p>A turn handles only the deployments that changed or are due. The exceptions are the hosts' measurements, twice a second, the plan of a
+ * cluster with node pools, every second, and the CPU reservations, every five seconds. One thread only.
+ */
+public final class Turn {
+
+    private final DeployedSpecs specs;
+    private final Autoscaler autoscaler;
+    private final ReplicaFleet fleet;
+    private final Examination examination;
+    private final Diagnoses diagnoses;
+    private final NodeScaler nodes;
+    private final VerdictKeeper verdicts;
+    private final SlotOrders slots;
+    private boolean hasTargets;
+
+    /** To be created before a host reports to the fleet. */
+    public Turn(
+            SwellSettings settings, DeployedSpecs specs, Autoscaler autoscaler, ReplicaFleet fleet, long nowMicros) {
+        this(settings, specs, autoscaler, fleet, UnaryOperator.identity(), nowMicros);
+    }
+
+    /** @param evidence may replace what the detectors find, to try the readers of a diagnosis */
+    public Turn(
+            SwellSettings settings,
+            DeployedSpecs specs,
+            Autoscaler autoscaler,
+            ReplicaFleet fleet,
+            UnaryOperator<Diagnoses.Source> evidence,
+            long nowMicros) {
+        this.specs = specs;
+        this.autoscaler = autoscaler;
+        this.fleet = fleet;
+        this.examination = new Examination(autoscaler, fleet, specs, nowMicros);
+        this.diagnoses = new Diagnoses(evidence.apply(examination));
+        this.nodes = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, diagnoses, nowMicros);
+        this.verdicts = new VerdictKeeper(autoscaler, nodes.advice(), diagnoses);
+        this.slots = new SlotOrders(specs, autoscaler, fleet);
+        autoscaler.setNodes(new NodesOfActors(fleet));
+        examination.cures().setRollouts(nodes::rolloutOf);
+        nodes.setReplacementTimeout(settings.replicaHost().replacementTimeout());
+    }
+
+    /** Takes a turn, and returns whether another one must follow immediately. Nothing is decided before all hosts have reported. */
+    public boolean take(long nowMicros, Effects out) {
+        if (fleet.isComplete()) {
+            slots.read(nowMicros);
+            decide(nowMicros, out);
+            slots.send(out);
+        }
+        examination.update(nowMicros);
+        diagnoses.renew();
+        if (fleet.isComplete()) {
+            nodes.limitByConnections(cures().budgets());
+            nodes.plan(nowMicros).forEach(out::node);
+            nodes.planner().takeEnded().forEach(out::nodeEnded);
+            verdicts.update(nodes.servers(), nowMicros);
+        }
+        fleet.plan(nowMicros).forEach(out::replica);
+        fleet.takeQuestions().forEach(out::ask);
+        diagnoses.renew(); // the plans may have changed the health
+        return observe(out) || (fleet.isComplete() && !hasTargets);
+    }
+
+    /** Takes turns until no other must follow. For virtual time, in which no message can arrive between them. */
+    public void settle(long nowMicros, Effects out) {
+        boolean again = true;
+        while (again) {
+            again = take(nowMicros, out);
+        }
+    }
+
+    /** When the next turn is due though nothing happens; {@link Long#MAX_VALUE} for never. */
+    public long dueMicros() {
+        long decisions = Math.min(autoscaler.dueMicros(), nodes.dueMicros());
+        return Math.min(fleet.isComplete() ? decisions : Long.MAX_VALUE, fleet.dueMicros());
+    }
+
+    private void decide(long nowMicros, Effects out) {
+        if (!hasTargets) {
+            hasTargets = true;
+            specs.ids().forEach(this::place);
+        }
+        List<Autoscaler.Change> changes = autoscaler.decide(nowMicros);
+        List<DeploymentId> otherNeeds = autoscaler.takeOtherNeeds();
+        otherNeeds.forEach(out::needChanged);
+        out.decided(changes);
+        changes.forEach(change -> place(change.deployment()));
+        otherNeeds.forEach(this::place);
+    }
+
+    /** Gives the fleet a deployment's target. A scale target has no replicas on hosts. */
+    public void place(DeploymentId deployment) {
+        DeploymentScaler scaler = autoscaler.of(deployment);
+        fleet.setIdleTerms(deployment, scaler.idleTerms());
+        fleet.setTarget(deployment, requireNonNull(specs.config(deployment)).hosted() ? scaler.needed() : 0);
+    }
+
+    /** Tells the autoscaler what the fleet has seen, and returns whether that needs new decisions. */
+    private boolean observe(Effects out) {
+        boolean hasChanged = false;
+        for (DeploymentId changed : fleet.takeRoutingChanges()) {
+            out.routesChanged(changed);
+            fleet.latestStart(changed).ifPresent(took -> autoscaler.observeStart(changed, took));
+            fleet.latestWarmUp(changed).ifPresent(took -> autoscaler.observeWarmUp(changed, took));
+            autoscaler.observeWarming(changed, fleet.warming(changed));
+            hasChanged |= autoscaler.observeRunning(changed, fleet.running(changed));
+            hasChanged |= autoscaler.observeActors(changed, fleet.actors(changed));
+        }
+        return hasChanged;
+    }
+
+    /** A process has left the cluster. */
+    public void nodeGone(ProcessId process, long nowMicros) {
+        fleet.hostGone(process, nowMicros);
+        cures().nodeGone(process);
+        specs.all().stream()
+                .filter(DeploymentConfig::isServer)
+                .forEach(server -> autoscaler.of(server.id()).slots().nodeGone(process));
+    }
+
+    /** The time of a call by which a host judges a new replica's warm-up. 0 without recent calls, and for workers, which set their own pace. */
+    public long usualCallMicros(DeploymentId deployment, long nowMicros) {
+        return fleet.hasWorkers(deployment) ? 0 : autoscaler.usualCallMicros(deployment, nowMicros);
+    }
+
+    /** The part that takes in the providers' answers. */
+    public NodeScaler nodes() {
+        return nodes;
+    }
+
+    public Diagnoses diagnoses() {
+        return diagnoses;
+    }
+
+    public VerdictKeeper verdicts() {
+        return verdicts;
+    }
+
+    /** The part that takes in the readings of pools. */
+    public CureFinder cures() {
+        return examination.cures();
+    }
+}

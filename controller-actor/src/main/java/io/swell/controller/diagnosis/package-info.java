@@ -1,5 +1,0 @@
-/** Internal. Says why a deployment is slow, and whether nodes help. Detectors supply the evidence, and all others only read the result. */
-@NullMarked
-package io.swell.controller.diagnosis;
-
-import org.jspecify.annotations.NullMarked;

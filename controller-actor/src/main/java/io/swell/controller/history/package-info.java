@@ -1,8 +1,0 @@
-/**
- * Internal. The last hour of every deployment, in bounded memory. Imports nothing of Akka. Read
- * {@link io.swell.controller.history.ClusterHistory} first.
- */
-@NullMarked
-package io.swell.controller.history;
-
-import org.jspecify.annotations.NullMarked;

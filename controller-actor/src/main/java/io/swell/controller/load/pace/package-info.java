@@ -1,0 +1,8 @@
+/**
+ * Internal. Schedules load reports and the controller's turns. Pure: no Akka, no clock. Read {@link
+ * io.swell.controller.load.pace.ReportRounds} first.
+ */
+@NullMarked
+package io.swell.controller.load.pace;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,13 @@
+package io.swell.controller.load.slots;
+
+/**
+ * The actors that a deployment of routers has, the idle ones included.
+ *
+ * @param ofPools those within the size of the pool that they replace on their node
+ * @param nodes that have one
+ */
+public record ActorCounts(int all, int ofPools, int nodes, boolean haveStopMessage) {
+
+    /** Of a deployment without routers. */
+    public static final ActorCounts NONE = new ActorCounts(0, 0, 0, false);
+}

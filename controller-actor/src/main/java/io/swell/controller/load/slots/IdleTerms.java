@@ -1,0 +1,36 @@
+package io.swell.controller.load.slots;
+
+import io.swell.shared.config.AutoscalingConfig;
+
+/**
+ * What a deployment's settings say about the actors of its routers that the load does not need.
+ *
+ * @param most actors that it may have in all
+ * @param mayStay whether all of them stay, unless they have a stop message
+ * @param hasFloor whether each node keeps the size of a replaced pool, or else two nodes keep an actor each
+ */
+public record IdleTerms(int most, boolean mayStay, boolean hasFloor) {
+
+    public static final IdleTerms NONE = new IdleTerms(0, false, false);
+
+    /** The nodes that keep an actor, in case one is lost. */
+    public static final int NODES = 2;
+
+    public static IdleTerms of(AutoscalingConfig config, int most) {
+        return new IdleTerms(
+                most,
+                config.policy().equals(AutoscalingConfig.ADAPTIVE)
+                        && config.minReplicas() > 0
+                        && !config.more().hasWrittenKeepAfterPeak(),
+                config.minReplicas() == 1 && !config.more().hasWrittenMinimumOfOne());
+    }
+
+    /** Of these actors, those that belong to the floor. */
+    public int floor(ActorCounts actors) {
+        return hasFloor ? Math.max(actors.ofPools(), Math.min(NODES, actors.nodes())) : 0;
+    }
+
+    public boolean keepsAll(ActorCounts actors) {
+        return mayStay && actors.all() > 0 && !actors.haveStopMessage();
+    }
+}

@@ -1,0 +1,54 @@
+package io.swell.controller.load.slots;
+
+import io.swell.controller.load.throughput.Window;
+import java.util.OptionalInt;
+
+/**
+ * Takes each removal of replicas as a trial. Calls that wait for a lock from the first one on look like long calls, and a limited number of
+ * callers never fills the slots. But then calls take longer in step with the replicas that go, and the throughput falls.
+ */
+final class RemovalTrial {
+
+    private static final double PERIOD_SECONDS = 10;
+    private static final int PERIOD_ANSWERS = 100;
+
+    private Window before = Window.EMPTY;
+    private Window period = Window.EMPTY;
+    private int replicasBefore;
+    private int replicas;
+
+    /** That began before the latest removal, and have not ended. */
+    private double earlierCalls;
+
+    /** Returns the concurrency of a replica before a removal, once that has turned out to give the full throughput. */
+    OptionalInt observe(Window latest, int replicasNow) {
+        if (replicasNow < replicas) {
+            before = replicas < replicasBefore ? before : before.plus(period);
+            period = Window.EMPTY;
+            earlierCalls = latest.atOnce();
+        }
+        replicasBefore = replicasNow > replicas ? replicasNow : replicasBefore;
+        replicas = replicasNow;
+        period = earlierCalls > 0 ? period : period.plus(latest);
+        earlierCalls -= (double) (latest.answers() + latest.failures());
+        if (period.seconds() < PERIOD_SECONDS || !period.hasTurnedOver(PERIOD_ANSWERS)) {
+            return OptionalInt.empty();
+        }
+        OptionalInt enough = isContended()
+                ? OptionalInt.of((int) Math.round(before.atOnce() / replicasBefore))
+                : OptionalInt.empty();
+        before = period;
+        replicasBefore = replicas;
+        period = Window.EMPTY;
+        return enough;
+    }
+
+    private boolean isContended() {
+        double removed = Math.log((double) replicasBefore / replicas);
+        double lost = Math.log(before.rate() / period.rate());
+        double slower = Math.log(period.work() / before.work());
+        return Math.abs(slower - removed) < removed / 2
+                && lost > slower / 3
+                && slower > Math.max(Math.log(MeasuredSlots.MARGIN), 2 * before.noise(period));
+    }
+}

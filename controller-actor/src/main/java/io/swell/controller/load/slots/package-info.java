@@ -1,0 +1,5 @@
+/** Internal. Measures how many calls a replica can take. Pure; start with {@link io.swell.controller.load.slots.Capacity}. */
+@NullMarked
+package io.swell.controller.load.slots;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,114 @@
+package io.swell.controller.load.throughput;
+
+/**
+ * The throughput, concurrency and response time of one deployment during some seconds. Means follow from Little's law, so no request
+ * is timed.
+ *
+ * @param waitedSeconds of all requests together, as is {@code workedSeconds}
+ * @param isSaturated whether many requests waited all the time
+ */
+public record Window(
+        double seconds,
+        long arrivals,
+        long answers,
+        long failures,
+        double waitedSeconds,
+        double workedSeconds,
+        boolean isSaturated) {
+
+    public static final Window EMPTY = new Window(0, 0, 0, 0, 0, 0, true);
+
+    public static Window between(Totals from, Totals to, boolean isSaturated) {
+        return new Window(
+                (to.atMicros() - from.atMicros()) / 1e6,
+                to.arrivals() - from.arrivals(),
+                to.answers() - from.answers(),
+                to.failures() - from.failures(),
+                (to.waitedMicros() - from.waitedMicros()) / 1e6,
+                (to.workedMicros() - from.workedMicros()) / 1e6,
+                isSaturated);
+    }
+
+    public Window plus(Window other) {
+        return new Window(
+                seconds + other.seconds,
+                arrivals + other.arrivals,
+                answers + other.answers,
+                failures + other.failures,
+                waitedSeconds + other.waitedSeconds,
+                workedSeconds + other.workedSeconds,
+                isSaturated && other.isSaturated);
+    }
+
+    /** Answers per second. */
+    public double rate() {
+        return answers / seconds;
+    }
+
+    /** Requests at replicas, on average. */
+    public double atOnce() {
+        return workedSeconds / seconds;
+    }
+
+    /** Seconds at a replica for each answer. */
+    public double work() {
+        return workedSeconds / answers;
+    }
+
+    /** Some seconds of all requests, for each that ended with or without an answer; 0 if none did. */
+    public double perRequest(double allSeconds) {
+        return answers + failures == 0 ? 0 : allSeconds / (double) (answers + failures);
+    }
+
+    public double ongoing() {
+        return (waitedSeconds + workedSeconds) / seconds;
+    }
+
+    /** Whether more slots would have been used. */
+    public boolean hasQueue() {
+        return waitedSeconds > 0.1 * workedSeconds;
+    }
+
+    /** Whether requests spent most of their time in the queue of full slots. */
+    public boolean hasLongQueue() {
+        return isSaturated && waitedSeconds > 3 * workedSeconds;
+    }
+
+    /** By how many the ongoing requests have grown. */
+    public long unfinished() {
+        return arrivals - answers - failures;
+    }
+
+    /** By how many its answers may differ by chance: three standard deviations. */
+    public double chance() {
+        return 3 * Math.sqrt((double) answers);
+    }
+
+    /** Whether it is long enough, also compared with its requests: answers lag behind a change by their duration. */
+    public boolean has(double leastSeconds, int leastAnswers) {
+        return answers >= leastAnswers && seconds >= Math.max(leastSeconds, 4 * work());
+    }
+
+    /** Whether it has so many answers, and one for each request at the replicas. With fewer, {@link #work} says little. */
+    public boolean hasTurnedOver(int leastAnswers) {
+        return answers >= leastAnswers && answers >= atOnce();
+    }
+
+    /** The relative standard error of a ratio of both windows' rates, if answers come at random. */
+    public double noise(Window other) {
+        return Math.sqrt(1.0 / Math.max(1, answers) + 1.0 / Math.max(1, other.answers));
+    }
+
+    /** Whether throughput has followed the rise of concurrency since the other window, and not by chance. */
+    public boolean gainedOver(Window other) {
+        double possible = Math.max(1.1, atOnce() / other.atOnce());
+        return rate() >= Math.max(Math.sqrt(possible), 1 + 2.5 * noise(other)) * other.rate();
+    }
+
+    /** Whether it has fewer than a share of the answers that the other's rate gives in its time, and not by chance. */
+    public boolean fellBelow(double share, Window other) {
+        double expected = other.rate() * seconds;
+        double variance = expected * (1 + seconds / other.seconds);
+        return answers < Math.min(share * expected, expected - 3 * Math.sqrt(variance));
+    }
+}

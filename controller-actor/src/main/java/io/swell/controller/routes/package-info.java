@@ -1,8 +1,0 @@
-/**
- * Internal. Decides which routes each process must receive: one update per process, changes only. It sends nothing itself. Read
- * {@link io.swell.controller.routes.RoutingBook} first.
- */
-@NullMarked
-package io.swell.controller.routes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Internal. The throughput, concurrency and response time of a deployment, from its counters. Pure. */
-@NullMarked
-package io.swell.controller.throughput;
-
-import org.jspecify.annotations.NullMarked;
