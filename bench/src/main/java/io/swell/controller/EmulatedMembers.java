@@ -1,6 +1,7 @@
 package io.swell.controller;
 
 import akka.actor.typed.ActorRef;
+import io.swell.controller.cycle.cluster.ClusterWatch;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand;
 import java.util.HashSet;

@@ -1,8 +1,11 @@
 package io.swell.controller;
 
 import io.swell.controller.cycle.Turn;
+import io.swell.controller.cycle.cluster.ControllerState;
+import io.swell.controller.cycle.intake.HostIntake;
 import io.swell.controller.cycle.workers.BacklogOffers;
 import io.swell.controller.decision.Autoscaler;
+import io.swell.controller.deploy.OperatorRequests;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.Readings;
 

@@ -3,6 +3,7 @@ package io.swell.controller;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRefResolver;
 import com.typesafe.config.ConfigFactory;
+import io.swell.controller.cycle.cluster.ControllerState;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.Term;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import io.swell.controller.cycle.cluster.ClusterWatch;
 import io.swell.controller.status.ClusterMetrics;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;

@@ -13,6 +13,7 @@ import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.Adapter;
 import akka.dispatch.Envelope;
 import akka.dispatch.MessageQueue;
+import io.swell.controller.cycle.cluster.Turns;
 import io.swell.controller.load.Reported;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;

@@ -7,6 +7,7 @@ import static org.assertj.core.data.Offset.offset;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.cluster.typed.Cluster;
+import io.swell.controller.cycle.cluster.ControllerHosts;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.load.ServiceTimes;
 import io.swell.shared.protocol.ChangeAnswer;

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import io.swell.controller.cycle.cluster.ClusterWatch;
+import io.swell.controller.cycle.cluster.ControllerState;
+import io.swell.controller.cycle.intake.HostIntake;
+import io.swell.controller.cycle.intake.Membership;
 import io.swell.controller.cycle.workers.BacklogOffers;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand;

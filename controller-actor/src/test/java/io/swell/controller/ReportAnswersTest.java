@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import io.swell.controller.cycle.cluster.ControllerState;
+import io.swell.controller.cycle.intake.ReportAnswers;
 import io.swell.controller.cycle.workers.BacklogOffers;
 import io.swell.controller.load.Receipt;
 import io.swell.controller.load.Reported;

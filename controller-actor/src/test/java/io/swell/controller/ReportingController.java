@@ -3,6 +3,7 @@ package io.swell.controller;
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.ReportingHost.Picture;
 import io.swell.controller.ReportingHost.Refs;
+import io.swell.controller.cycle.cluster.HostBook;
 import io.swell.controller.fleet.FleetView;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.RoutableReplica;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
+import io.swell.controller.cycle.cluster.ShortageLog;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.hosts.HostChanges;

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.autoscaling.Coverage;
+import io.swell.controller.cycle.cluster.ControllerState;
+import io.swell.controller.cycle.intake.SilenceWatch;
 import io.swell.controller.load.Reported;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;

@@ -3,7 +3,7 @@ package io.swell.controller.deploy;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.javadsl.ActorContext;
-import io.swell.controller.ControllerState;
+import io.swell.controller.cycle.cluster.ControllerState;
 import io.swell.controller.deploy.applied.AppliedDeployments;
 import io.swell.controller.deploy.applied.CanaryVerdict;
 import io.swell.controller.deploy.applied.CanaryVerdict.State;

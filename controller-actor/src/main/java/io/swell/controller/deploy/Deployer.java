@@ -1,8 +1,8 @@
 package io.swell.controller.deploy;
 
-import io.swell.controller.ControllerState;
-import io.swell.controller.RoutePublisher;
 import io.swell.controller.cycle.Turn;
+import io.swell.controller.cycle.cluster.ControllerState;
+import io.swell.controller.cycle.cluster.RoutePublisher;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.decision.QueueLimits;

@@ -2,8 +2,8 @@ package io.swell.controller.deploy;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
-import io.swell.controller.ControllerState;
-import io.swell.controller.HostBook;
+import io.swell.controller.cycle.cluster.ControllerState;
+import io.swell.controller.cycle.cluster.HostBook;
 import io.swell.controller.deploy.applied.AppliedDeployments;
 import io.swell.controller.deploy.applied.ChangeJudge;
 import io.swell.controller.deploy.applied.ChangeJudge.Verdict;

@@ -1,8 +1,8 @@
 package io.swell.controller.deploy;
 
 import akka.actor.typed.ActorRef;
-import io.swell.controller.ControllerState;
-import io.swell.controller.HostBook;
+import io.swell.controller.cycle.cluster.ControllerState;
+import io.swell.controller.cycle.cluster.HostBook;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.shared.config.DeploymentConfig;

@@ -2,8 +2,8 @@ package io.swell.controller.deploy;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
-import io.swell.controller.ControllerState;
-import io.swell.controller.deploy.applied.AppliedPools;
+import io.swell.controller.cycle.cluster.ControllerState;
+import io.swell.controller.nodes.AppliedPools;
 import io.swell.controller.nodes.NodePlanner;
 import io.swell.controller.nodes.machines.PoolOrders;
 import io.swell.controller.saved.Durability;

@@ -24,7 +24,6 @@ import io.swell.controller.nodes.planning.NodeExchange;
 import io.swell.controller.nodes.planning.Removals;
 import io.swell.controller.nodes.planning.Room.Shape;
 import io.swell.controller.nodes.planning.SpareRoom;
-import io.swell.controller.status.cure.ConnectionBudget;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.NodePoolConfig;

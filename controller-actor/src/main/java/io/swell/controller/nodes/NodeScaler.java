@@ -14,7 +14,6 @@ import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.machines.ProviderAnswer;
 import io.swell.controller.nodes.machines.Times;
 import io.swell.controller.nodes.planning.NodeDemand;
-import io.swell.controller.status.cure.ConnectionBudget;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BacklogConfig;

@@ -5,7 +5,7 @@ import static io.swell.controller.load.throughput.MeasuredText.number;
 import static io.swell.controller.load.throughput.MeasuredText.percent;
 import static io.swell.controller.load.throughput.MeasuredText.time;
 
-import io.swell.controller.status.cure.ConnectionBudget;
+import io.swell.controller.nodes.ConnectionBudget;
 import io.swell.controller.status.cure.Peak;
 import io.swell.controller.status.cure.Remedy;
 import io.swell.controller.status.diagnosis.Alarm;

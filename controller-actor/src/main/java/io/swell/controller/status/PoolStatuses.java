@@ -1,6 +1,6 @@
 package io.swell.controller.status;
 
-import io.swell.controller.deploy.applied.AppliedPools;
+import io.swell.controller.nodes.AppliedPools;
 import io.swell.controller.nodes.NodePlanner;
 import io.swell.controller.nodes.ServerAdvice;
 import io.swell.controller.nodes.machines.RetireReason;

@@ -2,7 +2,6 @@ package io.swell.controller.status;
 
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.Decision;
-import io.swell.controller.deploy.applied.AppliedPools;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.FleetView;
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
@@ -13,6 +12,7 @@ import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.load.ProcessView;
 import io.swell.controller.load.Receipt;
 import io.swell.controller.load.pace.ReportPace;
+import io.swell.controller.nodes.AppliedPools;
 import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.nodes.planning.NodeDemand;
 import io.swell.controller.status.ClusterMetrics.Cause;

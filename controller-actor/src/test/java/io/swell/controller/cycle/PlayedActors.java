@@ -2,7 +2,6 @@ package io.swell.controller.cycle;
 
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.decision.Autoscaler;
-import io.swell.controller.deploy.applied.AppliedPools;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
@@ -11,6 +10,7 @@ import io.swell.controller.fleet.hosts.HostChanges;
 import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
 import io.swell.controller.load.account.LoadAccount;
 import io.swell.controller.load.pace.ReportPace;
+import io.swell.controller.nodes.AppliedPools;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.status.ClusterMetrics;
 import io.swell.controller.status.StatusBoard;

@@ -1,6 +1,6 @@
 package io.swell.controller.cycle.workers;
 
-import io.swell.controller.ControllerState;
+import io.swell.controller.cycle.cluster.ControllerState;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.BacklogChanges;

@@ -1,7 +1,7 @@
 package io.swell.controller.cycle.workers;
 
-import io.swell.controller.ControllerState;
 import io.swell.controller.autoscaling.PolicyInUse;
+import io.swell.controller.cycle.cluster.ControllerState;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.QueueLimits;
 import io.swell.controller.decision.WorkerTraits;

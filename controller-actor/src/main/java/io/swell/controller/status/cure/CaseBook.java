@@ -2,8 +2,9 @@ package io.swell.controller.status.cure;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import io.swell.controller.status.cure.ConnectionBudget.Open;
-import io.swell.controller.status.cure.ConnectionBudget.Rollout;
+import io.swell.controller.nodes.ConnectionBudget;
+import io.swell.controller.nodes.ConnectionBudget.Open;
+import io.swell.controller.nodes.ConnectionBudget.Rollout;
 import io.swell.controller.status.cure.Remedy.UnprovenPool;
 import io.swell.shared.load.Part;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.swell.controller.status.cure;
 
+import io.swell.controller.nodes.ConnectionBudget;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

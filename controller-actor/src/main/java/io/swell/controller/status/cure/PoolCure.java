@@ -2,6 +2,7 @@ package io.swell.controller.status.cure;
 
 import static io.swell.controller.load.throughput.MeasuredText.nodes;
 
+import io.swell.controller.nodes.ConnectionBudget;
 import io.swell.controller.status.cure.HoldTimes.Comparison;
 import io.swell.controller.status.cure.Remedy.Burden;
 import io.swell.controller.status.cure.Remedy.UnprovenPool.Doubt;

@@ -1,5 +1,6 @@
 package io.swell.controller.status.cure;
 
+import io.swell.controller.nodes.ConnectionBudget;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.Part;
 import io.swell.shared.load.PoolReading;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.serialization.SerializationExtension;
 import io.swell.controller.BareController;
-import io.swell.controller.ControllerState;
+import io.swell.controller.cycle.cluster.ControllerState;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.BareController;
-import io.swell.controller.ControllerState;
+import io.swell.controller.cycle.cluster.ControllerState;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.config.SwellSettings;

@@ -3,6 +3,7 @@ package io.swell.controller.status.cure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.swell.controller.nodes.ConnectionBudget;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;

@@ -2,8 +2,9 @@ package io.swell.controller.status.cure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.controller.status.cure.ConnectionBudget.Open;
-import io.swell.controller.status.cure.ConnectionBudget.Rollout;
+import io.swell.controller.nodes.ConnectionBudget;
+import io.swell.controller.nodes.ConnectionBudget.Open;
+import io.swell.controller.nodes.ConnectionBudget.Rollout;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,7 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.Member;
 import akka.cluster.typed.Cluster;
-import io.swell.controller.ControllerHosts;
+import io.swell.controller.cycle.cluster.ControllerHosts;
 import io.swell.shared.load.ServiceTally;
 import io.swell.shared.load.ServiceTimes;
 import io.swell.shared.protocol.HistoryCommand;

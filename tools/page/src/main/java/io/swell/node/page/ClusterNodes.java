@@ -4,7 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
-import io.swell.controller.ControllerHosts;
+import io.swell.controller.cycle.cluster.ControllerHosts;
 import io.swell.node.page.view.NodesView.NodeView;
 import io.swell.node.page.view.NodesView.Room;
 import io.swell.node.providers.ProcessPools;

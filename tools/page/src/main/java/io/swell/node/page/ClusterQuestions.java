@@ -1,7 +1,7 @@
 package io.swell.node.page;
 
 import akka.actor.typed.ActorSystem;
-import io.swell.controller.ControllerHosts;
+import io.swell.controller.cycle.cluster.ControllerHosts;
 import io.swell.node.management.ControllerClient;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.membership.IndispensableNodes;

@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.Member;
-import io.swell.controller.ControllerHosts;
+import io.swell.controller.cycle.cluster.ControllerHosts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.HistoryAnswer;
 import io.swell.shared.protocol.HistoryCommand;

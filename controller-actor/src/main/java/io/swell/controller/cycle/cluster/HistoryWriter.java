@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.cycle.cluster;
 
 import static java.util.Objects.requireNonNull;
 

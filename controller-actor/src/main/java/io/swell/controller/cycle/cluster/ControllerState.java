@@ -1,13 +1,13 @@
-package io.swell.controller;
+package io.swell.controller.cycle.cluster;
 
 import akka.actor.typed.ActorRefResolver;
 import io.swell.controller.cycle.Turn;
 import io.swell.controller.decision.Autoscaler;
-import io.swell.controller.deploy.applied.AppliedPools;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.routes.RoutingBook;
 import io.swell.controller.load.pace.ReportPace;
+import io.swell.controller.nodes.AppliedPools;
 import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.status.StatusBoard;
 import io.swell.shared.config.SwellSettings;

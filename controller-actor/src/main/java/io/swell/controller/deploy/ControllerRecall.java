@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.deploy;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;

@@ -1,5 +1,6 @@
-package io.swell.controller;
+package io.swell.controller.cycle.intake;
 
+import io.swell.controller.cycle.cluster.ControllerState;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.load.pace.ReportPace;
 import java.time.Duration;

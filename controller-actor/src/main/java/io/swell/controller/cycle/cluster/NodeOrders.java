@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.cycle.cluster;
 
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;

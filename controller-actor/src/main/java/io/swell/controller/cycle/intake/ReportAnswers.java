@@ -1,6 +1,7 @@
-package io.swell.controller;
+package io.swell.controller.cycle.intake;
 
 import akka.actor.typed.ActorRef;
+import io.swell.controller.cycle.cluster.ControllerState;
 import io.swell.controller.cycle.workers.BacklogOffers;
 import io.swell.controller.load.ClusterLoad;
 import io.swell.controller.load.Receipt;

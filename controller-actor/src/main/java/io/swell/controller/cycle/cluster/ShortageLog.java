@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.cycle.cluster;
 
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.shared.id.DeploymentId;

@@ -1,4 +1,4 @@
-package io.swell.controller.deploy.applied;
+package io.swell.controller.nodes;
 
 import static java.util.Objects.requireNonNull;
 

@@ -1,4 +1,4 @@
-package io.swell.controller.status.cure;
+package io.swell.controller.nodes;
 
 import java.util.IntSummaryStatistics;
 import java.util.OptionalInt;

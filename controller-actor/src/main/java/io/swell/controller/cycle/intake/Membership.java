@@ -1,11 +1,15 @@
-package io.swell.controller;
+package io.swell.controller.cycle.intake;
 
 import akka.actor.typed.ActorRef;
-import io.swell.controller.ClusterWatch.HostsFound;
-import io.swell.controller.ClusterWatch.ProcessGone;
-import io.swell.controller.ClusterWatch.ProcessJoined;
-import io.swell.controller.ClusterWatch.ReachabilityChanged;
 import io.swell.controller.cycle.Turn;
+import io.swell.controller.cycle.cluster.ClusterWatch;
+import io.swell.controller.cycle.cluster.ClusterWatch.HostsFound;
+import io.swell.controller.cycle.cluster.ClusterWatch.ProcessGone;
+import io.swell.controller.cycle.cluster.ClusterWatch.ProcessJoined;
+import io.swell.controller.cycle.cluster.ClusterWatch.ReachabilityChanged;
+import io.swell.controller.cycle.cluster.ControllerState;
+import io.swell.controller.cycle.cluster.HostBook;
+import io.swell.controller.cycle.cluster.MessageCases;
 import io.swell.controller.cycle.workers.BacklogOffers;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.ReplicaFleet;

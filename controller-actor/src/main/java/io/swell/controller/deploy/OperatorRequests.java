@@ -1,13 +1,10 @@
-package io.swell.controller;
+package io.swell.controller.deploy;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
-import io.swell.controller.deploy.CanaryTrials;
-import io.swell.controller.deploy.Deployer;
-import io.swell.controller.deploy.DeploymentChanges;
+import io.swell.controller.cycle.cluster.ControllerState;
+import io.swell.controller.cycle.cluster.MessageCases;
 import io.swell.controller.deploy.DeploymentChanges.AnswersOverdue;
-import io.swell.controller.deploy.OperatorOrder;
-import io.swell.controller.deploy.PoolChanges;
 import io.swell.controller.deploy.applied.AppliedDeployments;
 import io.swell.controller.saved.SavedTexts;
 import io.swell.controller.status.ClusterMetrics.GetMetrics;

@@ -1,5 +1,7 @@
-package io.swell.controller;
+package io.swell.controller.cycle.intake;
 
+import io.swell.controller.cycle.cluster.ControllerState;
+import io.swell.controller.cycle.cluster.HostBook;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.hosts.HostChanges.Reception;
