@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.lang.ArchRule;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.ReplicaFleet;
@@ -35,6 +36,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,29 +48,25 @@ class ArchitectureTest {
             .that(DescribedPredicate.not(
                     JavaClass.Predicates.resideInAnyPackage("io.swell.testsupport..", "io.swell.node.cli")));
 
+    private static final String CONTROLLER = "io.swell.controller";
+
+    /** The packages of the controller, in the order of a report's way. */
+    private static final List<String> WAY_OF_A_REPORT =
+            List.of("load", "autoscaling", "decision", "fleet", "nodes", "status", "saved", "cycle", "deploy");
+
     private static final String FLEET = "io.swell.controller.fleet";
     private static final String PUSHER = "io.swell.handle.reports.MetricsPusherActor";
 
     @ParameterizedTest(name = "{0}")
     @ValueSource(
             strings = {
-                "io.swell.controller.load.account",
-                "io.swell.controller.autoscaling",
-                "io.swell.controller.load.chain",
-                "io.swell.controller.fleet.crashes",
-                "io.swell.controller.status.cure",
-                "io.swell.controller.deploy.applied",
-                "io.swell.controller.status.diagnosis",
-                "io.swell.controller.fleet",
                 "io.swell.controller.load",
-                "io.swell.controller.load.bottleneck",
-                "io.swell.controller.load.slots",
-                "io.swell.controller.load.throughput",
-                "io.swell.controller.cycle",
-                "io.swell.controller.status.verdict",
-                "io.swell.controller.nodes",
-                "io.swell.controller.load.pace",
+                "io.swell.controller.autoscaling",
                 "io.swell.controller.decision",
+                "io.swell.controller.status.cure",
+                "io.swell.controller.status.diagnosis",
+                "io.swell.controller.status.verdict",
+                "io.swell.controller.deploy.applied",
                 "io.swell.handle.routing",
                 "io.swell.replica.pace",
                 "io.swell.handle.statistics",
@@ -87,6 +85,14 @@ class ArchitectureTest {
             })
     void purePackagesNameNoAkkaReadNoClockAndLogNothing(String packageName) {
         PurePackages.namesNoAkkaReadsNoClockLogsNothing(packageName);
+    }
+
+    @Test
+    void fleetNodesAndCycleArePureExceptForThePackagesThatSend() {
+        PurePackages.check(ALL.that(JavaClass.Predicates.resideInAnyPackage(
+                        FLEET + "..", CONTROLLER + ".nodes..", CONTROLLER + ".cycle"))
+                .that(JavaClass.Predicates.resideOutsideOfPackages(
+                        FLEET + ".routes", CONTROLLER + ".nodes.providers")));
     }
 
     @Test
@@ -185,14 +191,35 @@ class ArchitectureTest {
     }
 
     @Test
-    void scalingDecisionsAndFleetDoNotDependOnEachOther() {
-        doesNotDependOn("io.swell.controller.autoscaling..", "io.swell.controller.fleet..", "io.swell.controller");
-        doesNotDependOn("io.swell.controller.decision..", "io.swell.controller.fleet..", "io.swell.controller");
-        doesNotDependOn(
-                "io.swell.controller.fleet..",
-                "io.swell.controller.autoscaling..",
-                "io.swell.controller.decision..",
-                "io.swell.controller");
+    void eachPackageOfTheControllerUsesOnlyThoseBeforeIt() {
+        for (int i = 0; i < WAY_OF_A_REPORT.size(); i++) {
+            Stream<String> later = WAY_OF_A_REPORT.stream().skip(i + 1L).map(name -> CONTROLLER + "." + name + "..");
+            doesNotDependOn(
+                    CONTROLLER + "." + WAY_OF_A_REPORT.get(i) + "..",
+                    Stream.concat(later, Stream.of(CONTROLLER)).toArray(String[]::new));
+        }
+    }
+
+    @Test
+    void theControllerHasNoOtherPackagesAndFewLooseClasses() {
+        JavaPackage controller = ALL.getPackage(CONTROLLER);
+
+        assertThat(controller.getSubpackages())
+                .map(JavaPackage::getRelativeName)
+                .containsExactlyInAnyOrderElementsOf(WAY_OF_A_REPORT);
+        assertThat(controller.getClasses())
+                .filteredOn(type -> type.isTopLevelClass() && !type.getName().endsWith("package-info"))
+                .hasSizeLessThanOrEqualTo(6);
+    }
+
+    @Test
+    void noTwoPackagesOfTheControllerDependOnEachOther() {
+        check(slices().matching(CONTROLLER + ".(**)").should().beFreeOfCycles());
+    }
+
+    @Test
+    void theFleetDoesNotDependOnScalingDecisions() {
+        doesNotDependOn(FLEET + "..", CONTROLLER + ".autoscaling..", CONTROLLER + ".decision..");
     }
 
     @Test
@@ -214,7 +241,8 @@ class ArchitectureTest {
     @Test
     void noMoreThanThreeClassesOfTheFleetDependOnEachOtherInACircle() {
         Map<String, Set<String>> reaches = new HashMap<>();
-        for (JavaClass type : ALL.that(JavaClass.Predicates.resideInAPackage(FLEET + ".."))) {
+        for (JavaClass type : ALL.that(JavaClass.Predicates.resideInAnyPackage(
+                FLEET, FLEET + ".hosts", FLEET + ".deployments", FLEET + ".planning"))) {
             Set<String> used = reaches.computeIfAbsent(outerName(type), first -> new HashSet<>());
             type.getDirectDependenciesFromSelf().forEach(each -> used.add(outerName(each.getTargetClass())));
         }
@@ -240,7 +268,6 @@ class ArchitectureTest {
         assertThat(callersOf(NodeScaler.class, "<init>", "plan")).containsOnly("Turn");
         assertThat(callersOf(NodePlanner.class, "<init>", "plan")).containsOnly("NodeScaler");
         assertThat(callersOf(VerdictKeeper.class, "<init>", "update")).containsOnly("Turn");
-        doesNotDependOn("io.swell.controller.nodes..", "io.swell.controller.status.verdict");
     }
 
     @Test
@@ -323,7 +350,7 @@ class ArchitectureTest {
 
     @Test
     void packagesOfOnePartHaveNoCycles() {
-        for (String part : new String[] {"controller", "shared", "replica", "node", "cli"}) {
+        for (String part : new String[] {"shared", "replica", "node", "cli"}) {
             check(slices().matching("io.swell." + part + ".(*)..").should().beFreeOfCycles());
         }
         check(slices().matching("io.swell.handle.(routing|statistics|reports)..")

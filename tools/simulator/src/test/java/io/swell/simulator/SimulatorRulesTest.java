@@ -23,7 +23,11 @@ class SimulatorRulesTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
-                        "io.swell.controller", "io.swell.controller.fleet.routes..", "io.swell.handle..", "io.swell.node..")
+                        "io.swell.controller",
+                        "io.swell.controller.cycle.*",
+                        "io.swell.controller.fleet.routes..",
+                        "io.swell.handle..",
+                        "io.swell.node..")
                 .because("the simulator runs the decisions and none of the actors")
                 .check(SIMULATOR);
     }
