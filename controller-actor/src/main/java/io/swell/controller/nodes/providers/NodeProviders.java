@@ -18,6 +18,9 @@ public final class NodeProviders {
 
     private static final String NAMES = "swell.node-providers";
 
+    /** Another name of {@link ExternalProvider}, which copies of the {@code reference.conf} of 0.11 hold. */
+    private static final String EXTERNAL_ALIAS = "io.swell.controller.pools.ExternalProvider";
+
     private NodeProviders() {}
 
     /**
@@ -28,7 +31,8 @@ public final class NodeProviders {
      */
     public static NodeProvider create(NodePoolConfig pool, Config root, ClassLoader loader) {
         try {
-            Class<?> type = Class.forName(className(pool, root), true, loader);
+            String name = className(pool, root);
+            Class<?> type = name.equals(EXTERNAL_ALIAS) ? ExternalProvider.class : Class.forName(name, true, loader);
             if (!NodeProvider.class.isAssignableFrom(type)) {
                 throw refused(pool, "must name a class that implements " + NodeProvider.class.getName());
             }

@@ -151,6 +151,14 @@ class ProviderActorTest {
         calls.expectMessage(LONG, "list");
     }
 
+    @Test
+    void knowsTheExternalProviderByItsClassNameInVersion011() {
+        Config config = config("provider = io.swell.controller.pools.ExternalProvider");
+
+        assertThat(NodeProviders.create(pool(config), config, getClass().getClassLoader()))
+                .isInstanceOf(ExternalProvider.class);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
