@@ -7,6 +7,7 @@ import io.swell.controller.autoscaling.adaptive.Hold;
 import io.swell.controller.autoscaling.adaptive.Interval;
 import io.swell.controller.autoscaling.adaptive.Interval.Pace;
 import io.swell.controller.autoscaling.adaptive.Nouns;
+import io.swell.controller.load.WholeReplicas;
 import io.swell.controller.load.account.ChainLoad;
 import io.swell.controller.load.account.LoadAccount;
 import io.swell.controller.load.slots.ActorCounts;

@@ -1,5 +1,6 @@
 package io.swell.controller.autoscaling;
 
+import io.swell.controller.load.WholeReplicas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -7,6 +7,7 @@ import io.swell.controller.autoscaling.tracking.ScalingRules.Step;
 import io.swell.controller.autoscaling.tracking.ScalingRules.Unit;
 import io.swell.controller.autoscaling.tracking.Tolerance;
 import io.swell.controller.autoscaling.tracking.TrackedScale;
+import io.swell.controller.load.WholeReplicas;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.ScalingSpeedConfig;
 import io.swell.shared.config.TargetTrackingConfig;

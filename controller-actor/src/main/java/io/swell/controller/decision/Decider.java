@@ -5,13 +5,13 @@ import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.PolicyInUse;
-import io.swell.controller.autoscaling.WholeReplicas;
 import io.swell.controller.decision.Decision.Basis;
 import io.swell.controller.decision.Decision.Delay;
 import io.swell.controller.decision.Decision.Load;
 import io.swell.controller.decision.Decision.Wanted;
 import io.swell.controller.decision.Evaluation.Memory;
 import io.swell.controller.decision.LookBackWindow.Reading;
+import io.swell.controller.load.WholeReplicas;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.text.ShortText;
 

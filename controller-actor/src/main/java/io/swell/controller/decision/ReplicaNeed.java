@@ -1,6 +1,6 @@
 package io.swell.controller.decision;
 
-import io.swell.controller.autoscaling.WholeReplicas;
+import io.swell.controller.load.WholeReplicas;
 import io.swell.shared.config.AutoscalingConfig;
 import java.util.Set;
 

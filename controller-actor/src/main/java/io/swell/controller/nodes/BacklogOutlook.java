@@ -1,7 +1,7 @@
 package io.swell.controller.nodes;
 
-import io.swell.controller.autoscaling.WholeReplicas;
 import io.swell.controller.decision.ReplicaNeed;
+import io.swell.controller.load.WholeReplicas;
 import io.swell.controller.nodes.accounting.ServiceTime;
 import io.swell.controller.nodes.machines.Times;
 import io.swell.shared.config.BacklogConfig;

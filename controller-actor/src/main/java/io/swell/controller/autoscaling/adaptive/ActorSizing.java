@@ -1,7 +1,7 @@
 package io.swell.controller.autoscaling.adaptive;
 
-import io.swell.controller.autoscaling.WholeReplicas;
 import io.swell.controller.autoscaling.adaptive.ActorReason.Stop;
+import io.swell.controller.load.WholeReplicas;
 import io.swell.controller.load.account.ChainLoad;
 import io.swell.controller.load.account.LoadAccount;
 import io.swell.controller.load.slots.ActorStates;

@@ -1,6 +1,6 @@
 package io.swell.controller.autoscaling.adaptive;
 
-import io.swell.controller.autoscaling.WholeReplicas;
+import io.swell.controller.load.WholeReplicas;
 import io.swell.controller.load.account.ChainLoad.Held;
 
 /**

@@ -1,6 +1,6 @@
 package io.swell.controller.autoscaling.panic;
 
-import io.swell.controller.autoscaling.WholeReplicas;
+import io.swell.controller.load.WholeReplicas;
 import org.jspecify.annotations.Nullable;
 
 /**

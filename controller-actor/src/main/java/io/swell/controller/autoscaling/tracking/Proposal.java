@@ -1,6 +1,6 @@
 package io.swell.controller.autoscaling.tracking;
 
-import io.swell.controller.autoscaling.WholeReplicas;
+import io.swell.controller.load.WholeReplicas;
 
 /** How many replicas a metric needs. Metric and target have the same unit. */
 public final class Proposal {

@@ -1,9 +1,9 @@
 package io.swell.controller.autoscaling.tracking;
 
-import io.swell.controller.autoscaling.WholeReplicas;
 import io.swell.controller.autoscaling.tracking.ScalingRules.Select;
 import io.swell.controller.autoscaling.tracking.ScalingRules.Step;
 import io.swell.controller.autoscaling.tracking.ScalingRules.Unit;
+import io.swell.controller.load.WholeReplicas;
 import java.util.List;
 
 /**

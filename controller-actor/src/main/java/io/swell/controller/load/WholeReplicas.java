@@ -1,4 +1,4 @@
-package io.swell.controller.autoscaling;
+package io.swell.controller.load;
 
 import io.swell.shared.annotation.InternalApi;
 
