@@ -1,9 +1,10 @@
 package io.swell.controller.nodes;
 
 import com.typesafe.config.ConfigFactory;
+import io.swell.controller.cycle.Effects;
+import io.swell.controller.cycle.Turn;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
-import io.swell.controller.deploy.applied.AppliedPools;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
@@ -13,8 +14,6 @@ import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
 import io.swell.controller.load.Receipt;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.status.StatusBoard;
-import io.swell.controller.turn.Effects;
-import io.swell.controller.turn.Turn;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.config.SwellSettings;
@@ -343,7 +342,16 @@ final class PlayedRouters implements Effects {
         autoscaler = new Autoscaler(settings.controller(), () -> 0);
         fleet = new ReplicaFleet(settings.controller(), Duration.ofSeconds(3), () -> "r" + ++starts, random.split(), 0);
         turn = new Turn(settings, specs, autoscaler, fleet, 0);
-        board = new StatusBoard(new Term(1, 1), autoscaler, fleet, turn, new AppliedPools(List.of()), specs, 0);
+        board = new StatusBoard(
+                new Term(1, 1),
+                autoscaler,
+                fleet,
+                turn.nodes(),
+                turn.diagnoses(),
+                turn.verdicts(),
+                new AppliedPools(List.of()),
+                specs,
+                0);
         reports = new ProcessReports(SENDER, settings.metricsPusher(), 0);
         autoscaler.load().admit(SENDER, true, true);
         for (DeploymentConfig config : settings.deployments()) {
