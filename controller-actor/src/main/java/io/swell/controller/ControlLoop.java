@@ -1,8 +1,8 @@
 package io.swell.controller;
 
 import akka.actor.typed.ActorRef;
+import io.swell.controller.cycle.ControlCycle;
 import io.swell.controller.cycle.Effects;
-import io.swell.controller.cycle.Turn;
 import io.swell.controller.cycle.cluster.ControllerState;
 import io.swell.controller.cycle.cluster.NodeOrders;
 import io.swell.controller.cycle.cluster.RoutePublisher;
@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * Runs the {@link Turn} in a cluster. It takes in load reports, and carries out the effects of each turn: it logs and saves decisions, sends
+ * Runs the {@link ControlCycle} in a cluster. It takes in load reports, and carries out the effects of each cycle: it logs and saves decisions, sends
  * commands to hosts and providers, and tells each process which replica addresses changed.
  */
 public final class ControlLoop {
@@ -43,7 +43,7 @@ public final class ControlLoop {
     private final SavedTexts memory;
     private final NodeOrders nodes;
     private final RoutePublisher routes;
-    private final Turn turn;
+    private final ControlCycle cycle;
     private final PayloadChannel channel;
     private final LongSupplier wallMillis;
     private final Logger log;
@@ -65,12 +65,12 @@ public final class ControlLoop {
         this.memory = memory;
         this.nodes = nodes;
         this.routes = routes;
-        this.turn = state.turn();
+        this.cycle = state.cycle();
         this.wallMillis = wallMillis;
         this.log = log;
     }
 
-    /** Adds a report to the load. Decisions follow in the next turn, after all waiting reports. */
+    /** Adds a report to the load. Decisions follow in the next cycle, after all waiting reports. */
     Receipt take(PushMetrics message, long nowMicros) {
         MetricsReport report = message.report();
         Receipt.Filed filed = autoscaler.load().record(report, nowMicros);
@@ -85,28 +85,28 @@ public final class ControlLoop {
         return filed.receipt();
     }
 
-    /** Takes a turn, and returns whether another one must follow at once. */
+    /** Runs a cycle, and returns whether another one must follow at once. */
     boolean settle(long nowMicros) {
         autoscaler.wallTime(wallMillis.getAsLong() - Math.floorDiv(nowMicros, 1_000), nowMicros);
         boolean decides = fleet.isComplete();
         if (decides) {
             deployer.adoptOnce(nowMicros);
-            nodes.beforeTurn(nowMicros);
+            nodes.beforeCycle(nowMicros);
         }
-        boolean again = turn.take(nowMicros, new InCluster(nowMicros));
+        boolean again = cycle.run(nowMicros, new InCluster(nowMicros));
         if (decides) {
-            nodes.afterTurn(nowMicros);
+            nodes.afterCycle(nowMicros);
         }
         // Before all hosts have reported, handles would be told that replicas they use are gone.
         return (deployer.knowsWhatRuns() && routes.publish(nowMicros)) || again;
     }
 
-    /** When the next turn is due though nothing happens; {@link Long#MAX_VALUE} for never. */
+    /** When the next cycle is due though nothing happens; {@link Long#MAX_VALUE} for never. */
     long dueMicros() {
-        return turn.dueMicros();
+        return cycle.dueMicros();
     }
 
-    /** The effects of one turn. */
+    /** The effects of one cycle. */
     private final class InCluster implements Effects {
 
         private final long nowMicros;
@@ -174,7 +174,7 @@ public final class ControlLoop {
                                     config.measuresSlots()
                                             ? autoscaler.of(config.id()).slots().atHosts()
                                             : 0,
-                                    turn.usualCallMicros(config.id(), nowMicros)),
+                                    cycle.usualCallMicros(config.id(), nowMicros)),
                             host);
                 }
             } else if (operation instanceof ReplicaOperation.Reconfigure order) {

@@ -15,6 +15,7 @@ import akka.cluster.typed.Cluster;
 import io.swell.controller.cycle.cluster.ClusterWatch;
 import io.swell.controller.cycle.cluster.ClusterWatch.ProcessJoined;
 import io.swell.controller.cycle.cluster.ControllerState;
+import io.swell.controller.cycle.cluster.CycleTimer;
 import io.swell.controller.cycle.cluster.HealthLog;
 import io.swell.controller.cycle.cluster.HistoryWriter;
 import io.swell.controller.cycle.cluster.MessageCases;
@@ -22,7 +23,6 @@ import io.swell.controller.cycle.cluster.NodeOrders;
 import io.swell.controller.cycle.cluster.RoutePublisher;
 import io.swell.controller.cycle.cluster.ShortageLog;
 import io.swell.controller.cycle.cluster.SlotAdviceLog;
-import io.swell.controller.cycle.cluster.Turns;
 import io.swell.controller.cycle.intake.HostIntake;
 import io.swell.controller.cycle.intake.Membership;
 import io.swell.controller.cycle.intake.ReportAnswers;
@@ -61,9 +61,9 @@ import java.util.random.RandomGenerator;
  * <ol>
  *   <li><b>Report.</b> The {@code MetricsPusherActor} of each JVM sends the load of all its handles in one message, and each host reports
  *       its replicas. The controller adds them up and acknowledges them.
- *   <li><b>Turn.</b> Once the waiting reports are read, {@link ControlLoop} decides targets, has replicas and nodes started or drained, and
- *       publishes changed routes. Many reports thus share one turn.
- *   <li><b>Tick.</b> A timer causes a turn when something is due without a report, such as the end of a delay.
+ *   <li><b>Cycle.</b> Once the waiting reports are read, {@link ControlLoop} decides targets, has replicas and nodes started or drained, and
+ *       publishes changed routes. Many reports thus share one cycle.
+ *   <li><b>Tick.</b> A timer causes a cycle when something is due without a report, such as the end of a delay.
  * </ol>
  *
  * <p>No call passes through it. {@link OperatorRequests} takes operators' questions and commands.
@@ -99,7 +99,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private final SlotAdviceLog slotAdvice;
     private final ShortageLog shortages;
     private final HealthLog health;
-    private final Turns turns;
+    private final CycleTimer timer;
 
     /**
      * A controller that takes a term, reads the saved targets, and then decides.
@@ -177,7 +177,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         state.pace().setInterval(deployments.reportInterval(), nowMicros);
         this.saved = saved;
         this.operators = new OperatorRequests(
-                context, reportExpiry, wallMillis, state, deployments, saved, deployer, this::takeTurn);
+                context, reportExpiry, wallMillis, state, deployments, saved, deployer, this::runCycle);
         this.readings = new ReadingsIntake(state, backlogs, hostIntake, operators);
         this.crashes = new CrashFindings(
                 state.fleet().quarantine(), deployments, saved, deployer, wallOffsetMicros, context.getLog());
@@ -185,7 +185,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         this.slotAdvice = new SlotAdviceLog(state, context.getLog());
         this.shortages = new ShortageLog(state.fleet(), context.getLog(), nowMicros);
         this.health = new HealthLog(state.status()::degradation, context.getLog());
-        this.turns = new Turns(
+        this.timer = new CycleTimer(
                 context.getSelf(),
                 timers,
                 new PreciseTimer(context.getSystem().name() + "-swell-controller"),
@@ -224,10 +224,10 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                 .onMessage(HostReport.class, this::onHostReport)
                 .onMessage(HostMetrics.class, this::onHostMetrics)
                 .onMessage(NodeOrders.Answered.class, this::onProviderAnswered)
-                // turns and ticks
-                .onMessage(Turns.RoundOver.class, over -> onRoundOver())
-                .onMessage(Turns.Settle.class, this::onSettle)
-                .onMessage(Turns.Tick.class, tick -> onTick())
+                // cycles and ticks
+                .onMessage(CycleTimer.RoundOver.class, over -> onRoundOver())
+                .onMessage(CycleTimer.Settle.class, this::onSettle)
+                .onMessage(CycleTimer.Tick.class, tick -> onTick())
                 // signs of another controller
                 .onMessage(
                         TermAcquisition.Heard.class,
@@ -236,7 +236,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
                         TermRefused.class,
                         refusal -> term.isBefore(refusal.highest()) ? takeAnotherTerm(refusal.highest()) : this)
                 .onMessage(Recall.Changed.class, this::onSavedChanged);
-        MessageCases cases = new MessageCases(receive, this::nowMicros, () -> turns.soon(nowMicros()));
+        MessageCases cases = new MessageCases(receive, this::nowMicros, () -> timer.soon(nowMicros()));
         membership.addTo(cases);
         operators.addTo(cases);
         return receive.onAnyMessage(irrelevant -> this) // such as other cluster events, and late answers from its start
@@ -255,9 +255,9 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
             readings.take(message.report().process(), message.readings(), nowMicros);
         }
         if (answers.add(message, receipt, nowMicros)) {
-            turns.withTheRound();
+            timer.withTheRound();
         } else {
-            turns.soon(nowMicros);
+            timer.soon(nowMicros);
         }
         return this;
     }
@@ -268,42 +268,42 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         if (isNew && isWhole) {
             operators.askNewHost(part.process());
         }
-        return isWhole ? turnSoon() : this;
+        return isWhole ? cycleSoon() : this;
     }
 
     private Behavior<ControllerCommand> onHostMetrics(HostMetrics message) {
-        return hostIntake.take(message) ? turnSoon() : this;
+        return hostIntake.take(message) ? cycleSoon() : this;
     }
 
     private Behavior<ControllerCommand> onProviderAnswered(NodeOrders.Answered answered) {
         nodes.take(answered, nowMicros());
-        return turnSoon();
+        return cycleSoon();
     }
 
     private Behavior<ControllerCommand> onRoundOver() {
         answers.roundIsOver();
-        return turnSoon();
+        return cycleSoon();
     }
 
-    private Behavior<ControllerCommand> turnSoon() {
-        turns.soon(nowMicros());
+    private Behavior<ControllerCommand> cycleSoon() {
+        timer.soon(nowMicros());
         return this;
     }
 
-    private Behavior<ControllerCommand> onSettle(Turns.Settle message) {
-        turns.settling();
+    private Behavior<ControllerCommand> onSettle(CycleTimer.Settle message) {
+        timer.settling();
         long nowMicros = nowMicros();
         silence.waited(nowMicros - message.sentMicros(), nowMicros);
-        takeTurn(nowMicros);
+        runCycle(nowMicros);
         return this;
     }
 
-    private void takeTurn(long nowMicros) {
+    private void runCycle(long nowMicros) {
         answers.send();
-        turns.taken();
+        timer.taken();
         backlogs.check(nowMicros);
         if (loop.settle(nowMicros)) {
-            turns.soon(nowMicros);
+            timer.soon(nowMicros);
         }
         operators.saveProgress();
         crashes.settle(nowMicros);
@@ -319,19 +319,19 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
 
     private Behavior<ControllerCommand> onTick() {
         long nowMicros = nowMicros();
-        silence.check(turns.ticked(nowMicros), nowMicros);
+        silence.check(timer.ticked(nowMicros), nowMicros);
         membership.introduceAgain(nowMicros);
-        takeTurn(nowMicros);
+        runCycle(nowMicros);
         return this;
     }
 
     /** Sets the timer for the next time at which something is due. */
     private void arm(long nowMicros) {
         long dueMicros = Math.min(loop.dueMicros(), backlogs.dueMicros());
-        if (!turns.isArmed()) {
+        if (!timer.isArmed()) {
             dueMicros = Math.min(dueMicros, silence.dueMicros());
         }
-        turns.arm(dueMicros, nowMicros);
+        timer.arm(dueMicros, nowMicros);
     }
 
     /**
@@ -374,7 +374,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         } finally {
             LocalController.get(getContext().getSystem()).ends();
         }
-        turns.close();
+        timer.close();
         return this;
     }
 

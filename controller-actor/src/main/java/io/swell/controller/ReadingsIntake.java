@@ -1,6 +1,6 @@
 package io.swell.controller;
 
-import io.swell.controller.cycle.Turn;
+import io.swell.controller.cycle.ControlCycle;
 import io.swell.controller.cycle.cluster.ControllerState;
 import io.swell.controller.cycle.intake.HostIntake;
 import io.swell.controller.cycle.workers.BacklogOffers;
@@ -13,14 +13,14 @@ import io.swell.shared.protocol.Readings;
 final class ReadingsIntake {
 
     private final Autoscaler autoscaler;
-    private final Turn turn;
+    private final ControlCycle cycle;
     private final BacklogOffers backlogs;
     private final HostIntake hosts;
     private final OperatorRequests operators;
 
     ReadingsIntake(ControllerState state, BacklogOffers backlogs, HostIntake hosts, OperatorRequests operators) {
         this.autoscaler = state.autoscaler();
-        this.turn = state.turn();
+        this.cycle = state.cycle();
         this.backlogs = backlogs;
         this.hosts = hosts;
         this.operators = operators;
@@ -32,7 +32,7 @@ final class ReadingsIntake {
         readings.unexplained().forEach(found -> autoscaler.observeUnexplained(found, nowMicros));
         readings.errors().forEach(counts -> autoscaler.observeErrors(counts, nowMicros));
         readings.holdUps().forEach(news -> autoscaler.observeHoldUp(news, nowMicros));
-        readings.pools().forEach(pools -> turn.cures().take(process, pools, nowMicros));
+        readings.pools().forEach(pools -> cycle.cures().take(process, pools, nowMicros));
         readings.edges().forEach(edge -> autoscaler.chains().take(edge, nowMicros));
         readings.host().forEach(hosts::take);
         readings.canaries().forEach(operators::count);

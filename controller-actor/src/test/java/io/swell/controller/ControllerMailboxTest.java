@@ -13,7 +13,7 @@ import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.Adapter;
 import akka.dispatch.Envelope;
 import akka.dispatch.MessageQueue;
-import io.swell.controller.cycle.cluster.Turns;
+import io.swell.controller.cycle.cluster.CycleTimer;
 import io.swell.controller.load.Reported;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
@@ -68,7 +68,7 @@ class ControllerMailboxTest {
             ActorCell cell = (ActorCell) ((ActorRefWithCell) controller).underlying();
             cell.suspend();
             for (int i = 0; i < 10_000; i++) { // far more than the wait below takes out
-                controller.tell(Turns.Tick.INSTANCE, ActorRef.noSender());
+                controller.tell(CycleTimer.Tick.INSTANCE, ActorRef.noSender());
             }
 
             system.terminate();

@@ -36,7 +36,7 @@ class ControllerTimerTest {
 
     /**
      * Sends an incomplete report, which starts the timer, until the timer runs. The controller starts none if its next
-     * turn is due anyway.
+     * cycle is due anyway.
      */
     private void awaitARound(long sequence) {
         cluster.pusher.awaitAssert(() -> {

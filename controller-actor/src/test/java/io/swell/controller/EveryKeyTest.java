@@ -156,9 +156,9 @@ class EveryKeyTest {
         PlayedController controller =
                 new PlayedController(KIT, read(text).orElseThrow(), Map.of("cpu", 20.0, "gpu", 1e3));
         List<Integer> targets = new ArrayList<>();
-        for (int turn = 0; turn < 30; turn++) {
-            controller.load(turn == 2 ? 10 : 0, turn == 17 ? 10 : 0);
-            controller.after(turn < 25 ? Duration.ofSeconds(1) : Duration.ofHours(5));
+        for (int cycle = 0; cycle < 30; cycle++) {
+            controller.load(cycle == 2 ? 10 : 0, cycle == 17 ? 10 : 0);
+            controller.after(cycle < 25 ? Duration.ofSeconds(1) : Duration.ofHours(5));
             targets.add(controller.target(new DeploymentId("sound")));
         }
         return targets;

@@ -46,7 +46,7 @@ class FirstRoutesTest {
     }
 
     @Test
-    void publishesEachDeploymentOnceIfTheyNeedSeveralTurns() {
+    void publishesEachDeploymentOnceIfTheyNeedSeveralCycles() {
         String[] names = IntStream.range(0, 1_200).mapToObj(i -> "d" + i).toArray(String[]::new);
         StringBuilder more = new StringBuilder();
         for (String name : names) {

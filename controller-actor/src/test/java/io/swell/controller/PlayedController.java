@@ -99,7 +99,7 @@ final class PlayedController implements Effects {
         }
     }
 
-    /** Advances time, delivers reports of the process and the host, and takes a turn. */
+    /** Advances time, delivers reports of the process and the host, and runs a cycle. */
     void after(Duration time) {
         nowNanos += time.toNanos();
         for (MetricsReport part : reports.collect(nowNanos)) {
@@ -108,7 +108,7 @@ final class PlayedController implements Effects {
         }
         fleet().hostReported(state.hosts().changes(hostReport()), nowMicros());
         autoscaler().wallTime(0, nowMicros());
-        state.turn().settle(nowMicros(), this);
+        state.cycle().settle(nowMicros(), this);
         state.status().page(StatusPage.Cursor.START, Integer.MAX_VALUE, nowMicros(), state.pace());
     }
 

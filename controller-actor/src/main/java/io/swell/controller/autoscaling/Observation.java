@@ -6,7 +6,7 @@ import io.swell.controller.autoscaling.metric.RecordedMetrics;
 /**
  * The load and replicas of one deployment at one instant, as the input of a scaling decision.
  *
- * @param nowMicros monotonic time of the controller's process; one per turn
+ * @param nowMicros monotonic time of the controller's process; one per cycle
  * @param queued requests waiting at handles; of missing processes the last value
  * @param ongoing requests waiting or running; of missing processes the last value
  * @param integralMicros cumulative integral of {@code ongoing} over the cluster, in request-microseconds

@@ -9,15 +9,15 @@ import io.swell.shared.id.ProcessId;
 import java.util.List;
 
 /**
- * What a {@link Turn} asks of the world around it, in the order of a turn. A cluster sends messages, and a simulation changes its model.
- * Commands may get lost, since later turns repeat them. A model may ignore the effects that have a default.
+ * What a {@link ControlCycle} asks of the world around it, in the order of a cycle. A cluster sends messages, and a simulation changes its model.
+ * Commands may get lost, since later cycles repeat them. A model may ignore the effects that have a default.
  */
 public interface Effects {
 
     /** A deployment of routers may need another number of its actors, though its target stays. */
     default void needChanged(DeploymentId deployment) {}
 
-    /** The turn has made its decisions, and these targets have changed; often none. Their commands follow. */
+    /** The cycle has made its decisions, and these targets have changed; often none. Their commands follow. */
     default void decided(List<Autoscaler.Change> changes) {}
 
     /** Callers may now send so many concurrent calls to each replica of the deployment, or keep another number of its actors busy. */

@@ -29,7 +29,7 @@ final class SlotOrders {
         this.fleet = fleet;
     }
 
-    /** To be called before the decisions of a turn. */
+    /** To be called before the decisions of a cycle. */
     void read(long nowMicros) {
         hasRead = nowMicros >= dueMicros;
         if (hasRead) {
@@ -49,7 +49,7 @@ final class SlotOrders {
         }
     }
 
-    /** In a large cluster some deployment is resized in each turn, so only its own hosts are looked at. */
+    /** In a large cluster some deployment is resized in each cycle, so only its own hosts are looked at. */
     private void correctOnly(Set<DeploymentId> resized, Effects out) {
         Set<ProcessId> hosts = new HashSet<>();
         resized.forEach(id -> fleet.routable(id).forEach(replica -> hosts.add(replica.host())));

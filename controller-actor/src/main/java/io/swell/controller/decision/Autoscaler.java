@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the target number of replicas for all deployments. Work is proportional to what changed: it evaluates deployments with a
- * changed load, another number of running replicas, a changed configuration or a deadline that is due, each once a turn; the others
+ * changed load, another number of running replicas, a changed configuration or a deadline that is due, each once a cycle; the others
  * cost nothing, however many there are.
  */
 public final class Autoscaler {
@@ -170,7 +170,7 @@ public final class Autoscaler {
     }
 
     /**
-     * Sets the time of day, for schedules and for manual orders that end by themselves. To be called in each turn.
+     * Sets the time of day, for schedules and for manual orders that end by themselves. To be called in each cycle.
      *
      * @param offsetMillis milliseconds since 1970 less milliseconds of monotonic time
      */
@@ -459,7 +459,7 @@ public final class Autoscaler {
                         && scaled.state.knewBacklogForLookBack(nowMicros),
                 nowMicros - oldestReportMicros,
                 oldestReportMicros < distrustedBeforeMicros);
-        // Remembered decisions keep it, and most deployments of a turn have the same.
+        // Remembered decisions keep it, and most deployments of a cycle have the same.
         lastCoverage = coverage.equals(lastCoverage) ? lastCoverage : coverage;
         return new Observation(
                 nowMicros,

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One deployment's part in a budget: the replicas it claims, and the replicas it is given. After a changed claim the
- * budget is shared again in the same turn; until then the target stays.
+ * budget is shared again in the same cycle; until then the target stays.
  */
 final class BudgetMember {
 

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A timer queue of the deployments that must be evaluated again even if no report arrives. Deployments that are decided in one turn
+ * A timer queue of the deployments that must be evaluated again even if no report arrives. Deployments that are decided in one cycle
  * are mostly due again together, so each time has a list of them, and the few times are sorted instead of the many deployments.
  * A slot knows its place by numbers, since each reference that is stored in it would make the garbage collector scan it.
  */

@@ -151,7 +151,7 @@ public final class CanaryTrials {
         }
     }
 
-    /** Checks all trials, and returns whether one has ended; the next turn carries that out. */
+    /** Checks all trials, and returns whether one has ended; the next cycle carries that out. */
     public boolean check(long nowMicros) {
         isCheckPlanned = false;
         checks++;

@@ -51,7 +51,7 @@ public final class CrashFindings {
         });
     }
 
-    /** To be called after each turn. */
+    /** To be called after each cycle. */
     public void settle(long nowMicros) {
         if (!quarantine.takeNews()) {
             return;

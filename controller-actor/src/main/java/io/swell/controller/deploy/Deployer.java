@@ -1,6 +1,6 @@
 package io.swell.controller.deploy;
 
-import io.swell.controller.cycle.Turn;
+import io.swell.controller.cycle.ControlCycle;
 import io.swell.controller.cycle.cluster.ControllerState;
 import io.swell.controller.cycle.cluster.RoutePublisher;
 import io.swell.controller.decision.Autoscaler;
@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * Tells the parts of the controller which deployments exist and which overrides operators have set; the next turn of the
+ * Tells the parts of the controller which deployments exist and which overrides operators have set; the next cycle of the
  * {@code ControlLoop} acts on that. A new controller continues with the saved targets and the replicas it finds.
  */
 public final class Deployer {
@@ -42,7 +42,7 @@ public final class Deployer {
     private final SavedTexts memory;
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
-    private final Turn turn;
+    private final ControlCycle cycle;
     private final RoutePublisher routes;
     private final LongSupplier wallMillis;
     private final Logger log;
@@ -55,7 +55,7 @@ public final class Deployer {
         this.memory = memory;
         this.autoscaler = state.autoscaler();
         this.fleet = state.fleet();
-        this.turn = state.turn();
+        this.cycle = state.cycle();
         this.routes = routes;
         this.wallMillis = wallMillis;
         this.log = log;
@@ -181,7 +181,7 @@ public final class Deployer {
         if (before == null || before.hosted() != config.hosted()) {
             autoscaler.limit(id, config.hosted() ? QueueLimits.NONE : QueueLimits.NO_TARGET);
             int target = autoscaler.target(id);
-            turn.place(id);
+            cycle.place(id);
             // later than what another node may have saved for a removed deployment of this name
             memory.noteTarget(id, target, autoscaler.of(id).order(nowMicros), wallMillis.getAsLong());
         }
@@ -209,9 +209,9 @@ public final class Deployer {
         specs.budgets().stream().filter(budget -> budget.has(member)).forEach(this::share);
     }
 
-    /** Carries out a target that was adopted between turns: replicas are started or drained accordingly, and the target is saved. */
+    /** Carries out a target that was adopted between cycles: replicas are started or drained accordingly, and the target is saved. */
     public void grant(DeploymentId deployment, int target, long nowMicros) {
-        turn.place(deployment);
+        cycle.place(deployment);
         save(deployment, target, nowMicros);
     }
 

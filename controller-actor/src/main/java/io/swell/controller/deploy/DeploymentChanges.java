@@ -100,7 +100,7 @@ public final class DeploymentChanges {
                 () -> context.scheduleOnce(HandlerQuestions.ANSWER_TIMEOUT, context.getSelf(), AskAgain.INSTANCE));
     }
 
-    /** Returns whether something has changed; the next turn carries it out. */
+    /** Returns whether something has changed; the next cycle carries it out. */
     public boolean take(ChangeDeployment change, long nowMicros) {
         if (!deployer.knowsWhatRuns()) {
             change.replyTo()

@@ -41,9 +41,9 @@ public final class OperatorRequests {
     private final PoolChanges pools;
     private final CanaryTrials trials;
     private final Duration reportExpiry;
-    private final LongConsumer turn;
+    private final LongConsumer cycle;
 
-    /** @param turn takes a turn immediately, so that a command and its answer see the effect of all earlier messages */
+    /** @param cycle runs a cycle immediately, so that a command and its answer see the effect of all earlier messages */
     public OperatorRequests(
             ActorContext<ControllerCommand> context,
             Duration reportExpiry,
@@ -52,7 +52,7 @@ public final class OperatorRequests {
             AppliedDeployments deployments,
             SavedTexts saved,
             Deployer deployer,
-            LongConsumer turn) {
+            LongConsumer cycle) {
         this.state = state;
         this.saved = saved;
         this.deployer = deployer;
@@ -60,7 +60,7 @@ public final class OperatorRequests {
         this.pools = new PoolChanges(context, state, saved, wallMillis);
         this.trials = new CanaryTrials(context, state, deployments, saved, deployer, wallMillis);
         this.reportExpiry = reportExpiry;
-        this.turn = turn;
+        this.cycle = cycle;
     }
 
     public void addTo(MessageCases cases) {
@@ -104,20 +104,20 @@ public final class OperatorRequests {
     }
 
     private void change(ChangeDeployment change, long nowMicros) {
-        turn.accept(nowMicros);
+        cycle.accept(nowMicros);
         updateTrialsIf(changes.take(change, nowMicros));
     }
 
     /** Answers once the command is carried out and saved; the target may be lower if a budget has no room. */
     private void override(OperatorOrder order, ActorRef<OrderAnswer> replyTo, long nowMicros) {
-        turn.accept(nowMicros);
+        cycle.accept(nowMicros);
         Optional<OrderAnswer> refusal = deployer.refusal(order);
         if (refusal.isPresent()) {
             replyTo.tell(refusal.get());
             return;
         }
         deployer.order(order, nowMicros);
-        turn.accept(nowMicros);
+        cycle.accept(nowMicros);
         OrderAnswer answer = OrderAnswer.accepted(order.deployment(), deployer.target(order.deployment()));
         saved.saveOverride(order.deployment())
                 .thenAccept(durability -> replyTo.tell(answer.withWarning(durability.warning())));
@@ -143,7 +143,7 @@ public final class OperatorRequests {
         changes.askNewHost(host);
     }
 
-    /** Saves the progress of rolls and drains; to be called after each turn. */
+    /** Saves the progress of rolls and drains; to be called after each cycle. */
     public void saveProgress() {
         pools.saveProgress();
     }

@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Connects the {@link NodePlanner} with the decisions and the fleet, for the controller and for simulations. In each turn, {@link
+ * Connects the {@link NodePlanner} with the decisions and the fleet, for the controller and for simulations. In each cycle, {@link
  * #plan} belongs after the decisions and before {@link ReplicaFleet#plan}.
  */
 public final class NodeScaler {

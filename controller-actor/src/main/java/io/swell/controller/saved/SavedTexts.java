@@ -259,7 +259,7 @@ public final class SavedTexts {
         unwrittenTargets.put(deployment, change(Kind.TARGET, deployment.name(), null, DECIDED));
     }
 
-    /** Saves the targets of this turn: one update for each changed shard. */
+    /** Saves the targets of this cycle: one update for each changed shard. */
     public void writeTargets() {
         if (unwrittenTargets.isEmpty()) {
             return;
@@ -267,7 +267,7 @@ public final class SavedTexts {
         unwrittenTargets.values().stream()
                 .collect(Collectors.groupingBy(change -> Kind.TARGET.shard(change.name())))
                 .forEach((shard, changes) -> data.replicator().tell(update(changes, toMajority(), system.ignoreRef())));
-        unwrittenTargets = new HashMap<>(); // a stream reads the whole table, which the first turn makes large
+        unwrittenTargets = new HashMap<>(); // a stream reads the whole table, which the first cycle makes large
     }
 
     /**
@@ -294,7 +294,7 @@ public final class SavedTexts {
     /** Saves an operator's override, which was noted with its target. */
     public CompletionStage<Durability> saveOverride(DeploymentId deployment) {
         writeTargets();
-        // A turn may have written it already, so this update only waits for the map as it is.
+        // A cycle may have written it already, so this update only waits for the map as it is.
         return data.updateDurably(replyTo -> new Replicator.Update<>(
                 LWWMapKey.create(Kind.TARGET.key(deployment.name())),
                 LWWMap.empty(),

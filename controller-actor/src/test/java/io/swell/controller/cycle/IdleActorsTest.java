@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which actors a deployment of routers has without load, under a real turn, on hosts with one GPU each, whose replicas start and drain immediately. */
+/** Which actors a deployment of routers has without load, under a real cycle, on hosts with one GPU each, whose replicas start and drain immediately. */
 class IdleActorsTest {
 
     private static final DeploymentId TAX = new DeploymentId("tax");
@@ -58,7 +58,7 @@ class IdleActorsTest {
         final Set<ProcessId> frozen = new HashSet<>();
         final Autoscaler autoscaler;
         final ReplicaFleet fleet;
-        final Turn turn;
+        final ControlCycle cycle;
         final SwellSettings settings;
         boolean ofRouters = true;
         RouteeTraits routee = RouteeTraits.PLAIN;
@@ -74,7 +74,7 @@ class IdleActorsTest {
             autoscaler = new Autoscaler(settings.controller(), () -> 0);
             fleet = new ReplicaFleet(
                     settings.controller(), Duration.ofSeconds(3), () -> "r" + ++starts, new SplittableRandom(1), 0);
-            turn = new Turn(
+            cycle = new ControlCycle(
                     settings, new DeployedSpecs(settings.deployments(), List.of(), Map.of()), autoscaler, fleet, 0);
             for (DeploymentConfig config : settings.deployments()) {
                 autoscaler.deploy(config, 0);
@@ -94,7 +94,7 @@ class IdleActorsTest {
         void lose(ProcessId host) {
             hosts.remove(host);
             replicas.removeIf(it -> it.host().equals(host));
-            turn.nodeGone(host, micros());
+            cycle.nodeGone(host, micros());
         }
 
         void scale(DeploymentId deployment, int count) {
@@ -139,7 +139,7 @@ class IdleActorsTest {
                                         new String[0],
                                         PackedLoad.of(LoadColumns.ofSize(0))),
                                 micros());
-                turn.settle(micros(), this);
+                cycle.settle(micros(), this);
             }
             return this;
         }

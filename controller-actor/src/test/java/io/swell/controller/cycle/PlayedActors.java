@@ -48,7 +48,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
-/** Actors with windows on one host, and an even flow of messages to them, under a real turn. Time is virtual, and in seconds. */
+/** Actors with windows on one host, and an even flow of messages to them, under a real cycle. Time is virtual, and in seconds. */
 final class PlayedActors implements Effects {
 
     static final String README = "max-ongoing-requests = auto, autoscaling.slo.wait = 500ms";
@@ -120,7 +120,7 @@ final class PlayedActors implements Effects {
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
     private final DeploymentConfig config;
-    private final Turn turn;
+    private final ControlCycle cycle;
     private final StatusBoard board;
     private final double[] counters = new double[LoadCounters.REPORTED];
     private double queued;
@@ -142,14 +142,14 @@ final class PlayedActors implements Effects {
         autoscaler = new Autoscaler(settings.controller(), () -> 0);
         fleet = new ReplicaFleet(
                 settings.controller(), Duration.ofSeconds(3), () -> "r" + ++starts, new SplittableRandom(1), 0);
-        turn = new Turn(settings, specs, autoscaler, fleet, 0);
+        cycle = new ControlCycle(settings, specs, autoscaler, fleet, 0);
         board = new StatusBoard(
                 new Term(1, 1),
                 autoscaler,
                 fleet,
-                turn.nodes(),
-                turn.diagnoses(),
-                turn.verdicts(),
+                cycle.nodes(),
+                cycle.diagnoses(),
+                cycle.verdicts(),
                 new AppliedPools(List.of()),
                 specs,
                 0);
@@ -166,10 +166,10 @@ final class PlayedActors implements Effects {
     PlayedActors play(int seconds) {
         for (int i = 0; i < seconds; i++) {
             reportReplicas();
-            turn.settle(micros(), this); // routers learn of replicas from the controller
+            cycle.settle(micros(), this); // routers learn of replicas from the controller
             second++;
             reportLoad();
-            turn.settle(micros(), this);
+            cycle.settle(micros(), this);
         }
         return this;
     }
@@ -278,7 +278,7 @@ final class PlayedActors implements Effects {
     }
 
     Cause cause() {
-        return turn.diagnoses().of(ID).cause();
+        return cycle.diagnoses().of(ID).cause();
     }
 
     private long micros() {

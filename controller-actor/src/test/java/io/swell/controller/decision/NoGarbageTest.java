@@ -51,9 +51,9 @@ class NoGarbageTest {
     }
 
     /** Returns the bytes that were allocated while the report was applied. */
-    private long reportAndDecide(int turn) {
-        MetricsReport report = report(turn);
-        long nowMicros = turn * SECOND / 10;
+    private long reportAndDecide(int cycle) {
+        MetricsReport report = report(cycle);
+        long nowMicros = cycle * SECOND / 10;
         long before = allocated();
         autoscaler.load().record(report, nowMicros);
         long garbage = allocated() - before;

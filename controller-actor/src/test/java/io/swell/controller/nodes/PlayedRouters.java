@@ -1,8 +1,8 @@
 package io.swell.controller.nodes;
 
 import com.typesafe.config.ConfigFactory;
+import io.swell.controller.cycle.ControlCycle;
 import io.swell.controller.cycle.Effects;
-import io.swell.controller.cycle.Turn;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.fleet.DeployedSpecs;
@@ -320,7 +320,7 @@ final class PlayedRouters implements Effects {
     private final SplittableRandom arrivals;
     private final SplittableRandom work;
     private final ReplicaFleet fleet;
-    private final Turn turn;
+    private final ControlCycle cycle;
     private final ProcessReports reports;
     private final EdgeMeter edges = new EdgeMeter();
     private final Queue<Event> events =
@@ -341,14 +341,14 @@ final class PlayedRouters implements Effects {
         DeployedSpecs specs = new DeployedSpecs(settings.deployments(), List.of(), Map.of());
         autoscaler = new Autoscaler(settings.controller(), () -> 0);
         fleet = new ReplicaFleet(settings.controller(), Duration.ofSeconds(3), () -> "r" + ++starts, random.split(), 0);
-        turn = new Turn(settings, specs, autoscaler, fleet, 0);
+        cycle = new ControlCycle(settings, specs, autoscaler, fleet, 0);
         board = new StatusBoard(
                 new Term(1, 1),
                 autoscaler,
                 fleet,
-                turn.nodes(),
-                turn.diagnoses(),
-                turn.verdicts(),
+                cycle.nodes(),
+                cycle.diagnoses(),
+                cycle.verdicts(),
                 new AppliedPools(List.of()),
                 specs,
                 0);
@@ -388,7 +388,7 @@ final class PlayedRouters implements Effects {
                 .flatMap(router -> router.actors.stream())
                 .filter(actor -> actor.isOn(lost))
                 .toList());
-        turn.nodeGone(lost, micros());
+        cycle.nodeGone(lost, micros());
     }
 
     private void stop(List<Actor> actors) {
@@ -408,8 +408,8 @@ final class PlayedRouters implements Effects {
             hasNews = true;
             reportLoad();
         }
-        if (hasNews || turn.dueMicros() <= micros()) {
-            turn.settle(micros(), this);
+        if (hasNews || cycle.dueMicros() <= micros()) {
+            cycle.settle(micros(), this);
         }
     }
 

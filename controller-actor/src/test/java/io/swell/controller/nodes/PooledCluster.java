@@ -3,8 +3,8 @@ package io.swell.controller.nodes;
 import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.ConfigFactory;
+import io.swell.controller.cycle.ControlCycle;
 import io.swell.controller.cycle.Effects;
-import io.swell.controller.cycle.Turn;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.ScalingOrder;
 import io.swell.controller.fleet.DeployedSpecs;
@@ -40,7 +40,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The controller's {@link Turn}, with simulated hosts and platforms. A test sets targets directly or reports load. */
+/** The controller's {@link ControlCycle}, with simulated hosts and platforms. A test sets targets directly or reports load. */
 final class PooledCluster implements Effects {
 
     static final long STEP_MICROS = Times.SECOND / 2;
@@ -79,7 +79,7 @@ final class PooledCluster implements Effects {
     private final Set<ProcessId> members = new HashSet<>();
 
     private final Map<DeploymentId, byte[]> policyStates = new HashMap<>();
-    private Turn turn;
+    private ControlCycle cycle;
     private int replicasNamed;
     private boolean hadMembers;
 
@@ -104,8 +104,8 @@ final class PooledCluster implements Effects {
         autoscaler = new Autoscaler(settings.controller(), () -> 0);
         fleet = new ReplicaFleet(
                 settings.controller(), Duration.ofSeconds(3), () -> "r" + ++replicasNamed, random, now);
-        turn = new Turn(settings, specs, autoscaler, fleet, now);
-        scaler = turn.nodes();
+        cycle = new ControlCycle(settings, specs, autoscaler, fleet, now);
+        scaler = cycle.nodes();
         members.clear();
         for (DeploymentConfig config : settings.deployments()) {
             autoscaler.deploy(config.id(), config.autoscaling(), config.maxOngoingRequests(), now);
@@ -251,9 +251,9 @@ final class PooledCluster implements Effects {
             platform.advance(now);
         }
         report();
-        turn.settle(now, this);
+        cycle.settle(now, this);
         for (int round = 0; round < 3 && answerCalls(); round++) {
-            turn.settle(now, this);
+            cycle.settle(now, this);
         }
     }
 

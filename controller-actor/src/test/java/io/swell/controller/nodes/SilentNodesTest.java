@@ -78,7 +78,7 @@ class SilentNodesTest {
     }
 
     @Test
-    void theFleetAsksForTheTurnsThatCountTheTime() {
+    void theFleetAsksForTheCyclesThatCountTheTime() {
         SimulatedHost silent = runTwoOfFour();
         long began = cluster.now;
         cluster.fleet.hostUnreachable(silent.process);

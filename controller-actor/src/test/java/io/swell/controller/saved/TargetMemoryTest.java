@@ -124,7 +124,7 @@ class TargetMemoryTest {
         cluster.clock.advance(Duration.ofSeconds(2));
         cluster.push(successor, cluster.queued(4, 3, 0));
 
-        cluster.status(successor); // the turn is over before the next question
+        cluster.status(successor); // the cycle is over before the next question
 
         assertThat(cluster.status(successor).deployments().get(0).health()).isEqualTo(Availability.UNKNOWN);
     }
@@ -270,7 +270,7 @@ class TargetMemoryTest {
     }
 
     @Test
-    void writesTheTargetsOfATurnOnce() {
+    void writesTheTargetsOfACycleOnce() {
         SavedTexts memory = memory(new Term(1, 1), Map.of());
         memory.noteTarget(ECHO, 2, null);
         memory.noteTarget(ECHO, 3, null);

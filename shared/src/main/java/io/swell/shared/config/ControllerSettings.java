@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * Settings of the controller.
  *
- * @param controlLoopInterval least time between two turns of an idle controller
+ * @param controlLoopInterval least time between two cycles of an idle controller
  * @param evaluationInterval how often a deployment is evaluated without new data while time alone may change the
  *     decision
  * @param reportExpiry a process silent for longer counts as missing

@@ -261,13 +261,13 @@ class ArchitectureTest {
 
     /** {@code SwellScaler} simulates one deployment without a fleet or nodes. */
     @Test
-    void onlyTheTurnConnectsAutoscalerFleetAndNodePlanner() {
-        assertThat(callersOf(Autoscaler.class, "decide")).containsOnly("Turn", "SwellScaler");
+    void onlyTheCycleConnectsAutoscalerFleetAndNodePlanner() {
+        assertThat(callersOf(Autoscaler.class, "decide")).containsOnly("ControlCycle", "SwellScaler");
         assertThat(callersOf(ReplicaFleet.class, "setTarget", "plan", "takeRoutingChanges"))
-                .containsOnly("Turn");
-        assertThat(callersOf(NodeScaler.class, "<init>", "plan")).containsOnly("Turn");
+                .containsOnly("ControlCycle");
+        assertThat(callersOf(NodeScaler.class, "<init>", "plan")).containsOnly("ControlCycle");
         assertThat(callersOf(NodePlanner.class, "<init>", "plan")).containsOnly("NodeScaler");
-        assertThat(callersOf(VerdictKeeper.class, "<init>", "update")).containsOnly("Turn");
+        assertThat(callersOf(VerdictKeeper.class, "<init>", "update")).containsOnly("ControlCycle");
     }
 
     @Test
@@ -294,7 +294,7 @@ class ArchitectureTest {
                 .doesNotContain(
                         "DeploymentStatuses", "StatusBoard", "SlotText", "ServerAdvice", "VerdictKeeper", "NodeScaler");
         assertThat(callersOf(Diagnosis.class, "<init>", "of")).containsOnly("Diagnosis", "Diagnoses");
-        assertThat(callersOf(Diagnoses.class, "<init>", "renew")).containsOnly("Turn");
+        assertThat(callersOf(Diagnoses.class, "<init>", "renew")).containsOnly("ControlCycle");
     }
 
     /** A method reference counts as a call. */

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.swell.cli.doctor.RunningCluster;
+import io.swell.controller.cycle.ControlCycle;
 import io.swell.controller.cycle.Effects;
-import io.swell.controller.cycle.Turn;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
@@ -278,7 +278,7 @@ class OneDiagnosisTest {
         Shop shop = new Shop(
                 "node-pools.general { provider = external, resources.cpu = 1, max-nodes = 9, spare = 0 }", seen);
         return shop.run(15)
-                .turn
+                .cycle
                 .nodes()
                 .planner()
                 .status()
@@ -345,12 +345,12 @@ class OneDiagnosisTest {
         }
     }
 
-    /** A real turn, with three hosts whose replicas start immediately, and 100 queued requests. */
+    /** A real cycle, with three hosts whose replicas start immediately, and 100 queued requests. */
     private static final class Shop implements Effects {
 
         private static final ProcessId CALLER = new ProcessId("a:2551", 1);
 
-        final Turn turn;
+        final ControlCycle cycle;
         final StatusBoard board;
         long now;
 
@@ -368,14 +368,14 @@ class OneDiagnosisTest {
             autoscaler = new Autoscaler(settings.controller(), () -> 0);
             fleet = new ReplicaFleet(
                     settings.controller(), Duration.ofSeconds(3), () -> "r" + ++replicas, new SplittableRandom(1), 0);
-            turn = new Turn(settings, specs, autoscaler, fleet, detectors -> id -> seen.symptoms(config), 0);
+            cycle = new ControlCycle(settings, specs, autoscaler, fleet, detectors -> id -> seen.symptoms(config), 0);
             board = new StatusBoard(
                     new Term(1, 1),
                     autoscaler,
                     fleet,
-                    turn.nodes(),
-                    turn.diagnoses(),
-                    turn.verdicts(),
+                    cycle.nodes(),
+                    cycle.diagnoses(),
+                    cycle.verdicts(),
                     new AppliedPools(List.of()),
                     specs,
                     0);
@@ -393,7 +393,7 @@ class OneDiagnosisTest {
             for (int second = 1; second <= seconds; second++) {
                 now += 1_000_000;
                 report(second);
-                turn.settle(now, this);
+                cycle.settle(now, this);
             }
             return this;
         }

@@ -1,7 +1,7 @@
 package io.swell.controller.cycle.cluster;
 
 import akka.actor.typed.ActorRefResolver;
-import io.swell.controller.cycle.Turn;
+import io.swell.controller.cycle.ControlCycle;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
  * @param autoscaler load and targets
  * @param fleet replicas, observed and wanted
  * @param nodes which nodes the pools add and remove
- * @param turn runs these three
+ * @param cycle runs these three
  * @param pools settings of the pools
  * @param routing which process knows which routes
  * @param hosts refs of the replica hosts
@@ -36,7 +36,7 @@ public record ControllerState(
         Autoscaler autoscaler,
         ReplicaFleet fleet,
         NodeScaler nodes,
-        Turn turn,
+        ControlCycle cycle,
         AppliedPools pools,
         RoutingBook routing,
         HostBook hosts,
@@ -66,8 +66,8 @@ public record ControllerState(
                 new ReplicaSuffixes(term),
                 random,
                 nowMicros);
-        Turn turn = new Turn(settings, specs, autoscaler, fleet, nowMicros);
-        NodeScaler nodes = turn.nodes();
+        ControlCycle cycle = new ControlCycle(settings, specs, autoscaler, fleet, nowMicros);
+        NodeScaler nodes = cycle.nodes();
         AppliedPools pools = new AppliedPools(settings.nodePools());
         return new ControllerState(
                 term,
@@ -75,7 +75,7 @@ public record ControllerState(
                 autoscaler,
                 fleet,
                 nodes,
-                turn,
+                cycle,
                 pools,
                 new RoutingBook(term, settings.metricsPusher().interval().toNanos() / 1_000),
                 new HostBook(resolver),
@@ -84,8 +84,8 @@ public record ControllerState(
                         autoscaler,
                         fleet,
                         nodes,
-                        turn.diagnoses(),
-                        turn.verdicts(),
+                        cycle.diagnoses(),
+                        cycle.verdicts(),
                         pools,
                         specs,
                         wallOffsetMicros),

@@ -15,7 +15,7 @@ public final class HealthLog {
 
     private static final long INTERVAL_MICROS = 2_000_000;
 
-    /** Of one check, so that thousands of deployments hold up no turn. The next check continues with the others. */
+    /** Of one check, so that thousands of deployments hold up no cycle. The next check continues with the others. */
     private static final int MOST_EXAMINED = 200;
 
     /** The same for warnings, since one lost node can degrade them all. */
@@ -40,7 +40,7 @@ public final class HealthLog {
         this.log = log;
     }
 
-    /** To be called after each turn. */
+    /** To be called after each cycle. */
     public void write(Supplier<List<DeploymentId>> deployments, long nowMicros) {
         if (nowMicros < dueMicros) {
             return;

@@ -169,7 +169,7 @@ public final class HistoryWriter {
         deployments[requireNonNull(ordinals.remove(id))] = null;
     }
 
-    /** To be called after each turn. */
+    /** To be called after each cycle. */
     public void write(long nowMicros) {
         followDeployments(nowMicros);
         autoscaler.load().takeUnrecorded(ordinal -> {

@@ -67,11 +67,11 @@ public final class NodeOrders {
         pools.forEach(
                 pool -> providers.put(pool.name(), ProviderActors.get(system).of(pool)));
         saved.nodePools().map(PoolMemory::read).ifPresent(scaler.planner()::restore);
-        if (!saved.verdicts().map(state.turn().verdicts().all()::restore).orElse(true)) {
+        if (!saved.verdicts().map(state.cycle().verdicts().all()::restore).orElse(true)) {
             log.warn(
                     "Cannot read the saved verdict, which is damaged or of a later version of Swell; counting begins again.");
         }
-        if (!saved.cures().map(state.turn().cures()::restore).orElse(true)) {
+        if (!saved.cures().map(state.cycle().cures()::restore).orElse(true)) {
             log.warn(
                     "Cannot read the saved advice, which is damaged or of a later version of Swell; it returns with the next peak.");
         }
@@ -84,7 +84,7 @@ public final class NodeOrders {
     }
 
     /** Tells the planner what the cluster permits. */
-    public void beforeTurn(long nowMicros) {
+    public void beforeCycle(long nowMicros) {
         if (scaler.planner().hasPools() && isLastAndEnds()) {
             scaler.planner().clusterEnds();
         }
@@ -92,7 +92,7 @@ public final class NodeOrders {
         scaler.planner().suspend(permit.doubt(), permit.mayGrow(), nowMicros);
     }
 
-    public void afterTurn(long nowMicros) {
+    public void afterCycle(long nowMicros) {
         if (hasSent) {
             hasSent = false;
             scaler.planner().troubles().forEach((pool, troubles) -> warn(pool, troubles, nowMicros));
@@ -119,8 +119,8 @@ public final class NodeOrders {
 
     /** Saves start times, node-seconds, verdicts and cures for the next controller. */
     public void save() {
-        state.turn().verdicts().all().takeChanged().ifPresent(saved::saveVerdicts);
-        state.turn().cures().takeChanged().ifPresent(saved::saveCures);
+        state.cycle().verdicts().all().takeChanged().ifPresent(saved::saveVerdicts);
+        state.cycle().cures().takeChanged().ifPresent(saved::saveCures);
         if (scaler.planner().hasPools()) {
             saved.saveNodePools(PoolMemory.write(scaler.planner().memory()));
         }

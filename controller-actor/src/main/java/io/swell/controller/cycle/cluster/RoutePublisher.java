@@ -13,11 +13,11 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.slf4j.Logger;
 
-/** Tells each process which routes changed. Large amounts take several turns, so that reports are handled in between. */
+/** Tells each process which routes changed. Large amounts take several cycles, so that reports are handled in between. */
 public final class RoutePublisher {
 
-    /** Deployments whose routes are worked out in one turn: some milliseconds. */
-    private static final int PUBLISHED_PER_TURN = 500;
+    /** Deployments whose routes are worked out in one cycle: some milliseconds. */
+    private static final int PUBLISHED_PER_CYCLE = 500;
 
     private final ClusterLoad load;
     private final RoutingBook routing;
@@ -47,7 +47,7 @@ public final class RoutePublisher {
             routing.interest(interest.process(), interest.deployment(), interest.interested());
         }
         Iterator<DeploymentId> next = changed.iterator();
-        for (int i = 0; i < PUBLISHED_PER_TURN && next.hasNext(); i++) {
+        for (int i = 0; i < PUBLISHED_PER_CYCLE && next.hasNext(); i++) {
             PublishedRoutes routes = status.routes(next.next());
             routing.publish(routes);
             noteHealth(routes);

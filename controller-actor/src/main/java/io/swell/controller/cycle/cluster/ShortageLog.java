@@ -29,7 +29,7 @@ public final class ShortageLog {
         this.checkedMicros = nowMicros;
     }
 
-    /** To be called after each turn. */
+    /** To be called after each cycle. */
     public void write(long nowMicros) {
         if (nowMicros - checkedMicros < INTERVAL_MICROS) {
             return;

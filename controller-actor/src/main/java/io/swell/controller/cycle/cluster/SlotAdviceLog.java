@@ -21,7 +21,7 @@ public final class SlotAdviceLog {
         this.log = log;
     }
 
-    /** To be called after each turn. */
+    /** To be called after each cycle. */
     public void write(long nowMicros) {
         if (nowMicros < dueMicros) {
             return;

@@ -1,7 +1,7 @@
 package io.swell.controller.cycle.intake;
 
 import akka.actor.typed.ActorRef;
-import io.swell.controller.cycle.Turn;
+import io.swell.controller.cycle.ControlCycle;
 import io.swell.controller.cycle.cluster.ClusterWatch;
 import io.swell.controller.cycle.cluster.ClusterWatch.HostsFound;
 import io.swell.controller.cycle.cluster.ClusterWatch.ProcessGone;
@@ -33,7 +33,7 @@ public final class Membership {
     private final ActorRef<ControllerCommand> controller;
     private final Autoscaler autoscaler;
     private final ReplicaFleet fleet;
-    private final Turn turn;
+    private final ControlCycle cycle;
     private final RoutingBook routing;
     private final HostBook hosts;
     private final BacklogOffers backlogs;
@@ -51,7 +51,7 @@ public final class Membership {
         this.controller = controller;
         this.autoscaler = state.autoscaler();
         this.fleet = state.fleet();
-        this.turn = state.turn();
+        this.cycle = state.cycle();
         this.routing = state.routing();
         this.hosts = state.hosts();
         this.backlogs = backlogs;
@@ -92,7 +92,7 @@ public final class Membership {
         saidGoodbye(process, nowMicros);
         autoscaler.metrics().remove(process);
         hosts.remove(process);
-        turn.nodeGone(process, nowMicros);
+        cycle.nodeGone(process, nowMicros);
     }
 
     private void reachable(ProcessId process, boolean isReachable) {

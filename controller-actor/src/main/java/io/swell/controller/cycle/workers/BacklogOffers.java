@@ -100,7 +100,7 @@ public final class BacklogOffers {
         }
     }
 
-    /** Withdraws the offers of silent processes. To be called before each turn. */
+    /** Withdraws the offers of silent processes. To be called before each cycle. */
     public void check(long nowMicros) {
         if (nowMicros >= dueMicros) {
             dueMicros = Long.MAX_VALUE;

@@ -32,7 +32,7 @@ public final class Attention {
     private Set<Question> questions = new LinkedHashSet<>();
     private Map<DeploymentId, List<Duration>> coldStarts = new HashMap<>();
 
-    /** Spares thousands of changes in one turn a visit to each of the unplaced. */
+    /** Spares thousands of changes in one cycle a visit to each of the unplaced. */
     private boolean areUnplacedTouched;
 
     public void touch(DeploymentId deployment) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StartBackoff {
 
-    /** Most replicas of a deployment that start at a time: placing 30,000 in one turn would take half a minute. */
+    /** Most replicas of a deployment that start at a time: placing 30,000 in one cycle would take half a minute. */
     private static final int MOST_STARTING = 1_000;
 
     private final FleetTiming timing;

@@ -14,7 +14,7 @@ public final class Absences {
     private static final long TICK_MICROS = 1_000_000;
     private static final int TICKS = 10;
 
-    /** @param passed ticks since the first, which comes in the next turn */
+    /** @param passed ticks since the first, which comes in the next cycle */
     private record Countdown(int passed, long tickMicros) {}
 
     private final Map<Host, Countdown> countdowns = new LinkedHashMap<>();
@@ -44,7 +44,7 @@ public final class Absences {
                 host.setAbsent(true);
                 absent.add(host);
             }
-            // A turn that is a little late does not delay the following ticks.
+            // A cycle that is a little late does not delay the following ticks.
             boolean keepsBeat = now - countdown.tickMicros() <= TICK_MICROS / 4;
             return new Countdown(countdown.passed() + 1, (keepsBeat ? countdown.tickMicros() : now) + TICK_MICROS);
         });

@@ -87,7 +87,7 @@ public final class DeploymentReconciler {
     private final Function<DeploymentId, DeploymentState> states;
     private final Attention attention;
     private final Set<DeploymentId> workers = new HashSet<>();
-    /** For the present turn, hosts with room for the replacements of replicas on a closed host. */
+    /** For the present cycle, hosts with room for the replacements of replicas on a closed host. */
     private final Map<DeploymentId, Queue<ProcessId>> destinations = new HashMap<>();
 
     private Function<DeploymentId, Hang.Calls> calls = any -> Hang.Calls.NONE;

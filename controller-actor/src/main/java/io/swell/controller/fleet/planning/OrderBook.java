@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects the commands to hosts that are due in one turn: first all starts and reconfigurations, then drains, then stops. Orders to
+ * Collects the commands to hosts that are due in one cycle: first all starts and reconfigurations, then drains, then stops. Orders to
  * hosts that cannot be reached wait.
  */
 public final class OrderBook {

@@ -21,7 +21,7 @@ import java.util.Map;
  *
  * <p>A <em>change</em> is sent at once to all processes that have the deployment's routes. A complete <em>list</em>,
  * for a process that has not, waits: the bytes under way to one process and to all are limited, and so are the lists of
- * one turn. A new controller must send every process everything; all at once, that would block load reports.
+ * one cycle. A new controller must send every process everything; all at once, that would block load reports.
  */
 public final class RoutingBook {
 
@@ -116,7 +116,7 @@ public final class RoutingBook {
 
     /**
      * The updates to send now. Their size is limited: {@link #isUnfinished} tells whether more must follow in the next
-     * turn.
+     * cycle.
      */
     public List<Outgoing> takeUpdates(long nowMicros) {
         UpdateBatch batch = new UpdateBatch(term, nowMicros);
@@ -127,7 +127,7 @@ public final class RoutingBook {
         return batch.outgoing();
     }
 
-    /** Whether the next turn must send more. */
+    /** Whether the next cycle must send more. */
     public boolean isUnfinished() {
         return unfinished;
     }
@@ -207,7 +207,7 @@ public final class RoutingBook {
         }
     }
 
-    /** Adds lists that the process must receive, in order of number. A list is never split over two turns. */
+    /** Adds lists that the process must receive, in order of number. A list is never split over two cycles. */
     private int tellLists(ProcessRoutes process, UpdateBatch batch) {
         PartBuilder builder = new PartBuilder();
         int next = process.nextOwed(0);

@@ -7,7 +7,7 @@ import io.swell.shared.protocol.Term;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The updates of one turn of the controller. Their size is limited, since reports wait for the end of the turn. */
+/** The updates of one cycle of the controller. Their size is limited, since reports wait for the end of the cycle. */
 final class UpdateBatch {
 
     /** Some two milliseconds of gathering. */

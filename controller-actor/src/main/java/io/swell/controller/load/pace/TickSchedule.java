@@ -3,7 +3,7 @@ package io.swell.controller.load.pace;
 import java.time.Duration;
 
 /**
- * Schedules the turns that the controller takes though nothing happens: when something is due, but at least a
+ * Schedules the cycles that the controller runs though nothing happens: when something is due, but at least a
  * control-loop interval after the last one, and at most {@link #LONGEST} intervals later, so that an unforeseen due
  * time is not missed for long. An idle controller hardly wakes.
  */

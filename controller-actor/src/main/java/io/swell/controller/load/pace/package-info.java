@@ -1,5 +1,5 @@
 /**
- * Internal. Schedules load reports and the controller's turns. Pure: no Akka, no clock. Read {@link
+ * Internal. Schedules load reports and the controller's cycles. Pure: no Akka, no clock. Read {@link
  * io.swell.controller.load.pace.ReportRounds} first.
  */
 @NullMarked

@@ -40,7 +40,7 @@ public final class PoolGate implements Extension {
     /**
      * Names the source of {@link #permit}. A node does so before it starts its controller.
      *
-     * @param source is called in each turn of the controller, on its thread
+     * @param source is called in each cycle of the controller, on its thread
      */
     public void guardWith(Supplier<Permit> source) {
         permit = source;

@@ -23,7 +23,7 @@ import java.util.function.Function;
 /** Watches the pools and heaps of all deployments, as evidence for their diagnoses. Only the {@link ConnectionBudget} affects decisions. */
 public final class CureFinder {
 
-    /** Turns come once a second, and some a little early. */
+    /** Cycles come once a second, and some a little early. */
     private static final long STEP_MICROS = PoolReading.SECONDS * 1_000_000L - 100_000;
 
     private final Autoscaler autoscaler;
@@ -65,7 +65,7 @@ public final class CureFinder {
         return books.computeIfAbsent(deployment, first -> new CaseBook());
     }
 
-    /** To be called in each turn. */
+    /** To be called in each cycle. */
     public void update(Function<DeploymentConfig, Situation> situations, long nowMicros) {
         if (nowMicros < dueMicros) {
             return;

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** The one diagnosis of each deployment in a turn. It is made when it is first read, since most of thousands are not. One thread only. */
+/** The one diagnosis of each deployment in a cycle. It is made when it is first read, since most of thousands are not. One thread only. */
 public final class Diagnoses implements NodeLimits {
 
     /** Where the evidence comes from. */
@@ -21,21 +21,21 @@ public final class Diagnoses implements NodeLimits {
     }
 
     private final Source source;
-    private Map<DeploymentId, Diagnosis> ofTurn = new HashMap<>();
+    private Map<DeploymentId, Diagnosis> ofCycle = new HashMap<>();
 
     public Diagnoses(Source source) {
         this.source = source;
     }
 
-    /** A turn has brought new evidence. */
+    /** A cycle has brought new evidence. */
     public void renew() {
-        if (!ofTurn.isEmpty()) {
-            ofTurn = new HashMap<>();
+        if (!ofCycle.isEmpty()) {
+            ofCycle = new HashMap<>();
         }
     }
 
     public Diagnosis of(DeploymentId deployment) {
-        return ofTurn.computeIfAbsent(deployment, first -> Diagnosis.of(source.of(deployment)));
+        return ofCycle.computeIfAbsent(deployment, first -> Diagnosis.of(source.of(deployment)));
     }
 
     /** The same as {@link Diagnosis#usefulReplicas}, which the node planner needs of every deployment each second. */

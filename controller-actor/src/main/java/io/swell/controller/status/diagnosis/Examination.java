@@ -32,14 +32,14 @@ public final class Examination implements Diagnoses.Source {
     private final ReplicaFleet fleet;
     private final DeployedSpecs specs;
     private final CureFinder cures;
-    private long turnMicros;
+    private long cycleMicros;
 
     public Examination(Autoscaler autoscaler, ReplicaFleet fleet, DeployedSpecs specs, long nowMicros) {
         this.autoscaler = autoscaler;
         this.fleet = fleet;
         this.specs = specs;
         this.cures = new CureFinder(autoscaler, fleet, specs);
-        this.turnMicros = nowMicros;
+        this.cycleMicros = nowMicros;
     }
 
     /** The detector that takes in the readings of pools. */
@@ -47,9 +47,9 @@ public final class Examination implements Diagnoses.Source {
         return cures;
     }
 
-    /** To be called in each turn, after its decisions. */
+    /** To be called in each cycle, after its decisions. */
     public void update(long nowMicros) {
-        turnMicros = nowMicros;
+        cycleMicros = nowMicros;
         if (fleet.isComplete()) {
             cures.update(this::situation, nowMicros);
         }
@@ -71,7 +71,7 @@ public final class Examination implements Diagnoses.Source {
         LoadAccount account = autoscaler.of(config.id()).account();
         Capacity capacity = account.capacity();
         boolean measuresWaits = config.autoscaling().sloWait().isPresent() && config.hosted();
-        Optional<Counts> misses = measuresWaits ? account.misses().counts(turnMicros) : Optional.empty();
+        Optional<Counts> misses = measuresWaits ? account.misses().counts(cycleMicros) : Optional.empty();
         if (account.calls().areOfRouters()) {
             misses = misses.map(Counts::ofMessages);
         }
@@ -82,14 +82,14 @@ public final class Examination implements Diagnoses.Source {
         return new Symptoms(
                 config,
                 misses,
-                account.bottleneck().recent(turnMicros),
+                account.bottleneck().recent(cycleMicros),
                 new Symptoms.Waits(
                         autoscaler.load().load(config.id()).queued(),
                         capacity.causeOfWaits(),
                         capacity.awaited(),
                         account.silence().isLastingStall() ? account.silence().seconds() : 0,
                         link,
-                        account.holdUps().blamesLink(turnMicros)),
+                        account.holdUps().blamesLink(cycleMicros)),
                 account.slowdown(),
                 account.finding()
                         .map(found -> new Symptoms.Plateau(
@@ -99,7 +99,7 @@ public final class Examination implements Diagnoses.Source {
                 fleet.processors(config.id()),
                 capacity instanceof ServerNodes nodes ? Optional.of(server(config, nodes)) : Optional.empty(),
                 findings,
-                fleet.sick(config.id(), turnMicros),
+                fleet.sick(config.id(), cycleMicros),
                 vitals(config));
     }
 
@@ -108,18 +108,18 @@ public final class Examination implements Diagnoses.Source {
         Outcomes outcomes = scaler.account().outcomes();
         QueueAge queue = scaler.account().queueAge();
         AutoscalingConfig scaling = config.autoscaling();
-        long reportedMicros = queue.isEmpty() ? turnMicros : autoscaler.load().oldestReportMicros(turnMicros);
+        long reportedMicros = queue.isEmpty() ? cycleMicros : autoscaler.load().oldestReportMicros(cycleMicros);
         return new Vitals(
                 fleet.health(config.id()),
                 !scaler.policyTrouble().isEmpty(),
                 !scaler.queue().trouble().isEmpty(),
-                outcomes.recent(turnMicros),
+                outcomes.recent(cycleMicros),
                 new Vitals.Errors(
                         outcomes.usualErrors().share(), outcomes.usualErrors().alarmingShare()),
                 new Vitals.Waiting(
                         Math.max(
                                 queue.oldestSeconds(reportedMicros),
-                                queue.isEmpty() ? 0 : scaler.account().holdUps().longestWaitSeconds(turnMicros)),
+                                queue.isEmpty() ? 0 : scaler.account().holdUps().longestWaitSeconds(cycleMicros)),
                         scaling.sloWait()
                                 .map(goal -> queue.olderThan(goal.toMillis() / 1e3, reportedMicros))
                                 .orElse(0L),
@@ -157,7 +157,7 @@ public final class Examination implements Diagnoses.Source {
                 seen.nodes(),
                 !seen.meetsGoal(),
                 seen.slowdown() == Slowdown.STALLED,
-                new RequestCounters(turnMicros, load.ends(), load.ongoing(), load.queued()),
+                new RequestCounters(cycleMicros, load.ends(), load.ongoing(), load.queued()),
                 seen.hosts().mostPaused());
     }
 }

@@ -37,7 +37,7 @@ public final class VerdictKeeper {
         return verdicts;
     }
 
-    /** To be called in each turn, after the plan of the nodes. */
+    /** To be called in each cycle, after the plan of the nodes. */
     public void update(List<DeploymentConfig> servers, long nowMicros) {
         if (nowMicros < dueMicros) {
             return;

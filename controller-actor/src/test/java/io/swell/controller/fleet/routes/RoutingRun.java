@@ -198,19 +198,19 @@ final class RoutingRun {
     }
 
     private void advance(long micros) {
-        takeTurns();
+        runCycles();
         now += micros;
         while (!channel.isEmpty() && channel.peek().at() <= now) {
             channel.remove().what().run();
         }
-        takeTurns();
+        runCycles();
     }
 
-    private void takeTurns() {
-        int turns = 0;
+    private void runCycles() {
+        int cycles = 0;
         do {
             book.takeUpdates(now).forEach(this::send);
-            assertThat(turns++).as("turns").isLessThan(1_000);
+            assertThat(cycles++).as("cycles").isLessThan(1_000);
         } while (book.isUnfinished());
     }
 

@@ -43,9 +43,9 @@ public final class ClusterSimulation {
     /** So many calling processes that each knows little of how busy a replica is. */
     public static final int USUAL_CALLERS = 16;
 
-    private static final long TURN_MICROS = 100_000;
-    private static final int TURNS_PER_SECOND = 10;
-    private static final int TURNS_PER_STATUS = 100;
+    private static final long CYCLE_MICROS = 100_000;
+    private static final int CYCLES_PER_SECOND = 10;
+    private static final int CYCLES_PER_STATUS = 100;
 
     /** A longer load gets fewer plans. */
     private static final double LONG_SECONDS = 2 * 3_600;
@@ -67,7 +67,7 @@ public final class ClusterSimulation {
     private final Agenda agenda = new Agenda();
     private final PlayedController.Platform platform;
     private LongConsumer eachSecond = second -> {};
-    private long turns;
+    private long cycles;
 
     ClusterSimulation(SwellSettings settings, List<Load> loads, double phase) {
         this.settings = settings;
@@ -138,7 +138,7 @@ public final class ClusterSimulation {
                         id, new ScalingOrder(ScalingOrder.Kind.SCALE, warm, ScalingOrder.UNLIMITED), 0);
             }
         });
-        for (long now = 0; now < WARM_UP_MICROS; now += TURN_MICROS) {
+        for (long now = 0; now < WARM_UP_MICROS; now += CYCLE_MICROS) {
             earlier.tick(now, false);
         }
         return platform;
@@ -166,11 +166,11 @@ public final class ClusterSimulation {
         while (seconds() <= end || controller.status().isEmpty()) {
             // Nodes are counted up to the latest plan, so the last second needs one.
             controller.setSkipsQuietPlans(end > LONG_SECONDS && seconds() < end - 1);
-            turn();
-            if (turns % TURNS_PER_SECOND == 0) {
+            cycle();
+            if (cycles % CYCLES_PER_SECOND == 0) {
                 packed += packedTargets(settings.nodePools().get(0));
                 nodes.add(seconds() - 1, seconds(), controller.nodes());
-                eachSecond.accept(turns / TURNS_PER_SECOND);
+                eachSecond.accept(cycles / CYCLES_PER_SECOND);
                 progress.accept(Math.min(1, seconds() / end));
             }
         }
@@ -191,7 +191,7 @@ public final class ClusterSimulation {
                 launched);
     }
 
-    private void turn() {
+    private void cycle() {
         double now = seconds();
         agenda.playUntil(now);
         for (PlayedDeployment each : servers) {
@@ -204,8 +204,8 @@ public final class ClusterSimulation {
         if (isReportDue) {
             pusher.push(now, controller.autoscaler.load());
         }
-        controller.tick(turns * TURN_MICROS, isReportDue);
-        if (turns++ % TURNS_PER_STATUS == 0) {
+        controller.tick(cycles * CYCLE_MICROS, isReportDue);
+        if (cycles++ % CYCLES_PER_STATUS == 0) {
             controller.troubles().forEach((pool, all) -> all.stream()
                     .findFirst()
                     .ifPresent(first -> troubles.putIfAbsent(pool, first)));
@@ -213,7 +213,7 @@ public final class ClusterSimulation {
     }
 
     private double seconds() {
-        return (double) turns / TURNS_PER_SECOND;
+        return (double) cycles / CYCLES_PER_SECOND;
     }
 
     /** The resource of which the targets need most decides. */
@@ -241,7 +241,7 @@ public final class ClusterSimulation {
                         .orElse(0);
         double servedAt = seconds();
         while (!deployments.values().stream().allMatch(each -> each.requests.isDone())) {
-            turn();
+            cycle();
             if (deployments.values().stream()
                     .anyMatch(each -> !each.requests.isDone() && each.requests.running() > 0)) {
                 servedAt = seconds();

@@ -71,7 +71,7 @@ public final class FedHpa {
         return loads.stream()
                 .mapToInt(load -> simulation
                         .controller
-                        .turn
+                        .cycle
                         .verdicts()
                         .status(load.deployment(), false)
                         .orElseThrow()

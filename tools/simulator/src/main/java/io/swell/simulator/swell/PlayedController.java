@@ -2,8 +2,8 @@ package io.swell.simulator.swell;
 
 import static java.util.Objects.requireNonNull;
 
+import io.swell.controller.cycle.ControlCycle;
 import io.swell.controller.cycle.Effects;
-import io.swell.controller.cycle.Turn;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** The controller of a simulation: it runs the real {@link Turn} on simulated nodes, with providers that never fail. */
+/** The controller of a simulation: it runs the real {@link ControlCycle} on simulated nodes, with providers that never fail. */
 final class PlayedController implements Effects {
 
     private static final long SECOND_MICROS = 1_000_000;
@@ -62,7 +62,7 @@ final class PlayedController implements Effects {
     private final Platform platform;
     private final boolean startsAtOnce;
     private final ReplicaFleet fleet;
-    final Turn turn;
+    final ControlCycle cycle;
     private final Duration maxWarmUp;
     private final int earlierNodes;
 
@@ -97,8 +97,8 @@ final class PlayedController implements Effects {
         this.fleet = new ReplicaFleet(
                 settings.controller(), Duration.ZERO, () -> "r" + ++platform.replicasNamed, platform.random, 0);
         fleet.skipFirstStarts();
-        this.turn = new Turn(settings, specs, autoscaler, fleet, 0);
-        this.scaler = turn.nodes();
+        this.cycle = new ControlCycle(settings, specs, autoscaler, fleet, 0);
+        this.scaler = cycle.nodes();
         deployments.forEach((id, played) -> {
             PlayedDeployment.deploy(autoscaler, played.config, played.hasCpu);
             autoscaler.adopt(id, played.runningReplicas());
@@ -110,7 +110,7 @@ final class PlayedController implements Effects {
         platform.nodes.values().forEach(PlayedNode::reportSoon);
     }
 
-    /** Takes in what the nodes report. Like a real controller, it takes a turn only after a report, or when one is due. */
+    /** Takes in what the nodes report. Like a real controller, it runs a cycle only after a report, or when one is due. */
     void tick(long nowMicros, boolean hasLoadReport) {
         now = nowMicros;
         boolean hasHostReport = takeReports();
@@ -128,8 +128,8 @@ final class PlayedController implements Effects {
             unanswered.forEach(this::answer);
             unanswered.clear();
         }
-        if (hasLoadReport || hasHostReport || turn.dueMicros() <= now) {
-            turn.settle(now, this);
+        if (hasLoadReport || hasHostReport || cycle.dueMicros() <= now) {
+            cycle.settle(now, this);
             fleet.takeColdStarts(); // a simulation keeps no history
         }
     }
@@ -197,7 +197,7 @@ final class PlayedController implements Effects {
     public void replica(ReplicaOperation order) {
         PlayedDeployment deployment =
                 requireNonNull(deployments.get(order.replica().deployment()));
-        Duration usualCall = Duration.ofNanos(1_000 * turn.usualCallMicros(deployment.config.id(), now));
+        Duration usualCall = Duration.ofNanos(1_000 * cycle.usualCallMicros(deployment.config.id(), now));
         host(order.host())
                 .ifPresent(
                         node -> node.obey(order, deployment, after(now, deployment.conditions.coldStart()), usualCall));
@@ -220,7 +220,7 @@ final class PlayedController implements Effects {
             for (PlayedNode node : nodesOf(pool)) {
                 if (call.remove().contains(node.id) && !node.isEnding()) {
                     node.end(after(now, NODE_END));
-                    turn.nodeGone(node.process, now);
+                    cycle.nodeGone(node.process, now);
                 }
             }
             NodeListing listing = listing(pool);

@@ -200,7 +200,7 @@ final class PlayedNode {
         if (now < reportMicros) {
             return Optional.empty();
         }
-        reportMicros = (now / REPORT_MICROS + 1) * REPORT_MICROS; // all nodes then share one turn
+        reportMicros = (now / REPORT_MICROS + 1) * REPORT_MICROS; // all nodes then share one cycle
         return Optional.of(inventory());
     }
 

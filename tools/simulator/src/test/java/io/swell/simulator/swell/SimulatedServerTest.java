@@ -95,7 +95,7 @@ class SimulatedServerTest {
         var pool = new PoolReading.OfPool("size", Part.CONNECTIONS.words(), true, 10, 0, 0, 0, List.of());
         simulation
                 .controller
-                .turn
+                .cycle
                 .cures()
                 .take(ProcessId.of("general-1", 1), new PoolReading(shop.id(), 0, List.of(pool)), 0);
 

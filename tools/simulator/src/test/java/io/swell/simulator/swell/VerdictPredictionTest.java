@@ -128,7 +128,7 @@ class VerdictPredictionTest {
             if (share == 1) {
                 DeploymentConfig shop = settings(true).deployments().get(0);
                 verdicts.add(controller
-                        .turn
+                        .cycle
                         .verdicts()
                         .status(shop, false)
                         .orElseThrow()

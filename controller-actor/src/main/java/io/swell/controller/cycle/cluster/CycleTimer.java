@@ -9,10 +9,10 @@ import io.swell.shared.timer.SingleTimer;
 import java.time.Duration;
 
 /**
- * Schedules the controller's work. Decides when the controller takes a turn: when it has read the messages in its mailbox, with the
+ * Schedules the controller's work. Decides when the controller runs a cycle: when it has read the messages in its mailbox, with the
  * last report of a round, or when something is due. It sends the controller a message then.
  */
-public final class Turns implements AutoCloseable {
+public final class CycleTimer implements AutoCloseable {
 
     /** Something may be due. */
     public enum Tick implements ControllerCommand.Local {
@@ -35,7 +35,7 @@ public final class Turns implements AutoCloseable {
     private boolean awaitsRound;
 
     /** @param roundTimer is closed with this object */
-    public Turns(
+    public CycleTimer(
             ActorRef<ControllerCommand> controller,
             TimerScheduler<ControllerCommand> timers,
             SingleTimer roundTimer,
@@ -46,7 +46,7 @@ public final class Turns implements AutoCloseable {
         this.ticks = ticks;
     }
 
-    /** Takes a turn after the messages that wait in the mailbox: many reports then cost one decision. */
+    /** Runs a cycle after the messages that wait in the mailbox: many reports then cost one decision. */
     public void soon(long nowMicros) {
         if (!isSoon) {
             isSoon = true;
@@ -54,7 +54,7 @@ public final class Turns implements AutoCloseable {
         }
     }
 
-    /** Takes a turn after the other reports of the round, which share it. */
+    /** Runs a cycle after the other reports of the round, which share it. */
     public void withTheRound() {
         if (!isSoon && !awaitsRound) {
             awaitsRound = true;
@@ -62,12 +62,12 @@ public final class Turns implements AutoCloseable {
         }
     }
 
-    /** The planned turn begins. */
+    /** The planned cycle begins. */
     public void settling() {
         isSoon = false;
     }
 
-    /** A turn was taken; nothing waits for a round now. */
+    /** A cycle has run; nothing waits for a round now. */
     public void taken() {
         if (awaitsRound) {
             awaitsRound = false;

@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The controller's turn: it decides targets, diagnoses, plans nodes, counts for the verdicts, plans replicas, and tells the autoscaler what runs. No other class calls these
- * steps, so the cluster, the simulator and the tests cannot differ in them. Between turns, their reports go straight to the three parts.
+ * One cycle of the controller: it decides targets, diagnoses, plans nodes, counts for the verdicts, plans replicas, and tells the autoscaler what runs. No other class calls these
+ * steps, so the cluster, the simulator and the tests cannot differ in them. Between cycles, their reports go straight to the three parts.
  *
- * <p>A turn handles only the deployments that changed or are due. The exceptions are the hosts' measurements, twice a second, the plan of a
+ * <p>A cycle handles only the deployments that changed or are due. The exceptions are the hosts' measurements, twice a second, the plan of a
  * cluster with node pools, every second, and the CPU reservations, every five seconds. One thread only.
  */
-public final class Turn {
+public final class ControlCycle {
 
     private final DeployedSpecs specs;
     private final Autoscaler autoscaler;
@@ -38,13 +38,13 @@ public final class Turn {
     private boolean hasTargets;
 
     /** To be created before a host reports to the fleet. */
-    public Turn(
+    public ControlCycle(
             SwellSettings settings, DeployedSpecs specs, Autoscaler autoscaler, ReplicaFleet fleet, long nowMicros) {
         this(settings, specs, autoscaler, fleet, UnaryOperator.identity(), nowMicros);
     }
 
     /** @param evidence may replace what the detectors find, to try the readers of a diagnosis */
-    public Turn(
+    public ControlCycle(
             SwellSettings settings,
             DeployedSpecs specs,
             Autoscaler autoscaler,
@@ -64,8 +64,8 @@ public final class Turn {
         nodes.setReplacementTimeout(settings.replicaHost().replacementTimeout());
     }
 
-    /** Takes a turn, and returns whether another one must follow immediately. Nothing is decided before all hosts have reported. */
-    public boolean take(long nowMicros, Effects out) {
+    /** Runs a cycle, and returns whether another one must follow immediately. Nothing is decided before all hosts have reported. */
+    public boolean run(long nowMicros, Effects out) {
         if (fleet.isComplete()) {
             slots.read(nowMicros);
             decide(nowMicros, out);
@@ -85,15 +85,15 @@ public final class Turn {
         return observe(out) || (fleet.isComplete() && !hasTargets);
     }
 
-    /** Takes turns until no other must follow. For virtual time, in which no message can arrive between them. */
+    /** Runs cycles until no other must follow. For virtual time, in which no message can arrive between them. */
     public void settle(long nowMicros, Effects out) {
         boolean again = true;
         while (again) {
-            again = take(nowMicros, out);
+            again = run(nowMicros, out);
         }
     }
 
-    /** When the next turn is due though nothing happens; {@link Long#MAX_VALUE} for never. */
+    /** When the next cycle is due though nothing happens; {@link Long#MAX_VALUE} for never. */
     public long dueMicros() {
         long decisions = Math.min(autoscaler.dueMicros(), nodes.dueMicros());
         return Math.min(fleet.isComplete() ? decisions : Long.MAX_VALUE, fleet.dueMicros());
