@@ -50,6 +50,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.removal.RemovedDeployments;
@@ -460,6 +461,15 @@ public final class Swell implements Extension, AutoCloseable {
      */
     public ActorRef<ControllerCommand> controller() {
         return parts.controller();
+    }
+
+    /**
+     * Knows the replicas that this node's routers and handles use.
+     *
+     * @hidden its messages are internal
+     */
+    public ActorRef<DirectoryCommand> directory() {
+        return parts.directory();
     }
 
     /**

@@ -61,7 +61,7 @@ class LoadRecorderActorTest {
         RecorderSettings settings =
                 new RecorderSettings(Optional.of(file), Duration.ofSeconds(1), Duration.ofSeconds(5), 2 << 20);
         ActorRef<DirectoryCommand> directory = kit.spawn(Behaviors.receiveMessage(question -> {
-            ((CountReplicas) question).replyTo().tell(new CountReplicas.Counted(replicas));
+            ((CountReplicas) question).replyTo().tell(new CountReplicas.Counted(replicas, Map.of()));
             return Behaviors.same();
         }));
         return kit.spawn(LoadRecorderActor.create(

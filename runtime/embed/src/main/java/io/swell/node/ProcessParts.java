@@ -266,6 +266,10 @@ public final class ProcessParts implements HandleRegistry {
                 .map(Path::getParent);
     }
 
+    public ActorRef<DirectoryCommand> directory() {
+        return directory;
+    }
+
     public ActorRef<ControllerCommand> controller() {
         return controller;
     }

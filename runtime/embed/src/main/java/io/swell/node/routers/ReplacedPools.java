@@ -12,21 +12,31 @@ import akka.actor.NoScopeGiven;
 import akka.actor.Props;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.Cluster;
 import akka.routing.NoRouter;
 import akka.routing.RouterConfig;
 import com.typesafe.config.Config;
 import io.swell.Swell;
 import io.swell.handle.SpawnedRouter;
+import io.swell.handle.directory.CountReplicas;
 import io.swell.node.NodeMain;
 import io.swell.node.NodeRoles;
+import io.swell.node.ProcessParts;
+import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.RouterEntry;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.DirectoryCommand;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,8 +73,11 @@ public final class ReplacedPools implements Extension {
 
     private static final String STARTS = "swell.start-with-routers";
 
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
     private final ExtendedActorSystem system;
     private final List<RouterEntry> entries;
+    private final Map<String, AutoscalingConfig> scalings = new ConcurrentHashMap<>();
     private final Map<String, Registered> latest = new ConcurrentHashMap<>();
     private final Set<List<String>> warned = ConcurrentHashMap.newKeySet();
 
@@ -108,7 +121,10 @@ public final class ReplacedPools implements Extension {
             prepare(entry);
             deployments.stream()
                     .filter(it -> it.id().name().equals(entry.deployment()))
-                    .forEach(it -> warnOfOrder(entry, it));
+                    .forEach(it -> {
+                        scalings.put(entry.deployment(), it.autoscaling());
+                        warnOfOrder(entry, it);
+                    });
         }
         if (config.getBoolean(STARTS) && !NodeMain.hasCreated(system.settings())) {
             Swell.node(system).start();
@@ -210,12 +226,37 @@ public final class ReplacedPools implements Extension {
                 .router(deployment, Object.class);
     }
 
+    /** Whether the actors run that the pool has without any load. */
+    CompletionStage<Boolean> haveFirstActorsStarted(ActorPath pool) {
+        var typed = Adapter.toTyped(system);
+        Optional<RouterEntry> entry = findEntry(pool);
+        AutoscalingConfig scaling =
+                entry.map(it -> scalings.get(it.deployment())).orElse(null);
+        if (scaling == null || !Swell.runsIn(typed)) { // the router fails at its start, and says why
+            return CompletableFuture.completedFuture(true);
+        }
+        DeploymentId deployment = new DeploymentId(entry.get().deployment());
+        boolean hasFloor = scaling.minReplicas() == 1
+                && !scaling.more().hasWrittenMinimumOfOne()
+                && Cluster.get(system).getSelfRoles().contains(ProcessParts.REPLICA_ROLE);
+        int size = hasFloor ? entry.get().size(system.settings().config()) : 0;
+        return AskPattern.<DirectoryCommand, CountReplicas.Counted>ask(
+                        Swell.get(typed).directory(), CountReplicas::new, PATIENCE, typed.scheduler())
+                .thenApply(counted -> {
+                    int all = counted.running().getOrDefault(deployment, 0);
+                    int here = counted.here().getOrDefault(deployment, 0);
+                    return all >= scaling.maxReplicas() || (all >= scaling.minReplicas() && here >= size);
+                });
+    }
+
     private RouterEntry entryOf(ActorPath pool) {
-        String path = deployer().lookup(pool).map(Deploy::path).getOrElse(() -> "");
-        return entries.stream()
-                .filter(entry -> entry.path().equals(path))
-                .findFirst()
+        return findEntry(pool)
                 .orElseThrow(() -> new IllegalStateException(
                         pool + " must have an entry with router = swell in " + RouterEntry.SECTION));
+    }
+
+    private Optional<RouterEntry> findEntry(ActorPath pool) {
+        String path = deployer().lookup(pool).map(Deploy::path).getOrElse(() -> "");
+        return entries.stream().filter(entry -> entry.path().equals(path)).findFirst();
     }
 }

@@ -1,6 +1,7 @@
 package io.swell.node.routers;
 
 import akka.actor.ActorContext;
+import akka.actor.ActorPath;
 import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import akka.actor.AutoReceivedMessage;
@@ -37,10 +38,10 @@ public final class SwellPool extends PoolBase {
     static final String CHILD = "swell";
 
     /** Akka opens a {@link Broadcast} and sends its content to all routees. Only for other messages does it ask {@link AsSent}. */
-    private record Front(ActorRef router) implements Routee {
+    private record Front(StartGate gate) implements Routee {
         @Override
         public void send(Object content, ActorRef sender) {
-            router.tell(new Broadcast(content), sender);
+            gate.tell(new Broadcast(content), sender);
         }
     }
 
@@ -49,7 +50,7 @@ public final class SwellPool extends PoolBase {
         @Override
         public Routee select(Object message, IndexedSeq<Routee> routees) {
             return !routees.isEmpty() && routees.head() instanceof Front front
-                    ? (opened, sender) -> front.router.tell(message, sender)
+                    ? (opened, sender) -> front.gate.tell(message, sender)
                     : NoRoutee$.MODULE$;
         }
     }
@@ -93,9 +94,11 @@ public final class SwellPool extends PoolBase {
         if (isPlain) {
             return super.newRoutee(routees, pool);
         }
-        Props router = ReplacedPools.get(pool.system()).routerOf(pool.self().path(), routees, withoutEffect());
-        Front front = new Front(pool.actorOf(router, CHILD));
-        pool.watchWith(front.router, new RemoveRoutee(front)); // the pool ends with its last routee
+        ReplacedPools pools = ReplacedPools.get(pool.system());
+        ActorPath path = pool.self().path();
+        ActorRef router = pool.actorOf(pools.routerOf(path, routees, withoutEffect()), CHILD);
+        Front front = new Front(new StartGate(router, pool.system(), () -> pools.haveFirstActorsStarted(path)));
+        pool.watchWith(router, new RemoveRoutee(front)); // the pool ends with its last routee
         return front;
     }
 

@@ -101,6 +101,8 @@ class SwellPoolTest {
               "/far/*".dispatcher = missing
               /all { router = swell, deployment = three }
               /growing.router = swell
+              /sized { router = swell, nr-of-instances = 6 }
+              /journal { router = swell, nr-of-instances = 1 }
               /owner/owned.router = swell
               /commands.router = swell
               /coded.router = swell
@@ -110,6 +112,8 @@ class SwellPoolTest {
             }
             swell.deployments { far {}, three.replicas = 3, owned {}, commands {}, coded {}, group {}, spread {}, stopping {} }
             swell.deployments.growing.autoscaling { max-replicas = 4, slo.wait = 200ms }
+            swell.deployments.sized.autoscaling { max-replicas = 10, slo.wait = 500ms }
+            swell.deployments.journal.autoscaling { max-replicas = 10, slo.wait = 500ms }
             """;
 
     private static final String ONE_POOL =
@@ -128,6 +132,29 @@ class SwellPoolTest {
                 .toCompletableFuture()
                 .orTimeout(1, TimeUnit.MINUTES)
                 .join());
+    }
+
+    @Test
+    void aNewPoolHasItsSizeForItsFirstBroadcast() {
+        TestKit probe = new TestKit(node);
+        ActorRef pool = node.actorOf(fromConfig("one of six"), "sized");
+        pool.tell(new Broadcast("name"), probe.getRef());
+
+        Set<ActorRef> clerks = new HashSet<>();
+        for (int answers = 0; answers < 6; answers++) {
+            probe.expectMsg(PATIENCE, "one of six");
+            clerks.add(probe.getLastSender());
+        }
+        assertThat(clerks).hasSize(6);
+    }
+
+    @Test
+    void aPoolOfOneThatMayGrowGetsAWarningAboutOrder() {
+        system(NODE + POOLS);
+
+        assertThat(log.all())
+                .anyMatch(it -> it.contains("/journal") && it.contains("order"))
+                .noneMatch(it -> it.contains("/growing") && it.contains("order"));
     }
 
     @Test
@@ -237,7 +264,7 @@ class SwellPoolTest {
 
         assertThat(log.all())
                 .contains("The pool /far follows swell.deployments.far, so these settings have no effect:"
-                        + " nr-of-instances, resizer, the entry /far/*.")
+                        + " resizer, the entry /far/*.")
                 .filteredOn(line -> line.contains("supervisor strategy"))
                 .singleElement()
                 .asString()
