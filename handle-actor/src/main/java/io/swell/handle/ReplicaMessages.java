@@ -158,7 +158,7 @@ final class ReplicaMessages implements ReplicaSender {
             return format.local(request);
         }
         if (!single.isMessage() || !mayStay(single.run().first())) {
-            return Payload.of(request).encode(serialization, WireFormat.ofReplica(replica));
+            return Payload.of(request).encode(serialization, WireFormat.PACKED);
         }
         String why = unsendable == null
                 ? null
@@ -166,7 +166,7 @@ final class ReplicaMessages implements ReplicaSender {
         if (why != null) {
             throw new NotSerializableException(why);
         }
-        return format.encodeDeclared(request, WireFormat.ofReplica(replica));
+        return format.encodeDeclared(request);
     }
 
     /**

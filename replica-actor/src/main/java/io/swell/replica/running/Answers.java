@@ -116,7 +116,7 @@ public final class Answers {
         if (execute.replyTo().path().address().hasLocalScope()) {
             payload = PayloadFormat.get(serialization.system()).local(response);
         } else {
-            payload = payload.encode(serialization, WireFormat.ofCaller(execute.request()));
+            payload = payload.encode(serialization, WireFormat.PACKED);
             Optional<String> tooLarge = channel.whyTooLarge("response", payload.encodedSize());
             if (tooLarge.isPresent()) {
                 return fail(execute, HandlerFailed.RESPONSE_TOO_LARGE, tooLarge.get(), notes);

@@ -69,7 +69,7 @@ class OpenFramesTest {
     }
 
     @Test
-    void anOlderVersionGetsTheMessagesThemselves() throws Exception {
+    void messagesThatAreNotPackedShareNoFrame() throws Exception {
         send(handle, WireFormat.CBOR, 1, 2);
 
         assertThat(handle.getAllReceived()).hasSize(2).hasOnlyElementsOfType(RequestCompleted.class);

@@ -21,7 +21,7 @@ public final class Payload {
     /**
      * The bytes of a value, and their serializer.
      *
-     * @param reads the version of the sender's {@link WireFormat}
+     * @param reads always {@link WireFormat#READS_PACKED}, which nodes of 0.11 check
      * @param attachments files and large values, to which the bytes refer
      */
     public record Encoded(
@@ -71,7 +71,7 @@ public final class Payload {
     }
 
     /**
-     * The payload encoded for another JVM, of any version.
+     * The payload encoded for another JVM, in a message of any kind.
      *
      * @throws NotSerializableException if the value cannot be written
      */
@@ -79,14 +79,14 @@ public final class Payload {
         return encode(serialization, WireFormat.CBOR);
     }
 
-    /** The same for a JVM that reads this format. */
-    public Payload encode(Serialization serialization, WireFormat readable) throws NotSerializableException {
+    /** The same for a message of this format. */
+    public Payload encode(Serialization serialization, WireFormat format) throws NotSerializableException {
         return value == null
                 ? this
-                : new Payload(null, PayloadFormat.get(serialization.system()).encode(value, readable), readable);
+                : new Payload(null, PayloadFormat.get(serialization.system()).encode(value, format), format);
     }
 
-    /** The format that its receiver is known to read. */
+    /** The format of the message that it was encoded for. */
     public WireFormat format() {
         return format;
     }
@@ -134,8 +134,6 @@ public final class Payload {
     public Object decode(Serialization serialization) throws NotSerializableException {
         if (encoded == null) {
             return java.util.Objects.requireNonNull(value);
-        } else if (encoded.reads() < WireFormat.READS_CBOR) {
-            throw new NotSerializableException("its sender " + WireFormat.TOO_OLD);
         }
         return PayloadFormat.get(serialization.system()).decode(encoded);
     }

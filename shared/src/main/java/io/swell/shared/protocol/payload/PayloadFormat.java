@@ -320,10 +320,9 @@ public final class PayloadFormat implements Extension {
         return PackedRun.write(run, this, Receiver.SAME_CODE, refs());
     }
 
-    /** The same for one message, and a process that reads this format. */
-    public Payload encodeDeclared(Object message, WireFormat readable) throws NotSerializableException {
-        Encoded encoded = encode(message, Receiver.SAME_CODE, readable);
-        return readable == WireFormat.PACKED ? Payload.packed(encoded) : Payload.fromWire(encoded);
+    /** The same for one message. */
+    public Payload encodeDeclared(Object message) throws NotSerializableException {
+        return Payload.packed(encode(message, Receiver.SAME_CODE, WireFormat.PACKED));
     }
 
     private ActorRefResolver refs() {

@@ -350,16 +350,6 @@ class PayloadTest {
     }
 
     @Test
-    void aRequestFromANodeOfVersion04IsRefusedEvenIfItCouldBeRead() throws Exception {
-        Encoded text = Payload.of("hello").encode(WRITER).toWire();
-        Payload old = Payload.fromWire(new Encoded(text.serializerId(), text.manifest(), text.bytes(), 1, List.of()));
-
-        assertThatThrownBy(() -> old.decode(WRITER))
-                .isInstanceOf(NotSerializableException.class)
-                .hasMessageContainingAll("its sender runs Swell 0.4", "upgrade all nodes to 0.5 first");
-    }
-
-    @Test
     void anErrorForUnreadableBytesNamesTheirClass() {
         Payload unreadable = Payload.fromWire(new Encoded(123_456, "com.acme.Gone", new byte[] {1}));
 
