@@ -187,8 +187,7 @@ final class BacklogTransfer {
                 context,
                 CallChain.NONE,
                 Optional.of(new OutgoingRun(messages.run().messages())
-                        .routed(0, offered.get(0).isBroadcast())),
-                true);
+                        .routed(0, offered.get(0).isBroadcast())));
         if (messages.run().messages().stream().anyMatch(BacklogTransfer::mayGetReplyHere)) {
             lastWithReplyId = lastId;
         }

@@ -121,8 +121,7 @@ final class ReplicaMessages implements ReplicaSender {
                             nextWaitedNanos == 0 ? 0 : 1 + nextWaitedNanos / 1_000,
                             call.context(),
                             attempt.isRepeat() ? call.chain().again() : call.chain(),
-                            routed,
-                            true),
+                            routed),
                     replica);
             if (passage != null) {
                 attempt.travels(passage);

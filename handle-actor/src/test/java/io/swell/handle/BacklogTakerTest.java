@@ -60,8 +60,7 @@ class BacklogTakerTest {
                     0,
                     new CallContext("m" + id, "", ""),
                     CallChain.NONE,
-                    Optional.of(new Routed(0, id == 2, Optional.of(sender), 1)),
-                    true));
+                    Optional.of(new Routed(0, id == 2, Optional.of(sender), 1))));
         }
 
         assertThat(receipts.fishForMessage(

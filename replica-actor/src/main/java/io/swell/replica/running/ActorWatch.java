@@ -33,8 +33,8 @@ final class ActorWatch {
     }
 
     /** The requests of a handler that only has an actor are not all in it, so a window would hold back too many. */
-    private boolean readsPace(Execute execute) {
-        return execute.readsPace() && site.gauge().isActor();
+    private boolean tellsPace() {
+        return site.gauge().isActor();
     }
 
     private ReplicaPace pace(long nowNanos) {
@@ -42,7 +42,7 @@ final class ActorWatch {
     }
 
     void arrives(Execute execute, long nowNanos) {
-        if (readsPace(execute)) {
+        if (tellsPace()) {
             handles.heardFrom(execute.replyTo(), () -> pace(nowNanos), nowNanos);
         }
     }
@@ -80,12 +80,12 @@ final class ActorWatch {
         inbox.abort(delivery, why);
     }
 
-    /** In place of {@link #follow}, before the answer for a request. Empty if that has failed, or its handle reads no pace. */
+    /** In place of {@link #follow}, before the answer for a request. Empty if that has failed, or the handler is no actor. */
     Optional<RunReceipt> ended(ActiveRequest request, boolean hasFailed, long nowNanos) {
         Execute execute = request.execute();
         Delivery delivery = request.delivery();
         ReplicaPace pace = pace(nowNanos);
-        if (hasFailed || delivery == null || !readsPace(execute)) {
+        if (hasFailed || delivery == null || !tellsPace()) {
             follow(pace, nowNanos);
             return Optional.empty();
         }

@@ -54,7 +54,6 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     private volatile @Nullable MessageNotes notes;
 
     private volatile @Nullable RouteeReplies replies;
-    private volatile @Nullable RouteeReplies repliesToOldRouters;
 
     public RouteeHandler(Class<? extends M> messageType, Routee<M> routee, ActorSystem<?> system) {
         this(messageType, () -> routee, system);
@@ -91,8 +90,7 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
                 own.host().tell(new ReplicaNews.OnlyLocal(own.replica(), type, finding));
             }
         };
-        replies = new RouteeReplies(context.replica().deployment(), system, found, true);
-        repliesToOldRouters = new RouteeReplies(context.replica().deployment(), system, found, false);
+        replies = new RouteeReplies(context.replica().deployment(), system, found);
         if (context instanceof SpawningContext own) {
             MessageNotes kept = new MessageNotes(
                     findings -> own.host().tell(new ReplicaNews.Findings(own.replica(), findings)),
@@ -123,8 +121,8 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
                 .deliver(
                         context,
                         run.size(),
-                        (i, onReply) -> letterOf(
-                                run.message(i), isShared, routee.isClassic() ? run.sender(i) : null, onReply, context));
+                        (i, onReply) ->
+                                letterOf(run.message(i), isShared, routee.isClassic() ? run.sender(i) : null, onReply));
     }
 
     /**
@@ -140,7 +138,7 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         ActorRef<Object> sender = routee.isClassic() ? replyTo : null;
         context.onAbandoned(() -> reply.completeExceptionally(ActorInbox.noReply()));
         return actor.inbox()
-                .deliver(context, 1, (i, onReply) -> letterOf(message, false, sender, onReply, context))
+                .deliver(context, 1, (i, onReply) -> letterOf(message, false, sender, onReply))
                 .whenComplete((done, failure) -> {
                     if (failure != null || !awaitsReply) {
                         reply.complete(Done.done());
@@ -153,17 +151,13 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     /** Watches the {@code replyTo} that the program has named, or else all references to which a reply may go. */
     @SuppressWarnings("unchecked") // its class has been checked
     private Letter letterOf(
-            Object sent,
-            boolean isShared,
-            @Nullable ActorRef<Object> sender,
-            Consumer<@Nullable Throwable> onReply,
-            RequestContext context)
+            Object sent, boolean isShared, @Nullable ActorRef<Object> sender, Consumer<@Nullable Throwable> onReply)
             throws UnreadableRequest, IllegalAccessException {
         if (!messageType.isInstance(sent)) {
             throw new UnreadableRequest("its actor takes " + messageType.getName() + ", not "
                     + sent.getClass().getName());
         }
-        RouteeReplies way = repliesFor(context);
+        RouteeReplies way = Objects.requireNonNull(replies);
         Routee.ReplyTo<M> named = routee.replyToOf((M) sent).orElse(null);
         if (named != null) {
             note(sent, null);
@@ -210,12 +204,6 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         if (own != null) {
             own.stays(message);
         }
-    }
-
-    private RouteeReplies repliesFor(RequestContext context) {
-        Routed routed =
-                context instanceof ActiveRequest own ? own.execute().routed().orElse(null) : null;
-        return Objects.requireNonNull(routed != null && routed.messages() == 0 ? repliesToOldRouters : replies);
     }
 
     @Override

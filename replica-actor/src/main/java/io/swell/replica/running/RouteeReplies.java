@@ -46,24 +46,18 @@ final class RouteeReplies {
     private final PayloadFormat format;
     private final PayloadChannel channel;
     private final BiConsumer<String, String> found;
-    private final boolean callersReadFields;
     private final Map<Class<?>, ReplyClass> classes = new ConcurrentHashMap<>();
 
     /** An encoded reply may wait for its connection, and the others must not overtake it. */
     private volatile boolean hasEncoded;
 
     /** @param found gets the name of a class and why it cannot be sent, once */
-    RouteeReplies(
-            DeploymentId deployment,
-            ActorSystem<?> system,
-            BiConsumer<String, String> found,
-            boolean callersReadFields) {
+    RouteeReplies(DeploymentId deployment, ActorSystem<?> system, BiConsumer<String, String> found) {
         this.deployment = deployment;
         this.system = system;
         this.format = PayloadFormat.get(system);
         this.channel = PayloadChannel.get(system);
         this.found = found;
-        this.callersReadFields = callersReadFields;
     }
 
     /** Returns why the reply cannot be sent to another node, or null. A local recipient gets it in any case. */
@@ -120,7 +114,7 @@ final class RouteeReplies {
         } else if (content instanceof ByteString bytes) {
             mostBytes = bytes.length();
         }
-        return !channel.fitsOrdinaryFrame(mostBytes) && callersReadFields && channel.isAtCaller(recipient);
+        return !channel.fitsOrdinaryFrame(mostBytes) && channel.isAtCaller(recipient);
     }
 
     private ReplyClass classOf(Object content) {
@@ -132,9 +126,6 @@ final class RouteeReplies {
 
     private @Nullable Throwable sendEncoded(Object reply, ReplyClass type, ActorRef recipient, ActorRef sender) {
         try {
-            if (!callersReadFields) {
-                throw new NotSerializableException("it has no Akka serializer, which a caller with Swell 0.9 needs");
-            }
             encodeAndSend(reply, recipient, sender);
             return null;
         } catch (NotSerializableException | RuntimeException | LinkageError e) {
@@ -147,10 +138,7 @@ final class RouteeReplies {
     /** Of an exception without a serializer, Akka sends only the text. That must do for a node without Swell. */
     private boolean sendsWithCause(Object reply, ActorRef recipient, ActorRef sender) {
         Throwable cause = EncodedReply.causeOf(reply);
-        if (cause == null
-                || !callersReadFields
-                || hasAkkaSerializer(cause.getClass())
-                || !channel.isAtCaller(recipient)) {
+        if (cause == null || hasAkkaSerializer(cause.getClass()) || !channel.isAtCaller(recipient)) {
             return false;
         }
         try {

@@ -98,20 +98,11 @@ final class ReplicaHostLongCallsTest {
             return Behaviors.same();
         });
         fixture.handlers.add(new RouteeHandler<>(Object.class, Routee.of(hanging), fixture.kit.system()));
-        Optional<ReplicaCommand.Routed> routed = Optional.of(new ReplicaCommand.Routed(0, false, Optional.empty()));
+        Optional<ReplicaCommand.Routed> routed = Optional.of(new ReplicaCommand.Routed(0, false, Optional.empty(), 1));
         fixture.running(A)
                 .ref()
                 .tell(new ReplicaCommand.Execute(
-                        1,
-                        Payload.of("text"),
-                        LONG,
-                        handle.getRef(),
-                        0,
-                        0,
-                        CallContext.NONE,
-                        CallChain.NONE,
-                        routed,
-                        true));
+                        1, Payload.of("text"), LONG, handle.getRef(), 0, 0, CallContext.NONE, CallChain.NONE, routed));
         begun.receiveMessage();
         Sickness stuck = new Sickness(ServingState.STUCK, "it hangs");
         fixture.host.tell(new ReplicaNews.Condition(A, Optional.of(stuck)));
@@ -130,8 +121,14 @@ final class ReplicaHostLongCallsTest {
             awaitFailure();
         } else {
             connection.countDown();
-            handle.expectMessageClass(HandleCommand.RequestCompleted.class);
+            assertThat(nextAnswer()).isInstanceOf(HandleCommand.RequestCompleted.class);
         }
+    }
+
+    /** The next message to the handle, apart from news of the pace. */
+    private HandleCommand nextAnswer() {
+        HandleCommand next = handle.receiveMessage();
+        return next instanceof HandleCommand.PaceChanged ? nextAnswer() : next;
     }
 
     private PromisedHandler.Begun drainWithACall(Duration timeout, boolean awaitsCalls) {

@@ -75,7 +75,8 @@ final class BehaviorHandlerTest {
         fixture.host.expectMessage(new ReplicaNews.Started(ReplicaFixture.REPLICA));
         busy.tell(fixture.request(1, "first"));
         busy.tell(fixture.request(2, "second"));
-        fixture.handle.expectMessage(new HandleCommand.RequestRefused(2, ReplicaFixture.REPLICA, false, true));
+        assertThat(fixture.next(HandleCommand.class))
+                .isEqualTo(new HandleCommand.RequestRefused(2, ReplicaFixture.REPLICA, false, true));
 
         turns.release(2);
 

@@ -98,8 +98,7 @@ final class ReplicaFixture implements AutoCloseable {
                 0,
                 CallContext.NONE,
                 CallChain.NONE,
-                Optional.of(new ReplicaCommand.Routed(0, false, Optional.empty(), messages.length)),
-                true));
+                Optional.of(new ReplicaCommand.Routed(0, false, Optional.empty(), messages.length))));
     }
 
     /** The next message to the handle, apart from news of the pace. */
@@ -173,13 +172,13 @@ final class ReplicaFixture implements AutoCloseable {
     }
 
     HandleCommand.RequestFailed expectFailure(long id) {
-        HandleCommand.RequestFailed failed = handle.expectMessageClass(HandleCommand.RequestFailed.class);
+        HandleCommand.RequestFailed failed = next(HandleCommand.RequestFailed.class);
         org.assertj.core.api.Assertions.assertThat(failed.requestId()).isEqualTo(id);
         return failed;
     }
 
     Object expectResponse(long id) throws java.io.NotSerializableException {
-        HandleCommand.RequestCompleted completed = handle.expectMessageClass(HandleCommand.RequestCompleted.class);
+        HandleCommand.RequestCompleted completed = next(HandleCommand.RequestCompleted.class);
         org.assertj.core.api.Assertions.assertThat(completed.requestId()).isEqualTo(id);
         return responseOf(completed);
     }
@@ -187,9 +186,9 @@ final class ReplicaFixture implements AutoCloseable {
     /** Returns the answer. As a handle does, it repeats a request that a busy actor's replica refuses. */
     HandleCommand callUntilTaken(ActorRef<ReplicaCommand> replica, long id, Object request) {
         replica.tell(request(id, request));
-        HandleCommand answer = handle.receiveMessage();
+        HandleCommand answer = next(HandleCommand.class);
         if (answer instanceof HandleCommand.RequestRefused) {
-            handle.expectMessageClass(HandleCommand.SlotOffered.class);
+            next(HandleCommand.SlotOffered.class);
             return callUntilTaken(replica, id, request);
         }
         return answer;

@@ -125,8 +125,7 @@ class RoutedMessagesTest {
                 0,
                 CallContext.NONE,
                 CallChain.NONE,
-                Optional.of(new Routed(after, forced, Optional.empty())),
-                true));
+                Optional.of(new Routed(after, forced, Optional.empty(), 1))));
     }
 
     private void expectRefusal(long id, boolean draining) {

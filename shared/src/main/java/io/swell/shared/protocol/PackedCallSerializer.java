@@ -149,8 +149,8 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
                 /* callerName= */ in.text(),
                 /* callerHeaders= */ in.textsByName(),
                 /* routed= */ in.flag() ? Optional.of(readRouted(in)) : Optional.empty(),
-                /* thread= */ in.hasMore() ? ThreadContext.fromWire(in.textsByName()) : ThreadContext.NONE,
-                /* readsPace= */ in.hasMore() && in.flag());
+                /* thread= */ ThreadContext.fromWire(in.textsByName()),
+                /* readsPace= */ in.flag());
     }
 
     private void writeRouted(Routed routed, PackedOutput out) {
@@ -163,10 +163,7 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
 
     private Routed readRouted(PackedInput in) {
         return new Routed(
-                in.number(),
-                in.flag(),
-                in.flag() ? Optional.of(readRef(in)) : Optional.empty(),
-                in.hasMore() ? (int) in.number() : 0);
+                in.number(), in.flag(), in.flag() ? Optional.of(readRef(in)) : Optional.empty(), (int) in.number());
     }
 
     private static void writeResponse(RequestCompleted response, PackedOutput out) {
@@ -188,7 +185,7 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
                 in.flag(),
                 in.number(),
                 (int) in.number(),
-                in.hasMore() && in.flag() ? Optional.of(readReceipt(in)) : Optional.empty());
+                in.flag() ? Optional.of(readReceipt(in)) : Optional.empty());
     }
 
     private static void writeReceipt(RunReceipt receipt, PackedOutput out) {
@@ -217,7 +214,7 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         int taken = (int) in.number();
         List<RunReceipt.FailedMessage> failures =
                 in.list(() -> new RunReceipt.FailedMessage((int) in.number(), in.text(), in.text()));
-        int cap = in.hasMore() ? (int) in.number() : 0;
+        int cap = (int) in.number();
         return new RunReceipt(
                 new ReplicaPace(state, turnNanos, lanes, replies, false, cap), heldNanos, taken, failures);
     }

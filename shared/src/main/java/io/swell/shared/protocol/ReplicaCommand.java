@@ -35,8 +35,7 @@ public sealed interface ReplicaCommand {
      * @param nextWaitedMicros how long the next request of the process has waited; 0 if none waits
      * @param callId the id for people, see {@link CallContext#requestId()}
      * @param routed empty unless it is a router's message
-     * @param thread empty from a node of 0.9
-     * @param readsPace whether the handle follows the pace of an actor. In 0.10, only that of routers does
+     * @param readsPace true from every handle; a replica of 0.11 tells no pace otherwise
      */
     record Execute(
             long requestId,
@@ -64,10 +63,9 @@ public sealed interface ReplicaCommand {
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
         public Execute {
             baggage = Map.copyOf(baggage);
-            readsPace = routed.isPresent() ? routed.get().messages() > 0 : readsPace;
         }
 
-        /** A call from a handle that reads no pace. */
+        /** A request that is no router's message. */
         public Execute(
                 long requestId,
                 Payload request,
@@ -86,8 +84,7 @@ public sealed interface ReplicaCommand {
                     nextWaitedMicros,
                     context,
                     chain,
-                    Optional.empty(),
-                    false);
+                    Optional.empty());
         }
 
         public Execute(
@@ -99,8 +96,7 @@ public sealed interface ReplicaCommand {
                 long nextWaitedMicros,
                 CallContext context,
                 CallChain chain,
-                Optional<Routed> routed,
-                boolean readsPace) {
+                Optional<Routed> routed) {
             this(
                     requestId,
                     request,
@@ -121,7 +117,7 @@ public sealed interface ReplicaCommand {
                     context.caller().headers(),
                     routed,
                     context.thread(),
-                    readsPace);
+                    true);
         }
 
         /** The caller's context. */
@@ -171,8 +167,7 @@ public sealed interface ReplicaCommand {
      * @param after the id of the handle's request that the replica must take first; 0 for none. If it refuses that one, it refuses this one too
      * @param forced whether the replica takes it even if it is full or drains. In a backlog that another node takes over, it marks a broadcast
      * @param sender for a classic actor
-     * @param messages in the request, which is a {@link io.swell.shared.protocol.runs.MessageRun} if there are several. A router of 0.9 says 0,
-     *     sends one, and knows no {@link HandleCommand.PaceChanged}
+     * @param messages in the request, which is a {@link io.swell.shared.protocol.runs.MessageRun} if there are several
      */
     record Routed(
             @JsonInclude(Include.NON_DEFAULT) long after,
@@ -182,11 +177,6 @@ public sealed interface ReplicaCommand {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Routed {}
-
-        /** As a router of 0.9 sends it. */
-        public Routed(long after, boolean forced, Optional<ActorRef<Object>> sender) {
-            this(after, forced, sender, 0);
-        }
     }
 
     /**

@@ -42,13 +42,14 @@ class PackedCallSerializerTest {
             "%02x".formatted(2 * HANDLE.path().toString().length())
                     + HexFormat.of().formatHex(HANDLE.path().toString().getBytes(StandardCharsets.UTF_8));
 
-    /** As the first version with this format writes {@link #request} and {@link #response}. They must never change. */
+    /** As version 0.11 writes {@link #request} and {@link #response}. They must never change. */
     private static final String FIRST_REQUEST =
             "0294720863616c6c3a0866696e64048c72000efd00004374656106008c720008fd0000f0060006008080f085f98fb1e008" + REF
-                    + "0406046964027002730866696e640202610e6120e28692206102010202620278026e020268027602080002" + REF;
+                    + "0406046964027002730866696e640202610e6120e28692206102010202620278026e020268027602080002" + REF
+                    + "020002";
 
     private static final String FIRST_RESPONSE =
-            "feffffffffffffffff0194720c726573756c741a8c72000efd0000437465610600060002000a0c";
+            "feffffffffffffffff0194720c726573756c741a8c72000efd0000437465610600060002000a0c00";
 
     @AfterAll
     static void stop() {
@@ -65,8 +66,7 @@ class PackedCallSerializerTest {
                 3,
                 new CallContext("id", "p", "s", "find", Map.of("b", baggage), new OutsideCaller("n", Map.of("h", "v"))),
                 CallChain.NONE.through("a").withCycle("a → a").again().withPriority(-1),
-                Optional.of(new Routed(4, false, Optional.of(HANDLE.unsafeUpcast()))),
-                true);
+                Optional.of(new Routed(4, false, Optional.of(HANDLE.unsafeUpcast()), 1)));
     }
 
     private static RequestCompleted response() throws NotSerializableException {
@@ -99,7 +99,7 @@ class PackedCallSerializerTest {
     }
 
     @Test
-    void understandsTheFirstVersionAndOnlyAppendsToIt() throws Exception {
+    void understandsVersion011AndOnlyAppendsToIt() throws Exception {
 
         assertThat(HexFormat.of().formatHex(bytesOf(request("x")))).startsWith(FIRST_REQUEST);
         assertThat(HexFormat.of().formatHex(bytesOf(response()))).startsWith(FIRST_RESPONSE);
