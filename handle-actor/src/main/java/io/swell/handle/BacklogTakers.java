@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.StreamSupport;
 
-/** The actor with which a node takes the backlogs of nodes that stop, and the search for such a node. One of 0.9 has no such actor. */
+/** The actor with which a node takes the backlogs of nodes that stop, and the search for such a node. */
 @InternalApi
 public final class BacklogTakers {
 

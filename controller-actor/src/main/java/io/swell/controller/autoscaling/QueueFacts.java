@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param isRead whether its length is known
  * @param partitions 0 for none
- * @param ages empty unless a reader measures them, which those of version 0.7 do not
+ * @param ages empty unless a reader measures them
  */
 @InternalApi
 public record QueueFacts(Kind kind, boolean isRead, int partitions, Optional<JobAges> ages) {

@@ -44,7 +44,7 @@ final class Quorum {
 
     /**
      * Tells other nodes that this one's replicator has ended. They cannot watch it, since a system that shuts down sends no {@code
-     * Terminated}. The message is the bare uid, which a node of 0.9 drops without a warning.
+     * Terminated}. The message is the bare uid.
      */
     static void announceEnd(ActorSystem<?> system, List<Member> others) {
         long uid = Cluster.get(system).selfUniqueAddress().longUid();

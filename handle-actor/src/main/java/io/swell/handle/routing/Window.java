@@ -16,7 +16,7 @@ record Window(ReplicaPace pace, long tripNanos, int credit, int size) {
 
     private static final int FIRST_CREDIT = 4;
 
-    /** Of a new replica, or one of 0.9. */
+    /** Of a replica that has not told its pace yet. */
     static final Window UNKNOWN = new Window(new ReplicaPace(ServingState.SERVING, 0, 0, false), 0, FIRST_CREDIT, 0);
 
     static final int LONGEST_RUN = 64;

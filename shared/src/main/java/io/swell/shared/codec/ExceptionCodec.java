@@ -89,7 +89,7 @@ final class ExceptionCodec implements Codec {
 
     @Override
     public void write(Object value, ValueWriter out) {
-        if (out.isTrial()) { // a field with JsonIgnore, which a receiver of 0.10 could not read
+        if (out.isTrial()) { // a field with JsonIgnore, which is left out
             throw ValueRefusal.of(value.getClass(), "it is optional here");
         }
         out.enter(value, ValueWriter.Created.FROM_PARTS);

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param begun for those where only {@link ReadBacklog#begun} has changed
  * @param standBy those that it must not read
- * @param goals {@code slo.wait} in milliseconds, of those among them that have one; empty from version 0.8
+ * @param goals {@code slo.wait} in milliseconds, of those among them that have one
  */
 @InternalApi
 public record BacklogChanges(

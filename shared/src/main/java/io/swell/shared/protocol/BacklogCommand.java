@@ -18,7 +18,7 @@ public sealed interface BacklogCommand {
      * @param size that the scale target must get, or {@link #NO_SIZE}
      * @param goalMillis {@code slo.wait}; 0 for none
      * @param slots of all running replicas
-     * @param elsewhere the sum of the other processes; empty from version 0.8
+     * @param elsewhere the sum of the other processes
      */
     record ReadBacklog(
             Term term,

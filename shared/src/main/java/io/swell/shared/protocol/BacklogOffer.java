@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param reading the latest one, if it is the reader
  * @param replicas of the worker in this process
  * @param listener empty for other workers
- * @param jobs empty from version 0.8
+ * @param jobs empty in an offer that is withdrawn
  */
 @InternalApi
 public record BacklogOffer(

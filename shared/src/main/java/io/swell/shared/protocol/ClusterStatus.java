@@ -547,7 +547,7 @@ public record ClusterStatus(
 
         /**
          * Why it is not healthy, the gravest first: {@code cannot_run}, {@code stalled_jobs}, {@code losses}, {@code errors}, {@code sick_actors},
-         * {@code stall}, {@code late} or {@code replicas}. Later versions may have more, and a controller of version 0.9 names none.
+         * {@code stall}, {@code late} or {@code replicas}. Later versions may have more.
          */
         public List<String> troubles() {
             return fields.troubles().orElse(List.of());
@@ -634,7 +634,7 @@ public record ClusterStatus(
      * @param settings the advised values by their keys, or by a description if they are set in code; may be empty
      * @param nodes that would do after the cure; 0 if that is not predicted
      * @param sentence the evidence, the cure and the gain in words
-     * @param at the time of the peak that has shown it, in milliseconds since 1970; 0 if it is current, or from a controller of version 0.8
+     * @param at the time of the peak that has shown it, in milliseconds since 1970; 0 if it is current
      */
     public record Cure(
             String cause,

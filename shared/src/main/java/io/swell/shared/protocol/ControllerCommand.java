@@ -89,7 +89,7 @@ public sealed interface ControllerCommand {
      * @param leaving whether the host leaves, so that its replicas must be replaced
      * @param replicas present states of replicas that are new or changed since the base
      * @param removed replicas that ended since the base
-     * @param handlers only in the first part, and only if they have changed since the base; never from a node of version 0.8
+     * @param handlers only in the first part, and only if they have changed since the base
      */
     record HostReport(
             ProcessId process,
@@ -181,10 +181,10 @@ public sealed interface ControllerCommand {
      * @param onlyLocal why a call from its own process would fail or differ from another one; empty if none is known
      * @param warming whether its code is still slow, since it is new in this JVM
      * @param hasWindow whether routers send its actor as much as its pace allows
-     * @param sickness empty while its actor serves, and from a host of 0.9
-     * @param findings about its actor's messages; empty if there are none, and from a host of 0.10
-     * @param ofRouters whether its actor takes the messages of routers; false from a host of 0.10
-     * @param hasWindowForCalls as {@code hasWindow}, for the actor of handles; false from a host of 0.10
+     * @param sickness empty while its actor serves
+     * @param findings about its actor's messages; empty if there are none
+     * @param ofRouters whether its actor takes the messages of routers
+     * @param hasWindowForCalls as {@code hasWindow}, for the actor of handles
      * @param routee of a router's actor; empty if it is plain, and from a host of 0.11
      */
     record HostedReplica(
@@ -695,7 +695,7 @@ public sealed interface ControllerCommand {
      * @param stuck why some jobs do not move; empty if all do
      * @param needsReplica why the last replica must stay; empty if it may stop
      * @param partitions 0 if the queue has none
-     * @param ages empty for a scale target, and from version 0.7
+     * @param ages empty for a scale target
      */
     record BacklogReading(
             String problem,

@@ -40,7 +40,7 @@ public sealed interface DirectoryCommand {
      * @param version of the change on trial
      * @param share of the calls that they get
      * @param replicas all of them; none once the trial is over
-     * @param controller unused, but a node of version 0.7 refuses the message without it
+     * @param controller unused, but part of the message that nodes of 0.11 read
      */
     record TryReplicas(
             Term term,

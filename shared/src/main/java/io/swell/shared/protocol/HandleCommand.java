@@ -203,7 +203,7 @@ public sealed interface HandleCommand {
      * The request has no slot at the replica. Answers {@link ReplicaCommand.Abandon}, and follows the end of its streams.
      *
      * @param streamFailed whether its stream ended with an error that is no answer
-     * @param setAside whether it runs on without a slot, and may still be answered; a handle of 0.7 keeps counting it while its caller waits
+     * @param setAside whether it runs on without a slot, and may still be answered
      */
     record RequestUnknown(
             long requestId,

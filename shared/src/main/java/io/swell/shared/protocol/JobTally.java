@@ -25,7 +25,7 @@ public record JobTally(
 
     public static final JobTally NONE = new JobTally(0, Timestamps.NO_JOBS, 0, 0, "", "");
 
-    /** Stands for a process of version 0.8, which has no tally. */
+    /** Stands for a tally that a message lacks. */
     public static final JobTally UNKNOWN = new JobTally(0, Timestamps.MISSING, 0, 0, "", "");
 
     public JobTally plus(JobTally other) {

@@ -54,7 +54,7 @@ public sealed interface LargeMessage extends WireMessage {
     record ResponseEnvelope(long id, Response response) implements LargeMessage {}
 
     /**
-     * Ends a transfer whose only array is an encoded reply with its recipient. It has the reply's sender. Version 0.10 cannot read it.
+     * Ends a transfer whose only array is an encoded reply with its recipient. It has the reply's sender.
      *
      * @param manifest of the reply's serializer
      */

@@ -14,8 +14,8 @@ public sealed interface PusherCommand {
      * Acknowledges a report.
      *
      * @param nextInterval time until the next report
-     * @param takesNewNumbers always true; a node of version 0.7 never renumbers its deployments otherwise
-     * @param takesReadings always true; a node of version 0.7 puts no {@link Readings} into its reports otherwise
+     * @param takesNewNumbers always true; part of the message that nodes of 0.11 read
+     * @param takesReadings likewise
      */
     record ReportAcknowledged(
             Term term,

@@ -53,7 +53,7 @@ public sealed interface SeedCommand {
      * @param machine {@code pool/id}; empty outside pools
      * @param hasSingletons whether the program has singletons or shards there
      * @param isDiscoverable whether the platform lists its host
-     * @param stop empty until it is told to stop, and from version 0.7
+     * @param stop empty until it is told to stop
      */
     record Profile(
             boolean isController,

@@ -30,7 +30,7 @@ public record ServerStatus(int nodes, int wanted, boolean advises, Optional<Verd
      * @param guessedSeconds the part of {@code seconds} in which Swell's number is a guess
      * @param swellNodeSeconds without the controller
      * @param swellLate an estimate of the requests that would have been late with Swell's nodes
-     * @param hpaNodeSeconds under an HPA that follows Swell's number, which needs no controller; 0 from a controller of version 0.7
+     * @param hpaNodeSeconds under an HPA that follows Swell's number, which needs no controller
      * @param hpaLate an estimate of the requests that would have been late under that HPA
      */
     public record VerdictTotals(

@@ -31,7 +31,7 @@ public sealed interface TransferMessage extends WireMessage {
     /**
      * The taker has all pieces up to this one. It repeats that for as long as it lives.
      *
-     * @param endedId up to which piece all messages have ended. A node of 0.10 says 0, and repeats nothing
+     * @param endedId up to which piece all messages have ended
      */
     record PiecesTaken(long lastId, long endedId) implements TransferMessage {
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A reply of a router's actor that Akka could not serialize, or would drop for its size. {@link ReplySerializer} reads it as the reply itself, so it goes straight to
  * any actor or ask.
  *
- * @param cause null unless the content is a failure, of whose exception Akka sends only the text; a node of 0.10 reads only that
+ * @param cause null unless the content is a failure, of whose exception Akka sends only the text
  * @param recipient null unless it is too large for that, and goes to {@link LargeMessages}
  */
 public record EncodedReply(

@@ -386,7 +386,7 @@ public final class PayloadChannel implements Extension {
             largeReplies.removeIf(CompletableFuture::isDone);
         };
         EncodedReply addressed = reply.addressedTo(recipient);
-        // It waits for the answer, since a process of version 0.10 reads it only in one frame.
+        // Whether it can go in one frame is known only once the connection for large messages has answered.
         var unused = peer.connection().works().thenAccept(works -> {
             if (works && bytes <= longest) {
                 akka.actor.ActorRef relay = Adapter.toClassic(largeMessagesAt(typed));

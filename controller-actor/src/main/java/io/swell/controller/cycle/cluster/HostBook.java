@@ -112,7 +112,7 @@ public final class HostBook {
                 replica.hasWindow() || replica.hasWindowForCalls(),
                 replica.sickness(),
                 replica.findings().orElse(MessageFindings.NONE),
-                replica.ofRouters() || replica.hasWindow(),
+                replica.ofRouters(),
                 replica.routee().orElse(RouteeTraits.PLAIN));
     }
 }

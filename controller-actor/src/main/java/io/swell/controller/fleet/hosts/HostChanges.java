@@ -99,7 +99,7 @@ public record HostChanges(
      * @param onlyLocal why a call from its own process would fail or differ from another one; empty if none is known
      * @param isWarming whether its code is still slow, since it is new in its JVM
      * @param hasWindow whether handles send its actor as much as its pace allows
-     * @param sickness empty while its actor serves, and from a host of 0.9
+     * @param sickness empty while its actor serves
      * @param findings about its actor's messages
      * @param isOfRouters whether its actor takes the messages of routers
      */

@@ -104,7 +104,7 @@ public final class Outcomes {
 
     /**
      * Of a step's failures. The kinds arrive a little later and may get lost, so they only give a proportion, together with
-     * those of the steps beside it. Workers and nodes of version 0.9 report none.
+     * those of the steps beside it. Workers report none.
      */
     private double share(int step, int kind) {
         double ofKind = 0;

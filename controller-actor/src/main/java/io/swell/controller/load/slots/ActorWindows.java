@@ -159,7 +159,7 @@ public final class ActorWindows implements Capacity {
         }
     }
 
-    /** Handles of 0.10 use these slots, and others until a replica has told its pace. */
+    /** Handles use these slots until a replica has told its pace. */
     @Override
     public int present() {
         return slots;

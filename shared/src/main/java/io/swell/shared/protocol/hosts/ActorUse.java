@@ -21,7 +21,7 @@ public record ActorUse(
 
     /** Between hosts, the later kind counts: one may have had no chance to see a queue, and long turns may be those of a cold JVM. */
     public enum Kind {
-        /** As {@link #UNKNOWN}; from hosts of 0.10, and in recordings. */
+        /** As {@link #UNKNOWN}; only in recordings. */
         ONE_SO_FAR,
         /** Its requests overlap up to an unknown number, or it has not replied yet. */
         UNKNOWN,

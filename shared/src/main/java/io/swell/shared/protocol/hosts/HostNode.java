@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param predecessor the last process at its address, if that ended abruptly; reported until a controller knows
  * @param ownWork names the program's own work that a sealed host waits for; it also counts as a request at risk
  * @param rejoinedFrom the host that ran in the same JVM until the cluster removed it
- * @param canReopen whether it is sealed, and a controller can lift that; a node of version 0.7 stays sealed
+ * @param canReopen whether it is sealed, and a controller can lift that
  * @param lacksOwnWork whether some of the program's own work has ended for a seal, and could not begin again
  */
 public record HostNode(

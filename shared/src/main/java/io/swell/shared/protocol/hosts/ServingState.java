@@ -1,6 +1,6 @@
 package io.swell.shared.protocol.hosts;
 
-/** Whether a running replica's actor does its work. A replica of 0.9 reports none, and counts as serving. */
+/** Whether a running replica's actor does its work. */
 public enum ServingState {
     SERVING,
     /** It takes no message for now, since its turn is overdue or it restarts. Only routers are told of that. */

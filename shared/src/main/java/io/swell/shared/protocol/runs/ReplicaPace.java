@@ -9,11 +9,11 @@ import io.swell.shared.protocol.hosts.ServingState;
  * How one replica takes messages and calls. Handles size their windows and runs by it.
  *
  * @param turnNanos for which a message usually keeps its actor busy; 0 if that is not known yet
- * @param lanes the messages that may be open beside those that wait for their turn: 1, unless the actor replies later. With 0, which only
- *     a replica of 0.10 says, there are neither a window nor runs, and the slots in the routes apply
+ * @param lanes the messages that may be open beside those that wait for their turn: 1, unless the actor replies later. With 0, which stands
+ *     for an unknown pace, there are neither a window nor runs, and the slots in the routes apply
  * @param replies whether its actor has lately replied, which shows that quick turns do their work
  * @param stuckInStash whether it is stuck only because its stash does not move. Its actor still receives, and a message may free it. A
- *     receipt between nodes lacks this, and so does all that a replica of 0.10 sends
+ *     receipt between nodes lacks this
  * @param cap the most messages that may be open, by a written {@code max-ongoing-requests}; 0 for no limit
  */
 public record ReplicaPace(

@@ -151,7 +151,7 @@ public final class RunningCluster {
         return deployment.lateness() != null && deployment.health().equals(DeploymentView.HEALTHY);
     }
 
-    /** The controller's cure for the present waits. One of version 0.7 names none. */
+    /** The controller's cure for the present waits. */
     private static Optional<Cure> currentCure(DeploymentView deployment) {
         return deployment.cures().stream().filter(Cure::current).findFirst();
     }

@@ -93,17 +93,12 @@ public final class NodeConnection {
         }
     }
 
-    /** What the node itself finds wrong with its surroundings; nothing for a node of 0.6. */
+    /** What the node itself finds wrong with its surroundings. */
     public FindingsView findings() throws NotDone {
         try {
             return NodeAnswers.read(send("GET", "/findings", ""), FindingsView.class);
         } catch (JsonProcessingException e) {
             throw unreadableAnswer();
-        } catch (NotDone e) {
-            if (e.isNotFound()) {
-                return new FindingsView(List.of(), List.of());
-            }
-            throw e;
         }
     }
 
