@@ -59,11 +59,6 @@ public final class DeploymentLoad {
         return loads.missingOngoing(ordinal);
     }
 
-    /** The part of {@link #ongoing()} from unreachable processes. */
-    public int unreachableOngoing() {
-        return loads.unreachableOngoing(ordinal);
-    }
-
     /** Integral of ongoing requests since this controller started, in request-microseconds. */
     public long integralMicros(long nowMicros) {
         return loads.integralMicros(ordinal, nowMicros);

@@ -44,7 +44,6 @@ final class DeploymentLoads {
     private int[] queued = {};
     private int[] ongoing = {};
     private int[] missingOngoing = {};
-    private int[] unreachableOngoing = {};
     private long[] settledMicros = {};
     private long[] countTimesArrival = {};
 
@@ -156,10 +155,6 @@ final class DeploymentLoads {
         return missingOngoing[ordinal];
     }
 
-    int unreachableOngoing(int ordinal) {
-        return unreachableOngoing[ordinal];
-    }
-
     long integralMicros(int ordinal, long nowMicros) {
         return settledMicros[ordinal] + ongoing[ordinal] * nowMicros - countTimesArrival[ordinal];
     }
@@ -219,10 +214,6 @@ final class DeploymentLoads {
         missingOngoing[ordinal] += ongoingChange;
     }
 
-    void unreachable(int ordinal, int ongoingChange) {
-        unreachableOngoing[ordinal] += ongoingChange;
-    }
-
     private void reserve(int deployments) {
         if (deployments <= handles.length) {
             return;
@@ -233,7 +224,6 @@ final class DeploymentLoads {
         queued = Arrays.copyOf(queued, capacity);
         ongoing = Arrays.copyOf(ongoing, capacity);
         missingOngoing = Arrays.copyOf(missingOngoing, capacity);
-        unreachableOngoing = Arrays.copyOf(unreachableOngoing, capacity);
         settledMicros = Arrays.copyOf(settledMicros, capacity);
         countTimesArrival = Arrays.copyOf(countTimesArrival, capacity);
 

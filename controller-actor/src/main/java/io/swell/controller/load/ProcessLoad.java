@@ -289,9 +289,6 @@ final class ProcessLoad {
     private void countMissing(int row, int sign, DeploymentLoads loads) {
         if (silent || unreachable) {
             loads.missing(rows.ordinal(row), sign * rows.ongoing(row));
-            if (unreachable) {
-                loads.unreachable(rows.ordinal(row), sign * rows.ongoing(row));
-            }
         }
     }
 }

@@ -156,16 +156,14 @@ class ClusterLoadPropertyTest {
                                 (long) seen.queued(),
                                 (long) seen.ongoing(),
                                 (long) seen.missingOngoing(),
-                                (long) seen.unreachableOngoing(),
                                 seen.counters().arrivals(),
                                 seen.integralMicros(now)))
-                        .as("handles, queued, ongoing, missing, unreachable, arrivals, integral of %s", name)
+                        .as("handles, queued, ongoing, missing, arrivals, integral of %s", name)
                         .isEqualTo(List.of(
                                 naive.handles(id),
                                 naive.queued(id),
                                 naive.ongoing(id),
                                 naive.missing(id),
-                                naive.unreachable(id),
                                 naive.arrivals(id),
                                 naive.integral(id, now)));
                 long before = integrals.getOrDefault(id, 0L);

@@ -181,7 +181,6 @@ class ClusterLoadTest {
 
         assertThat(load.load(ECHO).ongoing()).isEqualTo(7);
         assertThat(load.load(ECHO).missingOngoing()).isEqualTo(5);
-        assertThat(load.load(ECHO).unreachableOngoing()).isZero();
         assertThat(load.reporters()).isEqualTo(new Reporters(2, 1, 0, Long.MIN_VALUE));
 
         load.record(delta(2, 1, 1, 1), 4 * SECOND);
@@ -199,11 +198,9 @@ class ClusterLoadTest {
         assertThat(load.load(ECHO).missingOngoing())
                 .as("silent and unreachable, but counted once")
                 .isEqualTo(5);
-        assertThat(load.load(ECHO).unreachableOngoing()).isEqualTo(5);
 
         load.unreachable(A, false);
         assertThat(load.load(ECHO).missingOngoing()).as("still silent").isEqualTo(5);
-        assertThat(load.load(ECHO).unreachableOngoing()).isZero();
     }
 
     @Test
@@ -215,7 +212,6 @@ class ClusterLoadTest {
         load.remove(A, SECOND);
 
         assertThat(load.load(ECHO).missingOngoing()).isZero();
-        assertThat(load.load(ECHO).unreachableOngoing()).isZero();
         assertThat(load.reporters()).isEqualTo(new Reporters(0, 0, 0, Long.MIN_VALUE));
     }
 

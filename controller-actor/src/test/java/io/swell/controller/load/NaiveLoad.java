@@ -121,10 +121,6 @@ final class NaiveLoad {
         return sum(deployment, Entry::ongoing, false, true);
     }
 
-    long unreachable(DeploymentId deployment) {
-        return sum(deployment, Entry::ongoing, false, false);
-    }
-
     long arrivals(DeploymentId deployment) {
         return sum(deployment, entry -> entry.load.get(ARRIVALS) - entry.pastArrivals, true, true)
                 + sumOfLeft(deployment, entry -> entry.load.get(ARRIVALS) - entry.pastArrivals);

@@ -62,10 +62,6 @@ public final class Attention {
         return Set.copyOf(unplaced);
     }
 
-    public boolean hasUnplaced() {
-        return !unplaced.isEmpty();
-    }
-
     /** The deployment's routes may have changed: where its replicas are, or that they cannot start. */
     public void routingChanged(DeploymentId deployment) {
         routingChanges.add(deployment);

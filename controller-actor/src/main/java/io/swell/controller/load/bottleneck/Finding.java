@@ -24,11 +24,6 @@ public record Finding(Window fewer, Window more) {
         return more.work() / fewer.work();
     }
 
-    /** How many times as many answers came. */
-    public double gain() {
-        return more.rate() / fewer.rate();
-    }
-
     double rise() {
         return more.atOnce() / fewer.atOnce();
     }
