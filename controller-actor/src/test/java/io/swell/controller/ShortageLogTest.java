@@ -14,6 +14,7 @@ import io.swell.shared.id.ProcessId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,9 @@ class ShortageLogTest {
         ResourceAmounts cpu = new ResourceAmounts(Map.of("cpu", 1.0));
         fleet.skipFirstStarts();
         fleet.hostsExpected(Set.of(host));
-        fleet.hostReported(new HostChanges(host, HostChanges.EVERYTHING, 1, cpu, false, List.of(), List.of()), SECOND);
+        fleet.hostReported(
+                new HostChanges(host, HostChanges.EVERYTHING, 1, cpu, false, List.of(), List.of(), Optional.empty()),
+                SECOND);
         fleet.deploy(ECHO, new ReplicaTemplate("1", cpu, Duration.ofSeconds(20)));
         fleet.setTarget(ECHO, replicas);
         fleet.plan(SECOND);

@@ -173,7 +173,8 @@ class IdleActorsTest {
                             new ResourceAmounts(Map.of("cpu", 16.0, "gpu", 1.0)),
                             false,
                             own,
-                            List.of()),
+                            List.of(),
+                            Optional.empty()),
                     micros());
         }
 

@@ -15,6 +15,7 @@ import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.hosts.UnheardChanges;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -48,7 +49,7 @@ final class FakeHost {
         if (operation instanceof Start start && known == null) {
             replicas.put(
                     replica,
-                    new ObservedReplica(
+                    PlainReplica.observed(
                             replica,
                             start.template().version(),
                             ReplicaPhase.STARTING,
@@ -56,7 +57,10 @@ final class FakeHost {
                             null,
                             OptionalInt.empty(),
                             0,
-                            ""));
+                            "",
+                            false,
+                            "",
+                            false));
         } else if (operation instanceof Drain && known != null && known.phase() == ReplicaPhase.RUNNING) {
             show(replica, ReplicaPhase.DRAINING, "");
         } else if (operation instanceof Stop) {
@@ -68,8 +72,8 @@ final class FakeHost {
     void show(ReplicaId replica, ReplicaPhase phase, String detail) {
         replicas.computeIfPresent(
                 replica,
-                (id, before) -> new ObservedReplica(
-                        replica, before.version(), phase, detail, null, OptionalInt.empty(), 0, ""));
+                (id, before) -> PlainReplica.observed(
+                        replica, before.version(), phase, detail, null, OptionalInt.empty(), 0, "", false, "", false));
         unheard.changed(replica);
     }
 
@@ -77,8 +81,18 @@ final class FakeHost {
     void block(ReplicaId replica, long millis) {
         replicas.computeIfPresent(
                 replica,
-                (id, before) -> new ObservedReplica(
-                        replica, before.version(), before.phase(), "", null, OptionalInt.empty(), millis, ""));
+                (id, before) -> PlainReplica.observed(
+                        replica,
+                        before.version(),
+                        before.phase(),
+                        "",
+                        null,
+                        OptionalInt.empty(),
+                        millis,
+                        "",
+                        false,
+                        "",
+                        false));
         unheard.changed(replica);
     }
 
@@ -101,7 +115,7 @@ final class FakeHost {
         Map<ReplicaId, Integer> known = busy;
         return known == null && !isCold
                 ? replica
-                : new ObservedReplica(
+                : PlainReplica.observed(
                         replica.replica(),
                         replica.version(),
                         replica.phase(),
@@ -149,7 +163,8 @@ final class FakeHost {
                         .flatMap(replica -> Stream.ofNullable(replicas.get(replica)))
                         .map(this::counted)
                         .toList(),
-                told.stream().filter(replica -> !replicas.containsKey(replica)).toList());
+                told.stream().filter(replica -> !replicas.containsKey(replica)).toList(),
+                Optional.empty());
     }
 
     /** The sequence that the controller acknowledges. */

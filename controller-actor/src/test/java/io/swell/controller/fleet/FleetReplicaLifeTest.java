@@ -98,7 +98,17 @@ final class FleetReplicaLifeTest {
     }
 
     private static ObservedReplica observed(ReplicaPhase phase) {
-        return new ObservedReplica(
-                new ReplicaId(new DeploymentId("echo"), "r1"), "v1", phase, "boom", null, OptionalInt.empty(), 0, "");
+        return PlainReplica.observed(
+                new ReplicaId(new DeploymentId("echo"), "r1"),
+                "v1",
+                phase,
+                "boom",
+                null,
+                OptionalInt.empty(),
+                0,
+                "",
+                false,
+                "",
+                false);
     }
 }

@@ -84,14 +84,14 @@ class ReconfigurationTest {
     }
 
     private void deploy(String version, String code) {
-        scene.fleet.deploy(ID, new ReplicaTemplate(version, Scene.cpu(1), Duration.ofSeconds(20), code, false));
+        scene.fleet.deploy(ID, new ReplicaTemplate(version, Scene.cpu(1), Duration.ofSeconds(20), code, false, true));
     }
 
     private void report(ReplicaId replica, String version, boolean isReconfigurable) {
         FakeHost host = scene.host("a");
         host.replicas.put(
                 replica,
-                new ObservedReplica(
+                PlainReplica.observed(
                         replica,
                         version,
                         ReplicaPhase.RUNNING,
@@ -100,7 +100,9 @@ class ReconfigurationTest {
                         OptionalInt.empty(),
                         0,
                         "",
-                        isReconfigurable));
+                        isReconfigurable,
+                        "",
+                        false));
         host.unheard.changed(replica);
         scene.report(host);
     }

@@ -290,7 +290,7 @@ final class RollingUpdateTest {
         assertThat(scene.drains())
                 .singleElement()
                 .isEqualTo(new ReplicaOperation.Drain(
-                        hung.replica(), scene.process("a"), "replaced: 2 of 2 slots are taken"));
+                        hung.replica(), scene.process("a"), "replaced: 2 of 2 slots are taken", false));
         assertThat(scene.running()).isEqualTo(2);
         assertThat(scene.routable()).doesNotContain(hung.replica());
         assertThat(scene.view().detail()).isEmpty();

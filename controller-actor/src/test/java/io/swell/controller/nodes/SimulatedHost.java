@@ -1,5 +1,6 @@
 package io.swell.controller.nodes;
 
+import io.swell.controller.fleet.PlainReplica;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
 import io.swell.controller.fleet.hosts.HostChanges;
 import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
@@ -146,7 +147,7 @@ final class SimulatedHost {
     /** Always an inventory. */
     HostChanges report(long now) {
         List<ObservedReplica> observed = new ArrayList<>();
-        replicas.forEach((replica, hosted) -> observed.add(new ObservedReplica(
+        replicas.forEach((replica, hosted) -> observed.add(PlainReplica.observed(
                 replica,
                 hosted.version,
                 hosted.phase,

@@ -51,6 +51,8 @@ import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.MessageFindings;
+import io.swell.shared.protocol.hosts.RouteeTraits;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.hosts.Sickness;
 import java.time.Duration;
@@ -429,7 +431,22 @@ class OneDiagnosisTest {
                 hosts.put(
                         order.host(),
                         List.of(new ObservedReplica(
-                                order.replica(), "1", ReplicaPhase.RUNNING, "", null, OptionalInt.empty(), 0, "")));
+                                order.replica(),
+                                "1",
+                                ReplicaPhase.RUNNING,
+                                "",
+                                null,
+                                OptionalInt.empty(),
+                                0,
+                                "",
+                                false,
+                                "",
+                                false,
+                                false,
+                                Optional.empty(),
+                                MessageFindings.NONE,
+                                false,
+                                RouteeTraits.PLAIN)));
             }
         }
 

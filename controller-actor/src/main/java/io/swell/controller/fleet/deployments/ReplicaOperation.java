@@ -18,12 +18,7 @@ public sealed interface ReplicaOperation {
 
     /** Finish running requests, and accept no new ones. */
     record Drain(ReplicaId replica, ProcessId host, String reason, boolean withoutDeadline)
-            implements ReplicaOperation {
-
-        public Drain(ReplicaId replica, ProcessId host, String reason) {
-            this(replica, host, reason, false);
-        }
-    }
+            implements ReplicaOperation {}
 
     /** Take the {@code handler-config} of this template. */
     record Reconfigure(ReplicaId replica, ProcessId host, ReplicaTemplate template) implements ReplicaOperation {}

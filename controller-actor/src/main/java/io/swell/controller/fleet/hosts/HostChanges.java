@@ -60,18 +60,6 @@ public record HostChanges(
         this(host, base, sequence, resources, leaving, changed, removed, node, Optional.empty());
     }
 
-    /** Of a host outside pools. */
-    public HostChanges(
-            ProcessId host,
-            long base,
-            long sequence,
-            ResourceAmounts resources,
-            boolean leaving,
-            List<ObservedReplica> changed,
-            List<ReplicaId> removed) {
-        this(host, base, sequence, resources, leaving, changed, removed, Optional.empty());
-    }
-
     public boolean isWhole() {
         return base == EVERYTHING;
     }
@@ -119,76 +107,5 @@ public record HostChanges(
             Optional<Sickness> sickness,
             MessageFindings findings,
             boolean isOfRouters,
-            RouteeTraits routee) {
-
-        /** Of a handler that is no actor. */
-        public ObservedReplica(
-                ReplicaId replica,
-                String version,
-                ReplicaPhase phase,
-                String detail,
-                @Nullable ReplicaPlace place,
-                OptionalInt requestsAtRisk,
-                long blockedMillis,
-                String cycle,
-                boolean isReconfigurable,
-                String onlyLocal,
-                boolean isWarming) {
-            this(
-                    replica,
-                    version,
-                    phase,
-                    detail,
-                    place,
-                    requestsAtRisk,
-                    blockedMillis,
-                    cycle,
-                    isReconfigurable,
-                    onlyLocal,
-                    isWarming,
-                    false,
-                    Optional.empty(),
-                    MessageFindings.NONE,
-                    false,
-                    RouteeTraits.PLAIN);
-        }
-
-        /** Warm, and without a finding about local calls. */
-        public ObservedReplica(
-                ReplicaId replica,
-                String version,
-                ReplicaPhase phase,
-                String detail,
-                @Nullable ReplicaPlace place,
-                OptionalInt requestsAtRisk,
-                long blockedMillis,
-                String cycle,
-                boolean isReconfigurable) {
-            this(
-                    replica,
-                    version,
-                    phase,
-                    detail,
-                    place,
-                    requestsAtRisk,
-                    blockedMillis,
-                    cycle,
-                    isReconfigurable,
-                    "",
-                    false);
-        }
-
-        /** A replica that cannot be reconfigured. */
-        public ObservedReplica(
-                ReplicaId replica,
-                String version,
-                ReplicaPhase phase,
-                String detail,
-                @Nullable ReplicaPlace place,
-                OptionalInt requestsAtRisk,
-                long blockedMillis,
-                String cycle) {
-            this(replica, version, phase, detail, place, requestsAtRisk, blockedMillis, cycle, false);
-        }
-    }
+            RouteeTraits routee) {}
 }

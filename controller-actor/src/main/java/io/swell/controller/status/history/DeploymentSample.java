@@ -13,11 +13,6 @@ import io.swell.shared.id.DeploymentId;
  */
 public record DeploymentSample(DeploymentId deployment, Requests requests, double ongoing, Levels now, Work work) {
 
-    /** Without work. */
-    public DeploymentSample(DeploymentId deployment, Requests requests, double ongoing, Levels now) {
-        this(deployment, requests, ongoing, now, new Work(0, 0));
-    }
-
     /** Answers, and the time of requests at replicas as callers count it, with their trips. */
     public record Work(long answers, long micros) {
 

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
@@ -81,7 +82,7 @@ final class PlacementTest {
     void neverChoosesALeavingOrUnreachableHost() {
         host("a", cpu(4)).setReachable(false);
         Host leaving = new Host(new ProcessId("b:1", 1), true);
-        leaving.accept(new HostChanges(leaving.id(), 0, 1, cpu(4), true, List.of(), List.of()));
+        leaving.accept(new HostChanges(leaving.id(), 0, 1, cpu(4), true, List.of(), List.of(), Optional.empty()));
         hosts.add(leaving);
 
         assertThat(choices(cpu(1), 1)).containsExactly("nowhere");
@@ -130,7 +131,7 @@ final class PlacementTest {
 
     private Host host(String name, ResourceAmounts resources) {
         Host host = new Host(new ProcessId(name + ":1", 1), true);
-        host.accept(new HostChanges(host.id(), 0, 1, resources, false, List.of(), List.of()));
+        host.accept(new HostChanges(host.id(), 0, 1, resources, false, List.of(), List.of(), Optional.empty()));
         hosts.add(host);
         return host;
     }

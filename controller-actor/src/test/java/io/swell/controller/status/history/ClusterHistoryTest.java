@@ -28,7 +28,11 @@ class ClusterHistoryTest {
 
     private static DeploymentSample echo(long arrivals, double ongoing, int running) {
         return new DeploymentSample(
-                ECHO, new Requests(arrivals, 0, 0, 0), ongoing, new Levels((int) ongoing, 0, running, running, 0, 0));
+                ECHO,
+                new Requests(arrivals, 0, 0, 0),
+                ongoing,
+                new Levels((int) ongoing, 0, running, running, 0, 0),
+                new DeploymentSample.Work(0, 0));
     }
 
     private double total(Measure measure) {
@@ -90,7 +94,12 @@ class ClusterHistoryTest {
             sample(
                     now,
                     now + 2_150,
-                    new DeploymentSample(ECHO, new Requests(43, 43, 43, 43), 0, new Levels(0, 0, 1, 1, 0, 0)));
+                    new DeploymentSample(
+                            ECHO,
+                            new Requests(43, 43, 43, 43),
+                            0,
+                            new Levels(0, 0, 1, 1, 0, 0),
+                            new DeploymentSample.Work(0, 0)));
         }
 
         DeploymentHistory steps = history.steps(ECHO, 2_000, START, 90);
@@ -106,7 +115,12 @@ class ClusterHistoryTest {
         sample(
                 START + 2_000,
                 START + 4_000,
-                new DeploymentSample(ECHO, new Requests(80, 0, 0, 0), 10, new Levels(56, 50, 1, 1, 0, 0)));
+                new DeploymentSample(
+                        ECHO,
+                        new Requests(80, 0, 0, 0),
+                        10,
+                        new Levels(56, 50, 1, 1, 0, 0),
+                        new DeploymentSample.Work(0, 0)));
 
         DeploymentHistory step = history.steps(ECHO, 2_000, START + 2_000, 1);
 
@@ -167,7 +181,12 @@ class ClusterHistoryTest {
         there.add(new ClusterSample(
                 fromMillis,
                 fromMillis + 20_000,
-                List.of(new DeploymentSample(deployment, new Requests(1, 0, 0, 0), 1, new Levels(1, 0, 1, 1, 0, 0))),
+                List.of(new DeploymentSample(
+                        deployment,
+                        new Requests(1, 0, 0, 0),
+                        1,
+                        new Levels(1, 0, 1, 1, 0, 0),
+                        new DeploymentSample.Work(0, 0))),
                 List.of(),
                 Map.of()));
         return there.steps(deployment, ClusterHistory.COPIED_MILLIS, fromMillis, 1);

@@ -32,7 +32,11 @@ class HistoryCopiesTest {
         List<DeploymentSample> samples = new ArrayList<>();
         for (int i = 0; i < deployments; i++) {
             samples.add(new DeploymentSample(
-                    new DeploymentId("d" + i), new Requests(1, 0, 0, 0), 0.5, new Levels(1, 0, 1, 1, 0, 0)));
+                    new DeploymentId("d" + i),
+                    new Requests(1, 0, 0, 0),
+                    0.5,
+                    new Levels(1, 0, 1, 1, 0, 0),
+                    new DeploymentSample.Work(0, 0)));
         }
         return samples;
     }

@@ -109,7 +109,8 @@ class ReplayerTest {
                     new DeploymentSample.Requests(
                             next - first, 0, 0, Math.round(next * late) - Math.round(first * late)),
                     BURSTS.busySlots(second, second + 1),
-                    new DeploymentSample.Levels(0, 0, running, running, 0, 0));
+                    new DeploymentSample.Levels(0, 0, running, running, 0, 0),
+                    new DeploymentSample.Work(0, 0));
             history.add(new ClusterSample(
                     from,
                     from + 1_000,
