@@ -37,7 +37,7 @@ public final class HandleThreads {
     public static final String CALLERS = "akka.actor.swell-callers-dispatcher";
 
     private static final String ID = "swell-handle-dispatcher";
-    private static final ThreadLocal<@Nullable Turn> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable MailboxRun> CURRENT = new ThreadLocal<>();
 
     /** Takes the turn that this thread's {@code tell} would have given to the pool. */
     private static final ThreadLocal<@Nullable List<Runnable>> KEPT = new ThreadLocal<>();
@@ -97,7 +97,7 @@ public final class HandleThreads {
 
     /** Runs a caller's code after the turn of the handle that this thread runs, or else on one of these threads. */
     static void runAfterTurn(Runnable code, Executor threads) {
-        Turn turn = CURRENT.get();
+        MailboxRun turn = CURRENT.get();
         if (turn == null) {
             threads.execute(code);
         } else {
@@ -106,13 +106,13 @@ public final class HandleThreads {
     }
 
     /** A handle processes some of its messages, and then its callers continue. */
-    private static final class Turn implements Runnable {
+    private static final class MailboxRun implements Runnable {
         private final Runnable mailbox;
         private final Executor threads;
         private final List<Runnable> callers = new ArrayList<>();
         private final AtomicInteger taken = new AtomicInteger();
 
-        Turn(Runnable mailbox, Executor threads) {
+        MailboxRun(Runnable mailbox, Executor threads) {
             this.mailbox = mailbox;
             this.threads = threads;
         }
@@ -152,9 +152,9 @@ public final class HandleThreads {
         public void execute(Runnable mailbox) {
             List<Runnable> kept = KEPT.get();
             if (kept == null) {
-                threads.execute(new Turn(mailbox, threads));
+                threads.execute(new MailboxRun(mailbox, threads));
             } else {
-                kept.add(new Turn(mailbox, threads));
+                kept.add(new MailboxRun(mailbox, threads));
             }
         }
 

@@ -47,11 +47,11 @@ public final class Soak implements Bench {
     /** The reasons of a node that its pool has removed. */
     private static final Pattern ORDERLY_END = Pattern.compile("JvmExit|ActorSystemTerminate|ClusterLeaving");
 
-    private interface Turn {
+    private interface Episode {
         void take(Disturbances trouble) throws Exception;
     }
 
-    private static final List<Map.Entry<String, Turn>> TURNS = List.of(
+    private static final List<Map.Entry<String, Episode>> TURNS = List.of(
             Map.entry("canary", Disturbances::canary),
             Map.entry("actors", Disturbances::troubleActors),
             Map.entry("kill", Disturbances::killNode),
@@ -71,7 +71,7 @@ public final class Soak implements Bench {
     public BenchReport run(BenchMain.Call call) {
         int minutes = call.number("--minutes", call.quick() ? 10 : 60);
         BenchFailure.unless(minutes >= 5, "--minutes must be at least 5, was: " + minutes);
-        List<Turn> turns = TURNS.stream()
+        List<Episode> turns = TURNS.stream()
                 .filter(turn -> call.includes(turn.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
@@ -110,7 +110,7 @@ public final class Soak implements Bench {
     }
 
     /** Each turn is taken at least once. The last sixth of the time has no controller. */
-    private static Growth play(SoakCluster cluster, Disturbances trouble, List<Turn> turns, Duration length)
+    private static Growth play(SoakCluster cluster, Disturbances trouble, List<Episode> turns, Duration length)
             throws Exception {
         Duration absence = length.dividedBy(6);
         long endNanos = System.nanoTime() + length.minus(absence).toNanos();

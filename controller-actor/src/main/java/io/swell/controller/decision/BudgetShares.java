@@ -93,18 +93,18 @@ final class BudgetShares {
     }
 
     private void shareOut(int round) {
-        PriorityQueue<Turn> turns = new PriorityQueue<>();
+        PriorityQueue<Bid> bids = new PriorityQueue<>();
         for (int i = 0; i < claims.size(); i++) {
             if (replicas[i] < claims.get(i).wantedIn(round)) {
-                turns.add(turn(i));
+                bids.add(bid(i));
             }
         }
-        for (Turn next = turns.poll(); next != null; next = turns.poll()) {
+        for (Bid next = bids.poll(); next != null; next = bids.poll()) {
             int claim = next.claim;
             if (replicas[claim] < claims.get(claim).wantedIn(round)) {
                 give(claim, 1);
                 if (isWithinTotals()) {
-                    turns.add(turn(claim));
+                    bids.add(bid(claim));
                 } else {
                     give(claim, -1); // a smaller replica of another deployment may still fit
                 }
@@ -113,22 +113,22 @@ final class BudgetShares {
     }
 
     /** When a deployment gets its next replica; of equals the first one comes first. */
-    private record Turn(int priority, double share, int claim) implements Comparable<Turn> {
+    private record Bid(int priority, double share, int claim) implements Comparable<Bid> {
         @Override
-        public int compareTo(Turn other) {
+        public int compareTo(Bid other) {
             int byPriority = Integer.compare(other.priority, priority);
             int byShare = byPriority == 0 ? Double.compare(share, other.share) : byPriority;
             return byShare == 0 ? Integer.compare(claim, other.claim) : byShare;
         }
     }
 
-    private Turn turn(int index) {
+    private Bid bid(int index) {
         Claim claim = claims.get(index);
         double part = 0;
         for (int i = 0; i < totals.length; i++) {
             part = Math.max(part, claim.costs()[i] / totals[i]);
         }
-        return new Turn(claim.priority(), (replicas[index] + 0.5) * part / claim.weight(), index);
+        return new Bid(claim.priority(), (replicas[index] + 0.5) * part / claim.weight(), index);
     }
 
     private void give(int claim, int more) {

@@ -58,7 +58,7 @@ final class ReasonText {
             case ONLY_SCARCE_ROOM ->
                 "a replica of " + subject + " fits only on nodes with resources that it does not need";
             case NO_CPU -> "the other nodes lack the CPU that its replicas really use";
-            case AWAITS_TURN -> "waits for its turn";
+            case AWAITS_PERMIT -> "waits for its turn";
             case AWAITS_ROLLOUT -> "waits for " + subject;
             case AWAITS_REPLACEMENT -> "waits for its replacement";
             case NO_NEW_NODE -> "its replicas fit on no other node, and no node can be requested for them now";
@@ -99,9 +99,11 @@ final class ReasonText {
     /** What the pool's roll waits for. */
     static String ofRoll(Pool pool) {
         Roll roll = pool.retirements.roll;
-        for (HostState host : pool.retirements.inTurn()) {
+        for (HostState host : pool.retirements.inOrder()) {
             StayReason wait = requireNonNull(pool.retirements.of(host)).whyStays();
-            if (roll.isOutdated(host.node().id()) && host.phase() == Phase.OPEN && wait.cause() != Cause.AWAITS_TURN) {
+            if (roll.isOutdated(host.node().id())
+                    && host.phase() == Phase.OPEN
+                    && wait.cause() != Cause.AWAITS_PERMIT) {
                 return "node " + host.node().id() + ": " + of(wait);
             }
         }

@@ -142,7 +142,7 @@ final class ActorInbox {
     }
 
     /** On the actor's thread: gives it the messages of the first request. Its other messages get their turn before the next one. */
-    void serve(Turns actor) throws Exception {
+    void serve(TurnTaker actor) throws Exception {
         if (open != null) {
             if (!actor.isInTurn()) {
                 endOpenTurn();
@@ -167,7 +167,7 @@ final class ActorInbox {
         }
     }
 
-    private void serve(Turns actor, Delivery delivery, ActiveRequest request) throws Exception {
+    private void serve(TurnTaker actor, Delivery delivery, ActiveRequest request) throws Exception {
         Callable<Done> turns = () -> new TurnOrigin(request, delivery.end)
                 .asOriginOf(() -> request.step().withinTrace(() -> giveTurns(actor, delivery)));
         request.waits().enter(System.nanoTime());
@@ -180,14 +180,14 @@ final class ActorInbox {
         }
     }
 
-    private Done giveTurns(Turns actor, Delivery delivery) {
+    private Done giveTurns(TurnTaker actor, Delivery delivery) {
         for (Turn turn = nextTurn(actor, delivery); turn != null; turn = nextTurn(actor, delivery)) {
             turn.run();
         }
         return Done.done();
     }
 
-    private @Nullable Turn nextTurn(Turns actor, Delivery delivery) {
+    private @Nullable Turn nextTurn(TurnTaker actor, Delivery delivery) {
         if (open != null || !actor.takesMessages()) {
             return null;
         }
@@ -377,7 +377,7 @@ final class ActorInbox {
 
     /** One message, from its turn to its end. It accepts the first reply. */
     private final class Turn extends Visit implements Consumer<@Nullable Throwable>, ChildMarkers.Task {
-        private final Turns actor;
+        private final TurnTaker actor;
         private final int index;
 
         /** Null once it has finished: an actor may keep a {@code replyTo} for ever, which must not keep the whole run. */
@@ -389,7 +389,7 @@ final class ActorInbox {
         private boolean isCall;
         private long waitedNanos;
 
-        Turn(Turns actor, Delivery delivery, int index) {
+        Turn(TurnTaker actor, Delivery delivery, int index) {
             this.actor = actor;
             this.delivery = delivery;
             this.index = index;

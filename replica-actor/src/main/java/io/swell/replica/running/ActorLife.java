@@ -42,7 +42,7 @@ import scala.reflect.ClassTag;
  *
  * @param <M> class of the actor's messages
  */
-final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements Turns, TurnQueue.Owner {
+final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements TurnTaker, TurnQueue.Owner {
 
     /** They pass no mailbox, and end here. */
     private enum Own implements NoSerializationVerificationNeeded, DeadLetterSuppression {

@@ -28,7 +28,7 @@ import scala.collection.immutable.Vector;
  *
  * <p>If the actor cannot have a {@link TurnQueue}, its parent has one, and the actor is the worker.
  */
-final class ClassicTurns implements Turns, TurnQueue.Owner {
+final class ClassicTurns implements TurnTaker, TurnQueue.Owner {
 
     /** Nothing announces that a message has left the stash of a worker. */
     private static final Duration STASH_PAUSE = Duration.ofMillis(10);

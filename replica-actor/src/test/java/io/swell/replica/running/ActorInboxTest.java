@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** The test's thread plays the actor's. */
 final class ActorInboxTest {
 
-    private static final class Idle implements Turns {
+    private static final class Idle implements TurnTaker {
         @Override
         public boolean takesMessages() {
             return true;

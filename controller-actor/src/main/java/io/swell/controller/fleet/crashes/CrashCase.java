@@ -57,7 +57,7 @@ final class CrashCase {
     boolean isAtStart;
 
     /** Whether the groups have crashed together for lack of nodes, and so must run one after another. */
-    boolean takesTurns;
+    boolean runsGroupsInSequence;
 
     /** Whether a suspect has lost a node on which it was started as a suspect. */
     boolean hasRepeated;
@@ -92,7 +92,7 @@ final class CrashCase {
         isAtStart = (suspects.isEmpty() || isAtStart)
                 && accused.stream().allMatch(each -> each.activity().isStart());
         hasRepeated |= isRepeat;
-        takesTurns |= isRepeat && versions.equals(suspects.keySet());
+        runsGroupsInSequence |= isRepeat && versions.equals(suspects.keySet());
         lastSurvivedMicros = accused.stream()
                 .mapToLong(each -> loss.atMicros() - each.sinceMicros())
                 .max()
@@ -256,7 +256,7 @@ final class CrashCase {
         if (isBlamed || (isAtStart && now - latestMicros < RECOVERY_MICROS)) {
             return Sharing.NOBODY;
         }
-        return takesTurns && mayDelay() ? Sharing.NO_OTHER_GROUP : Sharing.ANYONE;
+        return runsGroupsInSequence && mayDelay() ? Sharing.NO_OTHER_GROUP : Sharing.ANYONE;
     }
 
     private Standing standing() {

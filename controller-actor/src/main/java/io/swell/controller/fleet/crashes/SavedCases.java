@@ -55,7 +55,7 @@ final class SavedCases {
     private static void write(CrashCase known, ObjectNode json, long wallOffsetMicros) {
         json.put("number", known.number)
                 .put("atStart", known.isAtStart)
-                .put("takesTurns", known.takesTurns)
+                .put("takesTurns", known.runsGroupsInSequence)
                 .put("repeated", known.hasRepeated)
                 .put("blamed", known.isBlamed)
                 .put("latestMicros", known.latestMicros + wallOffsetMicros)
@@ -93,7 +93,7 @@ final class SavedCases {
         CrashCase known = new CrashCase(
                 json.path("number").asInt(), Set.of(), json.path("latestMicros").asLong() - wallOffsetMicros);
         known.isAtStart = json.path("atStart").asBoolean();
-        known.takesTurns = json.path("takesTurns").asBoolean();
+        known.runsGroupsInSequence = json.path("takesTurns").asBoolean();
         known.hasRepeated = json.path("repeated").asBoolean();
         known.isBlamed = json.path("blamed").asBoolean();
         known.survivedMicros = json.path("survivedMicros").asLong();

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a deployment's new {@code handler-config} to its running replicas, one after another. While a replica waits for its turn it counts
+ * Gives a deployment's new {@code handler-config} to its running replicas, one after another. While a replica waits for that, it counts
  * as current, so nothing replaces it. After the first failure the remaining ones are outdated: the others would probably fail too.
  */
 public final class Reconfiguration {
@@ -48,7 +48,7 @@ public final class Reconfiguration {
                         .equals(deployment.template().code());
     }
 
-    /** Notes the end of the present replica's turn. To be called before a plan counts replicas. */
+    /** Notes the end of the present replica's reconfiguration. To be called before a plan counts replicas. */
     public void observe(DeploymentState deployment, long now) {
         if (present == null) {
             return;

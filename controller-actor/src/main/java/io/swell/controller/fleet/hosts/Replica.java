@@ -116,7 +116,7 @@ public final class Replica {
         return isAdopted;
     }
 
-    /** Whether its start waits for its turn, so that its host does not know it. */
+    /** Whether its start waits in a line, so that its host does not know it. */
     public boolean isQueued() {
         return isQueued;
     }

@@ -247,7 +247,7 @@ public final class DeploymentReconciler {
         return !idle.isEmpty();
     }
 
-    /** Starts what the {@link ActorFloor} lacks, and returns whether it lacks more. To be called when all other replicas have had their turn. */
+    /** Starts what the {@link ActorFloor} lacks, and returns whether it lacks more. To be called when all other replicas have been placed. */
     public boolean fillFloor(DeploymentState deployment, long now) {
         if (!isPlaced(deployment)) {
             return false;

@@ -22,7 +22,7 @@ public enum StartLimit {
     /** With {@code start-one-first}, code that has never run starts once. */
     FIRST_START,
     /** Any number get a host, but there they may wait in {@link StartLines}. */
-    TAKES_TURNS;
+    ONE_BY_ONE;
 
     private static final int ANY = Integer.MAX_VALUE;
 
@@ -41,7 +41,7 @@ public enum StartLimit {
 
         /** For the status. Empty while replicas may start: if they do not, they lack a node. */
         public String words(DeploymentState deployment) {
-            return held == 0 || (starts > 0 && limit != TAKES_TURNS)
+            return held == 0 || (starts > 0 && limit != ONE_BY_ONE)
                     ? ""
                     : "%d %s: %s"
                             .formatted(held, held == 1 ? "replica waits" : "replicas wait", limit.words(deployment));
@@ -65,7 +65,7 @@ public enum StartLimit {
             }
         }
         int queued = permit.held() > 0 ? 0 : situation.deployment().count(Replica::isQueued);
-        return queued > 0 ? new Permit(permit.starts(), TAKES_TURNS, queued) : permit;
+        return queued > 0 ? new Permit(permit.starts(), ONE_BY_ONE, queued) : permit;
     }
 
     /** A canary stands beside the target, and ends at its first failure. So only the limits that protect nodes apply. */
@@ -93,7 +93,7 @@ public enum StartLimit {
                     case BACKOFF -> deployment.backoff().allowed(census.starting() - census.slow(), situation.now());
                     case CRASH_SUSPECT -> startsOfSuspect(deployment, situation.version());
                     case FIRST_START -> firstStarts(situation);
-                    case TAKES_TURNS -> ANY;
+                    case ONE_BY_ONE -> ANY;
                 };
         return Math.max(0, starts);
     }
@@ -108,7 +108,7 @@ public enum StartLimit {
             case CRASH_SUSPECT -> (long) purchase.placed() + startsOfSuspect(purchase);
             case ALL_HANG -> purchase.deployment().hang().limit(ANY);
             // These pass by themselves, and usually sooner than a node starts.
-            case SURGE, FIRST_START, TAKES_TURNS -> ANY;
+            case SURGE, FIRST_START, ONE_BY_ONE -> ANY;
         };
     }
 
@@ -123,7 +123,7 @@ public enum StartLimit {
                         : "after a failure, starts are repeated with pauses (start-backoff-max)";
             case CRASH_SUSPECT -> "starts are limited while it may crash nodes";
             case FIRST_START -> "code that has never run starts one replica first (start-one-first)";
-            case TAKES_TURNS -> "starts of unknown size, and those of suspects, take turns on their node";
+            case ONE_BY_ONE -> "starts of unknown size, and those of suspects, take turns on their node";
         };
     }
 

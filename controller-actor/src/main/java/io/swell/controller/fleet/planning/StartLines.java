@@ -19,7 +19,7 @@ import java.util.Queue;
 import java.util.function.Function;
 
 /**
- * Lets some starts on a host take turns: those of unknown size, which together could overflow its heap, and those of suspects, so
+ * Lets some starts on a host run one by one: those of unknown size, which together could overflow its heap, and those of suspects, so
  * that a crash points to one. A replica in a line has its host, but no command is sent for it yet. All other replicas start immediately.
  *
  * <p>Starts that mostly wait, as for a connection, overlap once one of them has ended without taking memory. They still begin one by one,
@@ -56,7 +56,7 @@ public final class StartLines {
         this.attention = attention;
     }
 
-    /** Queues a new replica if it must take its turn. */
+    /** Queues a new replica if it must wait for other starts. */
     void add(Replica replica, DeploymentState deployment) {
         boolean isSuspect =
                 deployment.trackRecord().restraint(replica.version()).startsAlone();
@@ -71,7 +71,7 @@ public final class StartLines {
         }
     }
 
-    /** Begins the starts whose turn it is, and takes back those for which the heap has become too full. */
+    /** Begins the starts that are next in line, and takes back those for which the heap has become too full. */
     public void advance(long now) {
         lines.values().removeIf(line -> line.advance(now));
     }

@@ -74,7 +74,7 @@ final class Stall {
         replicasBefore = isOn ? replicasBefore : now.replicas();
     }
 
-    /** In a long overload, calls time out just after their turn has come, while the slots turn over as usual. That is demand. */
+    /** In a long overload, calls time out just after they have got a slot, while the slots turn over as usual. That is demand. */
     private boolean timeOutInQueue(double servable, double usualSeconds) {
         return hadLongQueue && held.seconds() * servable < UsualTime.OVERDUE * usualSeconds * (double) held.failures();
     }

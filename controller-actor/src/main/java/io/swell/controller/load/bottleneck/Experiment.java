@@ -24,7 +24,7 @@ final class Experiment {
 
     private static final double HOLD_SECONDS = 45;
 
-    /** Tries last 10, 20, 40, 80 and 160 s in turn, so that replicas that are slow at first get their chance. After a shift they last 160 s. */
+    /** Tries last 10, 20, 40, 80 and then 160 s, so that replicas that are slow at first get their chance. After a shift they last 160 s. */
     private static final int TRY_LENGTHS = 5;
 
     private final int slots;

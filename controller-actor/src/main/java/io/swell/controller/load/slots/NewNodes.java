@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * Compares a server's new nodes with its warm ones. A load balancer may give a cold JVM its full share, which fills it and makes a queue
- * there. That is no load: a further node would come too late for it, and be cold in its turn. One thread only.
+ * there. That is no load: a further node would come too late for it, and be cold too. One thread only.
  */
 public final class NewNodes {
 

@@ -16,7 +16,7 @@ public final class LostMachines {
     }
 
     /**
-     * Gives up the next one if its turn has come.
+     * Gives up the next one if that is due.
      *
      * @param awaitsNode whether a node that is needed is on its way, in any pool
      * @param isShort whether this pool needs further nodes, and cannot order them

@@ -4,7 +4,7 @@ import java.util.Set;
 
 /**
  * The reasons to remove a node although its capacity may still be needed, in order: a node gets the first that applies, and earlier
- * reasons get their turns first. Nodes that are not needed come after all of them.
+ * reasons get the permits of {@code max-retiring} first. Nodes that are not needed come after all of them.
  */
 public enum RetireReason {
     /** An operator has drained it. */
@@ -24,7 +24,7 @@ public enum RetireReason {
         EVICTS,
         /** The node also waits until the pool has its spare capacity and its minimum without it. */
         KEEPS_RESERVE,
-        /** The replicas go to new nodes of the same pool, and even an empty node waits for its turn. */
+        /** The replicas go to new nodes of the same pool, and even an empty node waits for a permit. */
         PROVES_NEW_NODES,
         /** Closing the node hides the cause, so the node does not reopen when the cause is gone. */
         OUTLASTS_CAUSE,

@@ -30,26 +30,26 @@ public final class Retirements {
         /** The evidence that the status shows; may be empty. */
         public final String detail;
 
-        private StayReason whyStays = new StayReason(Cause.AWAITS_TURN);
-        private boolean hasTurn;
+        private StayReason whyStays = new StayReason(Cause.AWAITS_PERMIT);
+        private boolean hasPermit;
 
         private Mark(RetireReason reason, String detail) {
             this.reason = reason;
             this.detail = detail;
         }
 
-        /** A node has its turn in {@code max-retiring} while it awaits its replacement, and keeps it through a rollout. */
+        /** A node holds a permit of {@code max-retiring} while it awaits its replacement, and keeps it through a rollout. */
         public void stays(StayReason why) {
             whyStays = why;
-            hasTurn = why.cause() == Cause.AWAITS_REPLACEMENT || (hasTurn && why.cause() == Cause.AWAITS_ROLLOUT);
+            hasPermit = why.cause() == Cause.AWAITS_REPLACEMENT || (hasPermit && why.cause() == Cause.AWAITS_ROLLOUT);
         }
 
         public StayReason whyStays() {
             return whyStays;
         }
 
-        public boolean hasTurn() {
-            return hasTurn;
+        public boolean hasPermit() {
+            return hasPermit;
         }
 
         /** Whether its replacement cannot be requested. */
@@ -238,11 +238,11 @@ public final class Retirements {
         return released.contains(host.process());
     }
 
-    /** The marked nodes, in the order in which they get their turns. A node keeps its turn, so that no replacement is ordered in vain. */
-    public List<HostState> inTurn() {
+    /** The marked nodes, in the order in which they get permits. A node keeps its permit, so that no replacement is ordered in vain. */
+    public List<HostState> inOrder() {
         return pool.hosts().stream()
                 .filter(host -> of(host) != null)
-                .sorted(Comparator.comparing((HostState host) -> !requireNonNull(of(host)).hasTurn)
+                .sorted(Comparator.comparing((HostState host) -> !requireNonNull(of(host)).hasPermit)
                         .thenComparing(host -> requireNonNull(of(host)).reason)
                         .thenComparing(CHEAPEST_TO_EMPTY))
                 .toList();

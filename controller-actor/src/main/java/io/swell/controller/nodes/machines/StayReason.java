@@ -37,7 +37,7 @@ public record StayReason(Cause cause, Object subject) {
         ONLY_SCARCE_ROOM,
         NO_CPU,
         // It is to be retired, and waits.
-        AWAITS_TURN,
+        AWAITS_PERMIT,
         AWAITS_ROLLOUT,
         AWAITS_REPLACEMENT,
         NO_NEW_NODE,

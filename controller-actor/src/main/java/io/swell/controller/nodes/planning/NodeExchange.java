@@ -87,7 +87,7 @@ public final class NodeExchange {
         return List.of();
     }
 
-    /** A proposed node has got its turn. */
+    /** A proposed node has got a permit of {@code max-retiring}. */
     void accepted(Room room) {
         from.remove(room.process());
     }
@@ -133,7 +133,7 @@ public final class NodeExchange {
             return List.of();
         }
         together.commit();
-        old.forEach(room -> requireNonNull(room.mark).stays(new StayReason(Cause.AWAITS_TURN)));
+        old.forEach(room -> requireNonNull(room.mark).stays(new StayReason(Cause.AWAITS_PERMIT)));
         return old.stream().map(together::proposal).toList();
     }
 

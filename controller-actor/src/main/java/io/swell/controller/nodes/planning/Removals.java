@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives out the turns of {@code max-retiring}, and closes, seals and reopens nodes, during one plan. Nodes get their turns in the order of {@code
+ * Gives out the permits of {@code max-retiring}, and closes, seals and reopens nodes, during one plan. Nodes get them in the order of {@code
  * RetireReason}, and nodes that are not needed get the rest. {@link Replacements}, {@link NodeExchange} and {@link Consolidation} only
  * propose where the replicas would go.
  */
@@ -30,7 +30,7 @@ public final class Removals {
     private final Layout layout;
     private final boolean maySave;
     private final long now;
-    private final Map<Pool, Integer> turnsTaken = new HashMap<>();
+    private final Map<Pool, Integer> permitsTaken = new HashMap<>();
     private final Map<Pool, Integer> servingAboveMinimum = new HashMap<>();
     private final List<Proposal> replaced = new ArrayList<>();
     private final Map<ProcessId, Integer> positions = new HashMap<>();
@@ -43,10 +43,10 @@ public final class Removals {
         this.now = now;
     }
 
-    /** Takes capacity for the retiring nodes whose turn it is. To be called before spare capacity and minimums are planned. */
+    /** Takes capacity for the retiring nodes that get a permit. To be called before spare capacity and minimums are planned. */
     public void retire(NodeExchange exchange) {
         for (Pool pool : layout.pools()) {
-            for (HostState host : pool.retirements.inTurn()) {
+            for (HostState host : pool.retirements.inOrder()) {
                 Room room = layout.openRoomOf(host);
                 if (room != null && !room.has(Trait.ONLY_SAVES)) {
                     requireNonNull(room.mark).stays(replace(room, pool));
@@ -55,8 +55,8 @@ public final class Removals {
         }
         for (Proposal node : exchange.advance(layout, now)) {
             Pool pool = requireNonNull(node.room().pool);
-            if (maySave && pool.mayClose() && hasTurn(pool)) {
-                turnsTaken.merge(pool, 1, Integer::sum);
+            if (maySave && pool.mayClose() && hasPermit(pool)) {
+                permitsTaken.merge(pool, 1, Integer::sum);
                 layout.open.remove(node.room());
                 replaced.add(node);
                 exchange.accepted(node.room());
@@ -69,8 +69,8 @@ public final class Removals {
         if (pool.isRollingOut()) {
             return new StayReason(Cause.AWAITS_ROLLOUT, pool.rollout());
         }
-        if (!hasTurn(pool) && (room.member().serves() || room.has(Trait.PROVES_NEW_NODES))) {
-            return new StayReason(Cause.AWAITS_TURN);
+        if (!hasPermit(pool) && (room.member().serves() || room.has(Trait.PROVES_NEW_NODES))) {
+            return new StayReason(Cause.AWAITS_PERMIT);
         }
         Relocation relocation = new Replacements(layout, now).relocate(room, pool);
         if (!relocation.isDone() && !room.has(Trait.EVICTS)) {
@@ -78,7 +78,7 @@ public final class Removals {
             return relocation.obstacle().orElseGet(() -> Replacements.whyNoNode(pool));
         }
         relocation.commit();
-        turnsTaken.merge(pool, 1, Integer::sum);
+        permitsTaken.merge(pool, 1, Integer::sum);
         layout.open.remove(room);
         if (!relocation.awaitsNode()) {
             replaced.add(relocation.proposal(room));
@@ -86,8 +86,9 @@ public final class Removals {
         return new StayReason(Cause.AWAITS_REPLACEMENT);
     }
 
-    private boolean hasTurn(Pool pool) {
-        return pool.moving() + turnsTaken.getOrDefault(pool, 0) < pool.config().maxRetiring();
+    private boolean hasPermit(Pool pool) {
+        return pool.moving() + permitsTaken.getOrDefault(pool, 0)
+                < pool.config().maxRetiring();
     }
 
     /** Turns the finished plan into commands. One call to each provider removes its sealed nodes and orders its new ones. */
@@ -118,7 +119,7 @@ public final class Removals {
                 && !(room.has(Trait.KEEPS_RESERVE) && layout.growth(pool).awaitsReserve(!pool.isAtMaximum()));
     }
 
-    /** Closes the nodes that have waited for {@code keep-empty}, in order. An empty node needs no turn. */
+    /** Closes the nodes that have waited for {@code keep-empty}, in order. An empty node needs no permit. */
     private void closeSurplus(Pool pool, List<Proposal> surplus) {
         pool.countSurplus(pool.isOwn() ? surplus.size() : 0, now); // a take-over begins with the nodes that run
         int waiting = 0;
@@ -128,10 +129,10 @@ public final class Removals {
                     && maySave
                     && pool.mayClose()
                     && now >= pool.closesMicros(0)
-                    && (!moves || hasTurn(pool))) {
+                    && (!moves || hasPermit(pool))) {
                 close(node.room(), node.destinations(), false);
                 pool.surplusClosed();
-                turnsTaken.merge(pool, moves ? 1 : 0, Integer::sum);
+                permitsTaken.merge(pool, moves ? 1 : 0, Integer::sum);
             } else {
                 positions.put(node.room().process(), waiting++);
             }
@@ -186,7 +187,7 @@ public final class Removals {
         boolean isClosed = host.phase() == Phase.CLOSED;
         if (host.phase() == Phase.OPEN && pool.isGoing(host)) {
             close(room, Map.of(), false);
-        } else if (isClosed && room.mark != null && room.has(Trait.EVICTS) && !room.mark.hasTurn()) {
+        } else if (isClosed && room.mark != null && room.has(Trait.EVICTS) && !room.mark.hasPermit()) {
             // It was closed for another reason, which let its replicas wait for room.
             room.mark.stays(new StayReason(Cause.AWAITS_REPLACEMENT));
             close(room, Map.of(), true);

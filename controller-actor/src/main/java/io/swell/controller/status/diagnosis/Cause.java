@@ -50,7 +50,7 @@ public enum Cause {
     /** Threads, a connection pool or a lock. */
     FULL_IN_JVM(Relief.LIKELY),
 
-    /** Requests only wait for their turn. */
+    /** Requests only wait in a queue. */
     QUEUED(Relief.LIKELY);
 
     private final Relief byNodes;

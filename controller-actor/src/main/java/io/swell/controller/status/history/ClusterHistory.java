@@ -159,13 +159,13 @@ public final class ClusterHistory {
         }
         long end = endMillis();
         long start = end - SPAN_MILLIS;
-        long turn = Math.min(end, Math.max(start, track.fineFromMillis(knownMillis)));
+        long fineFrom = Math.min(end, Math.max(start, track.fineFromMillis(knownMillis)));
         return List.of(
-                track.steps(COPIED_MILLIS, start, count(start, turn, COPIED_MILLIS), knownMillis),
+                track.steps(COPIED_MILLIS, start, count(start, fineFrom, COPIED_MILLIS), knownMillis),
                 track.steps(
                         DeploymentTrack.FINE_MILLIS,
-                        turn,
-                        count(turn, knownMillis, DeploymentTrack.FINE_MILLIS),
+                        fineFrom,
+                        count(fineFrom, knownMillis, DeploymentTrack.FINE_MILLIS),
                         knownMillis));
     }
 

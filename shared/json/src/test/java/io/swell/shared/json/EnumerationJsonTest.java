@@ -25,7 +25,7 @@ class EnumerationJsonTest {
 
     static final class OfSide extends TypeReference<Side$> {}
 
-    record Turn(@JsonScalaEnumeration(OfSide.class) Enumeration.Value side) {}
+    record Move(@JsonScalaEnumeration(OfSide.class) Enumeration.Value side) {}
 
     private static final AtomicBoolean HAS_RUN = new AtomicBoolean();
 
@@ -58,8 +58,8 @@ class EnumerationJsonTest {
 
     @Test
     void anAnnotatedFieldTakesOnlyTheName() throws Exception {
-        assertThat(PayloadJson.get(KIT.system()).strict().read("{\"side\":\"left\"}", Turn.class))
-                .isEqualTo(new Turn(Side$.MODULE$.left));
+        assertThat(PayloadJson.get(KIT.system()).strict().read("{\"side\":\"left\"}", Move.class))
+                .isEqualTo(new Move(Side$.MODULE$.left));
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.swell.replica.running;
 import org.jspecify.annotations.Nullable;
 
 /** How an {@link ActorInbox} gives its messages to a typed or a classic actor. The actor's thread only. */
-interface Turns {
+interface TurnTaker {
 
     /** False while Akka must first restart or stop the actor, or has other business with it. */
     boolean takesMessages();
