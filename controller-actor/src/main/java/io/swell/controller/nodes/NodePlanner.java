@@ -93,7 +93,7 @@ public final class NodePlanner implements NodeSupply {
         Layout layout = new Layout(fleet, pools, now);
         Set<Shape> shapes = layout.shapesInUse();
         ledgers.values().forEach(ledger -> ledger.count(layout, shapes, now));
-        Optional<Hold> hold = removalsHeld(fleet, hasWatched);
+        Optional<HoldReason> hold = removalsHeld(fleet, hasWatched);
         Removals removals = new Removals(layout, hold.isEmpty(), now);
         if (!isEnding) {
             layout.placeMissing(fleet.deployments());
@@ -126,21 +126,21 @@ public final class NodePlanner implements NodeSupply {
         }
     }
 
-    private Optional<Hold> removalsHeld(FleetSnapshot fleet, boolean hasWatched) {
+    private Optional<HoldReason> removalsHeld(FleetSnapshot fleet, boolean hasWatched) {
         if (isEnding) {
-            return Optional.of(Hold.CLUSTER_ENDS);
+            return Optional.of(HoldReason.CLUSTER_ENDS);
         }
         if (!fleet.allReported()) {
-            return Optional.of(Hold.MEMBER_UNREPORTED);
+            return Optional.of(HoldReason.MEMBER_UNREPORTED);
         }
         if (fleet.hosts().stream()
                 .anyMatch(host -> !host.reachable() && host.phase() != Phase.SEALED && host.serves())) {
-            return Optional.of(Hold.NODE_UNREACHABLE);
+            return Optional.of(HoldReason.NODE_UNREACHABLE);
         }
         if (pools.values().stream().anyMatch(pool -> pool.undeclaredServer().isPresent())) {
-            return Optional.of(Hold.SERVER_UNDECLARED);
+            return Optional.of(HoldReason.SERVER_UNDECLARED);
         }
-        return hasWatched ? Optional.empty() : Optional.of(Hold.LOAD_UNWATCHED);
+        return hasWatched ? Optional.empty() : Optional.of(HoldReason.LOAD_UNWATCHED);
     }
 
     /** Takes in the nodes that serve a server which is no deployment. */

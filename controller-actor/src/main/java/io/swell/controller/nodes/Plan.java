@@ -44,7 +44,7 @@ record Plan(
         Consolidation consolidation,
         Strangers strangers,
         Removals removals,
-        Optional<Hold> hold,
+        Optional<HoldReason> hold,
         Optional<LongestDrain> longestDrain,
         long atMicros) {
 

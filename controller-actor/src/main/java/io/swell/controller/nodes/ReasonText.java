@@ -67,7 +67,7 @@ final class ReasonText {
         };
     }
 
-    static String of(Hold hold) {
+    static String of(HoldReason hold) {
         return switch (hold) {
             case CLUSTER_ENDS -> "the cluster ends";
             case MEMBER_UNREPORTED -> "a member has not reported its replicas";

@@ -1,7 +1,7 @@
 package io.swell.controller.nodes;
 
 /** Why no pool removes a node to save cost now. */
-enum Hold {
+enum HoldReason {
     CLUSTER_ENDS,
     MEMBER_UNREPORTED,
     NODE_UNREACHABLE,
