@@ -1,7 +1,4 @@
-/**
- * Internal. One cycle of the controller, which the cluster, the simulator and the tests all run. Pure: no Akka, no clock. Read {@link
- * io.swell.controller.cycle.ControlCycle} first.
- */
+/** Internal. Runs the pure packages in order, alike for the cluster, the simulator and the tests. Read {@code ControlCycle} first. */
 @NullMarked
 package io.swell.controller.cycle;
 

@@ -1,4 +1,8 @@
-/** Internal. Adds, changes and removes deployments while the cluster runs, at once or as a canary. */
+/**
+ * Internal. Takes operators' changes: overrides, applied settings, canaries, rolls and drains. Read
+ * {@link io.swell.controller.deploy.OperatorRequests} first, then {@code Deployer}. A canary's command is repeated until a process's reports confirm
+ * it. After 15 s without a controller, its replicas get no calls.
+ */
 @NullMarked
 package io.swell.controller.deploy;
 

@@ -1,7 +1,8 @@
 /**
- * Internal. Starts, drains and replaces replicas until each deployment has its target. Pure: no Akka, no clock, no log; times are
- * monotonic microseconds. Read {@link io.swell.controller.fleet.ReplicaFleet} first, then the packages {@code hosts},
- * {@code deployments} and {@code planning}.
+ * Internal. Places replicas: starts, drains and replaces them until each deployment has its target. Pure except for {@code routes}; times are
+ * monotonic microseconds. Read {@link io.swell.controller.fleet.ReplicaFleet} first, then {@code hosts}, {@code deployments} and {@code planning},
+ * each of which uses only those before it. {@code HostEvents} takes in what happens to hosts. {@code FleetView} describes the result for the status,
+ * and {@code FleetSnapshot} for the pools.
  */
 @NullMarked
 package io.swell.controller.fleet;

@@ -23,8 +23,8 @@ import java.util.Set;
  * Says which nodes count for a majority of {@link ControllerData}: all controller nodes, but for those that have left and whose
  * replicator has ended. Akka counts these until their removal, which needs gossip among all nodes.
  *
- * <p>That a node exits is not enough: it may still hold the only copy of the term. docs/development/architecture.md says why two
- * majorities still share a node.
+ * <p>That a node exits is not enough: it may still hold the only copy of the term. An ended replicator gives no answers, so any
+ * majority, with or without that node, has more than half of the remaining ones. Two majorities thus still share a node.
  */
 final class Quorum {
 

@@ -1,4 +1,4 @@
-/** Internal. Answers for operators, and routes for handles. Start with {@link io.swell.controller.status.StatusBoard}. */
+/** Internal. Explains the controller's state to operators, in answers and metrics. Read {@code StatusBoard} first, then {@code diagnosis}. */
 @NullMarked
 package io.swell.controller.status;
 

@@ -1,4 +1,4 @@
-/** Internal. The threads on which user code runs. */
+/** Internal. The threads on which user code runs. {@code CachedThreads} ends those of an idle deployment. */
 @NullMarked
 package io.swell.replica.threads;
 

@@ -139,7 +139,7 @@ class ArchitectureTest {
                 .check(ALL);
     }
 
-    /** The page on the architecture lists them, with their tests. */
+    /** docs/development/akka-internals.md lists them, with their tests. */
     @Test
     void fewClassesOnAMessagesWayUseAkkasInternals() {
         assertThat(ALL.stream()

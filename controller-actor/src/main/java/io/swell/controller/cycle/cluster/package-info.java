@@ -1,4 +1,4 @@
-/** Internal. What a cycle needs in a cluster: the state of a term, its timer, and the senders of commands, routes and logs. */
+/** Internal. What a cycle needs in a cluster: its timer, and the senders of orders, routes and logs. Read {@code ControllerState} first. */
 @NullMarked
 package io.swell.controller.cycle.cluster;
 

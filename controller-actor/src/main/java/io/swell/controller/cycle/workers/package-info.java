@@ -1,7 +1,4 @@
-/**
- * Internal. The controller's side of workers: chooses the process that reads each backlog, and finds stalled workers. Read {@link
- * io.swell.controller.cycle.workers.BacklogOffers} first, then {@link io.swell.controller.cycle.workers.BacklogReaders}.
- */
+/** Internal. Chooses the process that reads each worker's backlog, and finds stalled workers. Read {@code BacklogOffers} first. */
 @NullMarked
 package io.swell.controller.cycle.workers;
 

@@ -1,7 +1,4 @@
-/**
- * Internal. What each deployment should have, and what its replicas have done. Read {@link
- * io.swell.controller.fleet.deployments.DeploymentState} first.
- */
+/** Internal. What each deployment should have, and what its replicas have done. Read {@code DeploymentState} first. */
 @NullMarked
 package io.swell.controller.fleet.deployments;
 

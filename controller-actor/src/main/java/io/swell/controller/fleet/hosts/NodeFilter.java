@@ -7,18 +7,18 @@ import java.util.Optional;
  * nodes in its plan, so the planner counts only on capacity that the fleet will use. {@link HostRank} chooses among the nodes that pass.
  */
 public enum NodeFilter {
-    /** It leaves, is being emptied, or cannot be reached. */
+    /** It leaves, is being emptied, or cannot be reached. The planner may open a closed node again. */
     CLOSED,
-    /** It has not registered the handler, or cannot load its class. */
+    /** It has not registered the handler, or cannot load its class. The planner counts on a node that has just joined. */
     LACKS_HANDLER,
-    /** Even if it were empty, it could not hold the replica once that is busy. */
+    /** Even if it were empty, it could not hold the replica once that is busy. The fleet waives this if no node or pool is large enough. */
     TOO_SMALL,
-    /** Dedicated nodes and suspects of a crash are kept apart. See {@link Neighbours}. */
+    /** Dedicated nodes and suspects of a crash are kept apart; the fleet mixes suspects as a last resort. See {@link Neighbours}. */
     OTHER_NEIGHBOURS,
     HEAP_FULL,
     /** Waived unless the deployment's replicas wait for a CPU and a pool can add a node. */
     CPU_SATURATED,
-    /** Other replicas have reserved the resources. */
+    /** Other replicas have reserved the resources. As a last resort the fleet ignores a guessed size, then the CPU of a first replica that shares. */
     NO_CAPACITY;
 
     private static final NodeFilter[] IN_ORDER = values();

@@ -1,7 +1,4 @@
-/**
- * Internal. Decides which replicas start where, and which go. Read {@link io.swell.controller.fleet.planning.DeploymentReconciler} and
- * {@link io.swell.controller.fleet.planning.StartLimit} first.
- */
+/** Internal. Decides which replicas start where, and which go. Read {@code DeploymentReconciler} first, then {@code StartLimit}. */
 @NullMarked
 package io.swell.controller.fleet.planning;
 

@@ -1,7 +1,4 @@
-/**
- * Internal. Finds out whether more replicas bring more answers, and limits replicas that bring none. Pure: no Akka, no
- * clock. Read {@link io.swell.controller.load.bottleneck.BottleneckWatch} first.
- */
+/** Internal. Finds out whether more replicas bring more answers, and limits those that bring none. Read {@code BottleneckWatch} first. */
 @NullMarked
 package io.swell.controller.load.bottleneck;
 

@@ -1,4 +1,7 @@
-/** Internal. Passes demand down, and waits up, between deployments that call each other. Pure; start with {@code Chains}. */
+/**
+ * Internal. Passes demand down, and waits up, between deployments that call each other. A call's {@code CallOrigin} names its caller, and the
+ * {@code EdgeMeter} of its JVM counts it. Read {@link io.swell.controller.load.chain.Chains} first.
+ */
 @NullMarked
 package io.swell.controller.load.chain;
 

@@ -1,7 +1,4 @@
-/**
- * Internal. Schedules load reports and the controller's cycles. Pure: no Akka, no clock. Read {@link
- * io.swell.controller.load.pace.ReportRounds} first.
- */
+/** Internal. Schedules load reports and the controller's cycles. Read {@code ReportRounds} first, then {@code ReportPace}. */
 @NullMarked
 package io.swell.controller.load.pace;
 

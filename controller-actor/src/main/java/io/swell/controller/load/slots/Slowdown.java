@@ -5,22 +5,22 @@ package io.swell.controller.load.slots;
  * apply, the first one counts. For operators and the node planner it is only evidence, from which the diagnosis finds the cause.
  */
 public enum Slowdown {
-    /** One more replica is tried all the same, since it brings fresh threads and connections. */
+    /** No call succeeds. The target stays and nothing is learned, but one more replica is tried: it brings fresh threads and connections. */
     STALLED,
     CPU,
 
-    /** Their nested calls wait for another deployment. */
+    /** Their nested calls wait for another deployment. That time is no load. */
     CALLEE,
-    /** More replicas have failed to raise the throughput. */
+    /** More replicas have failed to raise the throughput. Nodes are launched only as a test. */
     FULL_BEHIND,
 
     /** The load that is left without the warm-up counts as usual. */
     WARMING,
 
-    /** Threads, a connection pool or a lock. */
+    /** Threads, a connection pool or a lock. The queue gets replicas instead of slots. */
     FULL_IN_JVM,
 
-    /** They pile up at a constant throughput. */
+    /** They pile up at a constant throughput. One node is tried. */
     UNEXPLAINED,
     SLOWER_DEPENDENCY,
     NONE;

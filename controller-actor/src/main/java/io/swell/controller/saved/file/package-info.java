@@ -1,4 +1,4 @@
-/** Internal. The controller's state on disk, for a restart of all nodes. */
+/** Internal. The controller's state on disk, for a restart of all nodes. Read {@code StateFile} first. */
 @NullMarked
 package io.swell.controller.saved.file;
 

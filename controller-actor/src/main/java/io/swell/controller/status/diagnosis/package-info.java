@@ -1,4 +1,8 @@
-/** Internal. Says why a deployment is slow, and whether nodes help. Detectors supply the evidence, and all others only read the result. */
+/**
+ * Internal. Says why a deployment is slow, and whether nodes help. Pure. Read {@link io.swell.controller.status.diagnosis.Cause} first.
+ * {@code Examination} gathers the detectors' evidence as {@code Symptoms}, from which one {@code Diagnosis} follows in each cycle. Its readers ask no
+ * detector.
+ */
 @NullMarked
 package io.swell.controller.status.diagnosis;
 

@@ -1,6 +1,7 @@
 /**
- * Internal. The last hour of every deployment, in bounded memory. Imports nothing of Akka. Read
- * {@link io.swell.controller.status.history.ClusterHistory} first.
+ * Internal. The last hour of every deployment, in steps of 2 s for five minutes and of 20 s before. Read
+ * {@link io.swell.controller.status.history.ClusterHistory} first. The two nodes that would take over get copies from the {@code HistoryActor}, which
+ * keeps that bulk off the controller's thread.
  */
 @NullMarked
 package io.swell.controller.status.history;

@@ -1,4 +1,4 @@
-/** Internal. Compares the nodes that a server ran on with those that Swell would have run. */
+/** Internal. Compares a server's nodes with those that Swell would have run. Pure. Read {@code ServerVerdict} first. */
 @NullMarked
 package io.swell.controller.status.verdict;
 
