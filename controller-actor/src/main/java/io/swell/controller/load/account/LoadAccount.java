@@ -194,7 +194,6 @@ public final class LoadAccount {
     public void watch(Totals now, long integralMicros, BottleneckWatch.@Nullable Terms terms) {
         lacksProcess = false;
         calls.usual().setOwnShare(chain.isHeldUp() ? 0 : chain.own(1));
-        calls.usual().setCalleesDelay(chain.explainsWaits());
         cold.watch(now, () -> usualCallMicros(now.atMicros()));
         calls.setColdShare(cold.share());
         boolean wasContended = capacity.limit() == SlotLimit.CONTENTION;

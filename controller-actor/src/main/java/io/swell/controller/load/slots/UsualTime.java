@@ -20,7 +20,6 @@ public final class UsualTime {
     private static final double DOUBLING_SECONDS = 4 * 3_600;
 
     private double ownShare = 1;
-    private boolean doCalleesDelay;
     private double worked;
     private double answers;
     private double lowest = Double.POSITIVE_INFINITY;
@@ -28,15 +27,6 @@ public final class UsualTime {
     /** Sets the share of the calls' time in which they wait for no other deployment. With 0, nothing is learned. */
     public void setOwnShare(double share) {
         ownShare = share;
-    }
-
-    /** Sets whether calls mainly wait for other deployments, also if that counts as their own time. */
-    public void setCalleesDelay(boolean delay) {
-        doCalleesDelay = delay;
-    }
-
-    boolean doCalleesDelay() {
-        return doCalleesDelay;
     }
 
     /** Takes in a time without a stall. */
