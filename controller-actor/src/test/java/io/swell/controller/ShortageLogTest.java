@@ -41,7 +41,16 @@ class ShortageLogTest {
         fleet.skipFirstStarts();
         fleet.hostsExpected(Set.of(host));
         fleet.hostReported(
-                new HostChanges(host, HostChanges.EVERYTHING, 1, cpu, false, List.of(), List.of(), Optional.empty()),
+                new HostChanges(
+                        host,
+                        HostChanges.EVERYTHING,
+                        1,
+                        cpu,
+                        false,
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty()),
                 SECOND);
         fleet.deploy(ECHO, new ReplicaTemplate("1", cpu, Duration.ofSeconds(20)));
         fleet.setTarget(ECHO, replicas);

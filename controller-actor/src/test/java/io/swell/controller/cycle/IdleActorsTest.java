@@ -174,6 +174,7 @@ class IdleActorsTest {
                             false,
                             own,
                             List.of(),
+                            Optional.empty(),
                             Optional.empty()),
                     micros());
         }

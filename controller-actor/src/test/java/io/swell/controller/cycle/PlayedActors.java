@@ -187,7 +187,8 @@ final class PlayedActors implements Effects {
                         false,
                         actors.stream().map(Actor::observed).toList(),
                         List.of(),
-                        Optional.of(new HostNode("", "", false, true, 0, "", false))),
+                        Optional.of(new HostNode("", "", false, true, 0, "", false)),
+                        Optional.empty()),
                 micros());
     }
 

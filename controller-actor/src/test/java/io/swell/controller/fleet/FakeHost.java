@@ -164,6 +164,7 @@ final class FakeHost {
                         .map(this::counted)
                         .toList(),
                 told.stream().filter(replica -> !replicas.containsKey(replica)).toList(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -427,7 +427,8 @@ final class PlayedRouters implements Effects {
                                 .map(Actor::observed)
                                 .toList(),
                         List.of(),
-                        Optional.of(new HostNode("", "", false, true, 0, "", false))),
+                        Optional.of(new HostNode("", "", false, true, 0, "", false)),
+                        Optional.empty()),
                 micros());
         if (measures) {
             List<HostUse.Share> shares = routers.stream()

@@ -47,19 +47,6 @@ public record HostChanges(
         removed = List.copyOf(removed);
     }
 
-    /** Says nothing of handlers. */
-    public HostChanges(
-            ProcessId host,
-            long base,
-            long sequence,
-            ResourceAmounts resources,
-            boolean leaving,
-            List<ObservedReplica> changed,
-            List<ReplicaId> removed,
-            Optional<HostNode> node) {
-        this(host, base, sequence, resources, leaving, changed, removed, node, Optional.empty());
-    }
-
     public boolean isWhole() {
         return base == EVERYTHING;
     }

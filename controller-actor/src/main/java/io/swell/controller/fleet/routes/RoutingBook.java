@@ -110,10 +110,6 @@ public final class RoutingBook {
         }
     }
 
-    public void withdraw(DeploymentId deployment) {
-        publish(PublishedRoutes.unknown(deployment));
-    }
-
     /**
      * The updates to send now. Their size is limited: {@link #isUnfinished} tells whether more must follow in the next
      * cycle.

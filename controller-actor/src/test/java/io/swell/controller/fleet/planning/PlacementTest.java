@@ -82,7 +82,8 @@ final class PlacementTest {
     void neverChoosesALeavingOrUnreachableHost() {
         host("a", cpu(4)).setReachable(false);
         Host leaving = new Host(new ProcessId("b:1", 1), true);
-        leaving.accept(new HostChanges(leaving.id(), 0, 1, cpu(4), true, List.of(), List.of(), Optional.empty()));
+        leaving.accept(new HostChanges(
+                leaving.id(), 0, 1, cpu(4), true, List.of(), List.of(), Optional.empty(), Optional.empty()));
         hosts.add(leaving);
 
         assertThat(choices(cpu(1), 1)).containsExactly("nowhere");
@@ -131,7 +132,8 @@ final class PlacementTest {
 
     private Host host(String name, ResourceAmounts resources) {
         Host host = new Host(new ProcessId(name + ":1", 1), true);
-        host.accept(new HostChanges(host.id(), 0, 1, resources, false, List.of(), List.of(), Optional.empty()));
+        host.accept(new HostChanges(
+                host.id(), 0, 1, resources, false, List.of(), List.of(), Optional.empty(), Optional.empty()));
         hosts.add(host);
         return host;
     }

@@ -136,7 +136,7 @@ class RoutingBookTest {
         interested(1);
         book.takeUpdates(0);
 
-        book.withdraw(ECHO);
+        book.publish(PublishedRoutes.unknown(ECHO));
         DeploymentRoutes routes = SCENE.read(only(book.takeUpdates(1))).get(0);
 
         assertThat(routes.availability()).isEqualTo(Availability.UNKNOWN);
@@ -146,7 +146,7 @@ class RoutingBookTest {
     @Test
     void aDeploymentWithdrawnBeforeItsFirstUpdateIsUnknown() {
         book.publish(SCENE.routes(ECHO, 1));
-        book.withdraw(ECHO);
+        book.publish(PublishedRoutes.unknown(ECHO));
         interested(1);
 
         DeploymentRoutes routes = SCENE.read(only(book.takeUpdates(0))).get(0);

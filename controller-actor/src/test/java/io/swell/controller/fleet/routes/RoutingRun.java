@@ -129,7 +129,7 @@ final class RoutingRun {
 
     private void publish(DeploymentId deployment) {
         if (random.nextInt(8) == 0) {
-            book.withdraw(deployment);
+            book.publish(PublishedRoutes.unknown(deployment));
             published.computeIfPresent(deployment, (id, before) -> PublishedRoutes.unknown(id));
             return;
         }

@@ -310,6 +310,7 @@ final class PlayedNode {
                 false,
                 observed,
                 List.of(),
-                Optional.of(node));
+                Optional.of(node),
+                Optional.empty());
     }
 }
