@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 /** Sends the node planner's commands to hosts and providers, logs them, and saves what it has measured. */
 public final class NodeOrders {
 
-    /** @param term of the controller that asked; it may have taken another since */
+    /** A provider's answer, with the term in which the controller asked. It may have taken another since. */
     public record Answered(Term term, ProviderAnswer answer) implements ControllerCommand.Local {}
 
     /** A crash loses the node-seconds of at most this time. */

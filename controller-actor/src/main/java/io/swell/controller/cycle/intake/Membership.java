@@ -67,7 +67,7 @@ public final class Membership {
                 .onChange(HostsFound.class, (found, now) -> found(found.hosts(), now));
     }
 
-    /** @param isNew whether the process joined after this controller had started */
+    /** Takes in a member. It is new if it joined after this controller had started. */
     public void joined(ProcessJoined joined, boolean isNew) {
         boolean reports = joined.roles().contains(ClusterWatch.HANDLE_ROLE) && !joined.leaving();
         autoscaler.load().admit(joined.process(), reports, isNew);
