@@ -291,14 +291,13 @@ final class Decider {
         boolean saysWhen = policy.hasMemory() && reason != DecisionReason.COLD_START;
         boolean isSettled = saysWhen || (load.isSteady() && !policy.mayGoByTime());
         long due =
-                switch (reason) {
-                    case WAITS_FOR_UPSCALE_DELAY, WAITS_FOR_DOWNSCALE_DELAY -> {
+                switch (reason.course) {
+                    case DELAYED -> {
                         long over = now + Math.max(0, delay.ofMicros() - delay.lastedMicros());
                         yield isSettled ? over : Math.min(soon, over);
                     }
-                    case ENOUGH, AT_MAXIMUM, AT_MINIMUM, COLD_START, NOTHING_RUNS ->
-                        isSettled && !changes ? Long.MAX_VALUE : soon;
-                    default -> soon;
+                    case SETTLED -> isSettled && !changes ? Long.MAX_VALUE : soon;
+                    case OPEN, FROZEN -> soon;
                 };
         return saysWhen ? Math.min(policy.dueMicros(), due) : due;
     }

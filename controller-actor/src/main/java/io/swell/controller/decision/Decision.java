@@ -1,6 +1,7 @@
 package io.swell.controller.decision;
 
 import io.swell.controller.autoscaling.Coverage;
+import io.swell.controller.decision.DecisionReason.Nodes;
 import io.swell.shared.config.AutoscalingConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -89,16 +90,16 @@ public record Decision(int before, int target, DecisionReason reason, Basis basi
 
     /** The part of the target that is no idle actors. */
     public int needed() {
-        if (overridden == null
-                || !(reason.keepsIdleActors() || !overridden.budget().isEmpty())) {
-            return target;
-        }
-        return Math.min(target, overridden.decision().needed());
+        return overridden != null
+                        && (reason.nodes == Nodes.NOT_FOR_IDLE
+                                || !overridden.budget().isEmpty())
+                ? Math.min(target, overridden.decision().needed())
+                : target;
     }
 
     /** The decision to which this one only adds idle actors; itself if it adds none. */
     Decision withoutIdleActors() {
-        return overridden != null && reason.keepsIdleActors() ? overridden.decision() : this;
+        return overridden != null && reason.nodes == Nodes.NOT_FOR_IDLE ? overridden.decision() : this;
     }
 
     public boolean changesTarget() {

@@ -493,13 +493,9 @@ public final class DeploymentScaler {
         if (latest == null) {
             return IdleTerms.of(config(), config().maxReplicas());
         }
-        int most =
-                switch (limit()) {
-                    case BUDGET, OPERATOR, BOTTLENECK -> target;
-                    default ->
-                        Math.min(mostReplicas(), budget == null ? Integer.MAX_VALUE : Math.max(target, budget.room()));
-                };
-        return IdleTerms.of(config(), most);
+        int room = budget == null ? Integer.MAX_VALUE : Math.max(target, budget.room());
+        return IdleTerms.of(
+                config(), latest.reason().limit == Link.Limit.NONE ? Math.min(mostReplicas(), room) : target);
     }
 
     /** See {@link PolicyOutlook#mostBusyActors}. */
@@ -515,17 +511,13 @@ public final class DeploymentScaler {
 
     /** Whether the target says nothing about the present load. */
     public boolean isFrozen() {
-        return latest == null || latest.withoutIdleActors().reason().freezesTarget();
+        return latest == null || latest.withoutIdleActors().reason().course == DecisionReason.Course.FROZEN;
     }
 
     /** What keeps it from getting more replicas than its target. */
     Link.Limit limit() {
-        return switch (latest == null ? DecisionReason.ENOUGH : latest.reason()) {
-            case CUT_BY_BUDGET, MINIMUMS_BEYOND_BUDGET -> Link.Limit.BUDGET;
-            case PAUSED, SCALED_BY_HAND, RECOMMENDS_ONLY -> Link.Limit.OPERATOR;
-            case AT_BOTTLENECK, TRIES_FEWER, TRIES_MORE -> Link.Limit.BOTTLENECK;
-            default -> target >= mostReplicas() ? Link.Limit.MAX_REPLICAS : Link.Limit.NONE;
-        };
+        Link.Limit ofReason = latest == null ? Link.Limit.NONE : latest.reason().limit;
+        return ofReason == Link.Limit.NONE && target >= mostReplicas() ? Link.Limit.MAX_REPLICAS : ofReason;
     }
 
     /** The replicas that it could get for its queue. A backlog may be meant to take long, so it counts only for those that its policy wants. */
@@ -552,13 +544,8 @@ public final class DeploymentScaler {
         if (latest == null || latest.target() != target) {
             return ReplicaNeed.exactly(target);
         }
-        int needed = latest.needed();
-        Decision ofLoad = latest.withoutIdleActors();
         int most = Math.max(Math.max(account.replicas(), policy.outlook().forOpenMessages()), worthNodes());
-        ReplicaBounds bounds = overrides.rulesAt(latest.atMicros()).bounds();
-        return ofLoad.reason().waitsForReports()
-                ? ReplicaNeed.exactly(Math.min(needed, bounds.clamp(most)))
-                : ReplicaNeed.of(ofLoad, needed, bounds, budget != null).atMost(most);
+        return ReplicaNeed.of(latest, most, overrides.rulesAt(latest.atMicros()).bounds(), budget != null);
     }
 
     /**

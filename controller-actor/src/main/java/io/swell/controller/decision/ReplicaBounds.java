@@ -29,11 +29,9 @@ record ReplicaBounds(int lower, String lowerBy, int upper, String upperBy, long 
 
     /** Name of the schedule window that set the bound which decided; empty for none. */
     String scheduleOf(DecisionReason reason, boolean isFewer) {
-        return switch (reason) {
-            case AT_MAXIMUM -> upperBy;
-            case AT_MINIMUM -> lowerBy;
-            case OUT_OF_BOUNDS -> isFewer ? upperBy : lowerBy;
-            default -> "";
-        };
+        if (reason == DecisionReason.OUT_OF_BOUNDS) {
+            return isFewer ? upperBy : lowerBy;
+        }
+        return reason == DecisionReason.AT_MAXIMUM ? upperBy : reason == DecisionReason.AT_MINIMUM ? lowerBy : "";
     }
 }

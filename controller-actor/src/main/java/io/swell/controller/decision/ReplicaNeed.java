@@ -26,36 +26,27 @@ public record ReplicaNeed(int replicas, int least) {
         return new ReplicaNeed(replicas, replicas);
     }
 
-    /** Limits the part that depends on load. */
-    ReplicaNeed atMost(int most) {
-        return new ReplicaNeed(Math.max(least, Math.min(replicas, most)), least);
+    /**
+     * @param most replicas that are worth nodes
+     * @param hasBudget whether a budget may refuse what is wanted beyond the target
+     */
+    static ReplicaNeed of(Decision latest, int most, ReplicaBounds bounds, boolean hasBudget) {
+        int target = latest.needed();
+        Decision ofLoad = latest.withoutIdleActors();
+        return switch (ofLoad.reason().nodes) {
+            case ALWAYS, NOT_FOR_IDLE -> exactly(target);
+            case KEPT -> exactly(Math.min(target, bounds.clamp(most)));
+            case FOR_TARGET -> of(target, most, bounds);
+            case FOR_LOAD -> of(Math.min(target, bounds.clamp(forLoad(ofLoad.basis()))), most, bounds);
+            case AHEAD ->
+                of(hasBudget ? target : bounds.clamp(ofLoad.basis().wanted().replicas()), most, bounds);
+            case AS_DESIRED -> of(Math.min(target, bounds.clamp(WholeReplicas.up(ofLoad.desired()))), most, bounds);
+        };
     }
 
-    /** @param hasBudget whether a budget may refuse what is wanted beyond the target */
-    static ReplicaNeed of(Decision latest, int target, ReplicaBounds bounds, boolean hasBudget) {
-        Decision.Basis basis = latest.basis();
-        int wanted = bounds.clamp(basis.wanted().replicas());
-        int replicas;
-        switch (latest.reason()) {
-            case STALLED,
-                    WAITS_FOR_CALLEE,
-                    SUBSTITUTES,
-                    TRIES_ONE_MORE,
-                    SIZE_UNKNOWN,
-                    TRIES_FEWER,
-                    AT_BOTTLENECK,
-                    TRIES_MORE -> replicas = target;
-
-            case WAITS_FOR_UPSCALE_DELAY -> replicas = hasBudget ? target : wanted;
-            case WAITS_FOR_DOWNSCALE_DELAY, WAITS_BETWEEN_CHANGES, NOT_WATCHED_YET ->
-                replicas = Math.min(target, bounds.clamp(WholeReplicas.up(latest.desired())));
-            case AS_WANTED, ENOUGH, AT_MAXIMUM, NOTHING_RUNS ->
-                replicas = Math.min(target, bounds.clamp(forLoad(basis)));
-            default -> {
-                return exactly(target);
-            }
-        }
-        return new ReplicaNeed(replicas, Math.min(replicas, bounds.lower()));
+    private static ReplicaNeed of(int replicas, int most, ReplicaBounds bounds) {
+        int least = Math.min(replicas, bounds.lower());
+        return new ReplicaNeed(Math.max(least, Math.min(replicas, most)), least);
     }
 
     /** Two of the proportional policies have their delays inside. */

@@ -14,6 +14,7 @@ import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.protocol.ClusterStatus.Explanation;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 
 /**
  * A decision in words: what happened, how many replicas the load needs, and which setting, delay or missing report had an
@@ -103,39 +104,39 @@ public final class DecisionText {
         if (advice.isPresent()) {
             return (decision.changesTarget() ? "Swell " + advice.get().headline() + "; " : "")
                     + advice.get().cause()
-                    + (isShort ? "" : "; " + because());
+                    + (isShort ? "" : "; " + alone(decision).because());
         }
-        Overridden overridden = decision.overridden();
-        return overridden == null ? because() + coverage() : by(overridden);
+        return decision.overridden() == null ? because() + coverage() : because();
     }
 
-    /** The budget, order or setting that overrode the decision. */
-    private String by(Overridden overridden) {
-        String budget = "budget " + overridden.budget() + " allows ";
-        String some =
-                budget + decision.target() + " of " + overridden.decision().target();
-        String rest = new DecisionText(overridden.decision(), basis, subject, isShort).because() + coverage();
-        return switch (decision.reason()) {
-            case CUT_BY_BUDGET -> some + "; " + rest;
-            case MINIMUMS_BEYOND_BUDGET -> some + ", and not for all minimums; " + rest;
-            case STALLED, WAITS_FOR_CALLEE -> because();
-            case IDLE_ACTORS_STAY -> rest; // the policy names the key, also while it still wants all of them
-            case POOL_SIZE -> rest + "; " + because();
-            case SUBSTITUTES,
-                    SECOND_NODE,
-                    TRIES_ONE_MORE,
-                    SIZE_UNKNOWN,
-                    TRIES_FEWER,
-                    AT_BOTTLENECK,
-                    TRIES_MORE,
-                    AT_MAX_CONNECTIONS ->
-                because() + "; otherwise it would have " + overridden.decision().target()
-                        + (isShort ? "" : ": " + rest);
-            case BUDGET_HAS_ROOM -> budget + "all " + decision.target() + " now; " + rest;
-            default ->
-                because() + remaining(overridden.remainingMicros()) + "; otherwise it would "
-                        + wouldDo(overridden.decision()) + (isShort ? "" : ": " + rest);
-        };
+    /** The text of a decision without the one that it overrides. */
+    private DecisionText alone(Decision other) {
+        return new DecisionText(
+                new Decision(other.before(), other.target(), other.reason(), other.basis(), null),
+                basis,
+                subject,
+                isShort);
+    }
+
+    /** Words about the overridden decision; empty if there is none. They get its cause as their second argument. */
+    private String overridden(BiFunction<Overridden, String, String> words) {
+        Overridden by = decision.overridden();
+        return by == null ? "" : words.apply(by, alone(by.decision()).cause());
+    }
+
+    private String otherwiseHas() {
+        return overridden(
+                (by, cause) -> "; otherwise it would have " + by.decision().target() + (isShort ? "" : ": " + cause));
+    }
+
+    private String otherwiseDoes() {
+        return overridden((by, cause) -> remaining(by.remainingMicros()) + "; otherwise it would "
+                + wouldDo(by.decision()) + (isShort ? "" : ": " + cause));
+    }
+
+    private String cutByBudget(String more) {
+        return overridden((by, cause) -> "budget " + by.budget() + " allows " + decision.target() + " of "
+                + by.decision().target() + more + "; " + cause);
     }
 
     /** In whole minutes, or in seconds for the last two minutes. */
@@ -212,26 +213,39 @@ public final class DecisionText {
                         + basis.wanted().failure() + ", which is not a number of replicas";
             case FALLBACK ->
                 "too few load reports for " + time(basis.delay().lastedMicros()) + ", so at least " + decision.target()
-                        + " (fallback)";
+                        + " (fallback)" + otherwiseDoes();
             case STALLED -> unit() + "s piled up while none succeeded, and do not count as load";
             case WAITS_FOR_CALLEE ->
                 "its jobs mostly wait for a deployment that they call, so further replicas would only wait too";
-            case SUBSTITUTES -> "it has substitutes for actors that were stuck or suspect in the last 3 min";
-            case SECOND_NODE -> "it keeps actors on two nodes, in case one is lost";
-            case POOL_SIZE -> "each node keeps the actors of its pool (nr-of-instances), unless min-replicas is set";
-            case IDLE_ACTORS_STAY -> "idle actors stay";
-            case TRIES_ONE_MORE -> unit() + "s got stuck or piled up, so a further " + noun() + " is tried";
+            case SUBSTITUTES ->
+                "it has substitutes for actors that were stuck or suspect in the last 3 min" + otherwiseHas();
+            case SECOND_NODE -> "it keeps actors on two nodes, in case one is lost" + otherwiseHas();
+            case POOL_SIZE ->
+                overridden((by, cause) -> cause + "; ")
+                        + "each node keeps the actors of its pool (nr-of-instances), unless min-replicas is set";
+            case IDLE_ACTORS_STAY -> // the policy names the key, also while it still wants all of them
+                decision.overridden() == null ? "idle actors stay" : overridden((by, cause) -> cause);
+            case TRIES_ONE_MORE ->
+                unit() + "s got stuck or piled up, so a further " + noun() + " is tried" + otherwiseHas();
             case SIZE_UNKNOWN ->
-                "the size of the nodes is unknown, and fewer would each need more CPU than one has used so far";
+                "the size of the nodes is unknown, and fewer would each need more CPU than one has used so far"
+                        + otherwiseHas();
             case TRIES_FEWER ->
-                "testing whether fewer replicas give the same throughput" + setting("stop-at-bottleneck");
-            case AT_BOTTLENECK -> "more replicas did not raise the throughput" + setting("stop-at-bottleneck");
-            case TRIES_MORE -> "testing whether more replicas raise the throughput" + setting("stop-at-bottleneck");
-            case AT_MAX_CONNECTIONS -> "limited to " + decision.target() + " by max-connections";
-            case PAUSED -> "paused manually";
-            case SCALED_BY_HAND -> "scaled manually";
-            case RECOMMENDS_ONLY -> "recommend-only is on";
-            case CUT_BY_BUDGET, MINIMUMS_BEYOND_BUDGET, BUDGET_HAS_ROOM -> "a budget is shared";
+                "testing whether fewer replicas give the same throughput" + setting("stop-at-bottleneck")
+                        + otherwiseHas();
+            case AT_BOTTLENECK ->
+                "more replicas did not raise the throughput" + setting("stop-at-bottleneck") + otherwiseHas();
+            case TRIES_MORE ->
+                "testing whether more replicas raise the throughput" + setting("stop-at-bottleneck") + otherwiseHas();
+            case AT_MAX_CONNECTIONS -> "limited to " + decision.target() + " by max-connections" + otherwiseHas();
+            case PAUSED -> "paused manually" + otherwiseDoes();
+            case SCALED_BY_HAND -> "scaled manually" + otherwiseDoes();
+            case RECOMMENDS_ONLY -> "recommend-only is on" + otherwiseDoes();
+            case CUT_BY_BUDGET -> cutByBudget("");
+            case MINIMUMS_BEYOND_BUDGET -> cutByBudget(", and not for all minimums");
+            case BUDGET_HAS_ROOM ->
+                overridden(
+                        (by, cause) -> "budget " + by.budget() + " allows all " + decision.target() + " now; " + cause);
         };
     }
 
