@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What was decided for one deployment, and the numbers behind it. {@link Decider} makes it from load and policy. A
- * manual order, {@code recommend-only} or a budget may override it: the overriding decision contains the first one.
+ * {@link TargetRule} or a budget may override it: the overriding decision contains the first one.
  *
  * @param before target before
  * @param target replicas the deployment has from now on
@@ -97,6 +97,15 @@ public record Decision(int before, int target, DecisionReason reason, Basis basi
                 : target;
     }
 
+    /** The target that the rules gave before {@code recommend-only} and a budget. */
+    int recommended() {
+        return overridden != null
+                        && (reason == DecisionReason.RECOMMENDS_ONLY
+                                || !overridden.budget().isEmpty())
+                ? overridden.decision().recommended()
+                : target;
+    }
+
     /** The decision to which this one only adds idle actors; itself if it adds none. */
     Decision withoutIdleActors() {
         return overridden != null && reason.nodes == Nodes.NOT_FOR_IDLE ? overridden.decision() : this;
@@ -125,7 +134,6 @@ public record Decision(int before, int target, DecisionReason reason, Basis basi
 
     /** The fallback replicas, since data has been missing for too long. */
     Decision fallBack(int replicas, Delay missing) {
-
         return new Decision(before, replicas, DecisionReason.FALLBACK, basis.with(missing, ""), overridden);
     }
 

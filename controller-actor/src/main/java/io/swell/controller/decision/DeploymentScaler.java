@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scales one deployment: keeps what lasts from one decision to the next, and has a {@link Decider} make each. The
- * controller, the dry run and the simulator use the same class. One thread only.
+ * Scales one deployment: keeps what lasts from one decision to the next, and has a {@link Decider} and the
+ * {@link TargetRule}s make each. The controller, the dry run and the simulator use the same class. One thread only.
  *
  * <p>It begins with {@code initial-replicas} (or the minimum); a controller that finds replicas adopts them instead.
  */
@@ -146,8 +146,7 @@ public final class DeploymentScaler {
 
     /** Null if replicas may not be taken away to find a bottleneck. */
     private BottleneckWatch.@Nullable Terms experimentTerms(int running, long nowMicros) {
-        OverlayConfig overlays = rules.config().overlays();
-        if (!overlays.stopAtBottleneck() || overlays.recommendOnly() || overrides.order(nowMicros) != null) {
+        if (!stopsAtBottleneck(nowMicros)) {
             return null;
         }
         return new BottleneckWatch.Terms(
@@ -155,6 +154,11 @@ public final class DeploymentScaler {
                 overrides.rulesAt(nowMicros).bounds().lower(),
                 queue.pauseMicros(rules.config()),
                 running < target || lastReason == DecisionReason.WAITS_FOR_UPSCALE_DELAY);
+    }
+
+    boolean stopsAtBottleneck(long nowMicros) {
+        OverlayConfig overlays = rules.config().overlays();
+        return overlays.stopAtBottleneck() && !overlays.recommendOnly() && overrides.order(nowMicros) == null;
     }
 
     /** Whether more replicas bring more answers. */
@@ -188,7 +192,7 @@ public final class DeploymentScaler {
             backlogUnknownMicros = seen.nowMicros();
         }
         overrides.observe(seen);
-        Evaluation outcome = overrides.apply(decided, target, memory.delay(), account);
+        Evaluation outcome = TargetRule.applyAll(decided, this);
         Decision decision = outcome.decision();
         memory = outcome.memory();
         dueMicros = Math.min(outcome.dueMicros(), overrides.dueMicros(seen.nowMicros()));
@@ -278,14 +282,13 @@ public final class DeploymentScaler {
     /** What would be decided now. Changes nothing. */
     Decision explain(Observation seen) {
         Decision decision = decideAgain(seen);
-        return (budget == null ? decision.between(target, decision.target()) : budget.cut(decision, target))
-                .explained(policy.followed());
+        decision = budget == null ? decision : budget.cut(decision, target);
+        return decision.between(target, decision.target()).explained(policy.followed());
     }
 
     private Decision decideAgain(Observation seen) {
         DecisionRules now = overrides.rulesAt(seen.nowMicros());
-        return overrides
-                .apply(decider(now, seen, window.read(seen)).decide(), target, memory.delay(), account)
+        return TargetRule.applyAll(decider(now, seen, window.read(seen)).decide(), this)
                 .decision();
     }
 
@@ -410,6 +413,10 @@ public final class DeploymentScaler {
         return rules.config();
     }
 
+    Overrides overrides() {
+        return overrides;
+    }
+
     PolicyInUse policy() {
         return policy;
     }
@@ -505,8 +512,7 @@ public final class DeploymentScaler {
 
     /** The target that it would have without {@code recommend-only}. */
     public int recommended() {
-        int raised = Math.max(account.withTrials(memory.replicas()), slots().keptForUnknownSize());
-        return Math.min(overrides.mostNodes(), Math.max(memory.replicas(), Math.min(config().maxReplicas(), raised)));
+        return latest == null ? memory.replicas() : latest.recommended();
     }
 
     /** Whether the target says nothing about the present load. */

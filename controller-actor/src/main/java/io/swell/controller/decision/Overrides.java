@@ -5,31 +5,11 @@ import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.decision.Decision.Delay;
 import io.swell.controller.decision.Decision.Overridden;
 import io.swell.controller.load.account.LoadAccount;
-import io.swell.controller.load.bottleneck.Limit;
-import io.swell.controller.load.slots.ActorCounts;
 import io.swell.controller.load.slots.ActorStates;
-import io.swell.controller.load.slots.IdleTerms;
 import io.swell.shared.config.FallbackConfig;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Overrides one deployment's decisions, in this order:
- *
- * <pre>
- * schedule         other bounds, before the decision
- * stall            the target stays; one more replica is tried for stuck requests
- * sick replicas    further ones in their place; see {@link Substitutes}
- * unknown size     a minimum of nodes, if their idle CPU cannot be counted on
- * fallback         a minimum of replicas, when there has been no data for too long
- * idle actors      those of a router that stay; see {@link IdleTerms}
- * bottleneck       a maximum of replicas, with stop-at-bottleneck
- * manual order     paused, or a number of replicas
- * max-connections  a maximum of a server's nodes
- * recommend-only   the target stays; that of a server follows its nodes
- * </pre>
- *
- * A budget comes last: {@link BudgetMember}.
- */
+/** What the {@link TargetRule}s of one deployment need to remember: schedule, manual order, nodes, sick replicas and missing data. */
 final class Overrides {
 
     private static final long NOT_MISSING = Long.MIN_VALUE;
@@ -50,8 +30,6 @@ final class Overrides {
 
     /** Null while none is needed. */
     private @Nullable Substitutes substitutes;
-
-    private boolean startsActorsAtOnce;
 
     private long excusedUntilMicros = Long.MIN_VALUE;
 
@@ -82,6 +60,10 @@ final class Overrides {
         boolean isNews = nodes != servingNodes;
         servingNodes = nodes;
         return isNews && rules.config().overlays().recommendOnly();
+    }
+
+    int servingNodes() {
+        return servingNodes;
     }
 
     /** Whether that is news. */
@@ -116,6 +98,11 @@ final class Overrides {
         return scheduled;
     }
 
+    /** The nearest number within the bounds of the latest {@link #rulesAt}. */
+    int clamp(int replicas) {
+        return scheduled.bounds().clamp(replicas);
+    }
+
     private long nowMillis(long nowMicros) {
         return wallOffsetMillis + Math.floorDiv(nowMicros, 1_000);
     }
@@ -140,7 +127,6 @@ final class Overrides {
      * @param areStartedAtOnce see {@code PolicyOutlook.startsActorsAtOnce}
      */
     void observeActors(LoadAccount account, boolean areStartedAtOnce, long answers, long nowMicros) {
-        startsActorsAtOnce = areStartedAtOnce;
         ActorStates states = areStartedAtOnce
                 ? account.calls().states().withStuckReplaced()
                 : account.calls().states();
@@ -154,144 +140,43 @@ final class Overrides {
         }
     }
 
+    int substitutes() {
+        return substitutes == null ? 0 : substitutes.count();
+    }
+
     private static boolean hasData(Coverage coverage) {
         return coverage.hasReports() && !coverage.isBelowHalf();
     }
 
-    /**
-     * Applies a stall, the fallback, the limit at a bottleneck, an override and {@code recommend-only} to a decision.
-     *
-     * @param target replicas the deployment has so far
-     * @param delay that ran before the decision
-     */
-    Evaluation apply(Evaluation decided, int target, ScalingDelay delay, LoadAccount account) {
-        Evaluation outcome = heldByCallee(heldInStall(decided, delay, account), delay, account);
-        int needed = outcome.decision().target();
-        if (substitutes != null && needed > 0) {
-            outcome = atLeast(needed + substitutes.count(), DecisionReason.SUBSTITUTES, outcome);
-        }
-
-        outcome = atLeast(account.withTrials(needed), DecisionReason.TRIES_ONE_MORE, outcome);
-        outcome = fallBack(atLeast(account.capacity().keptForUnknownSize(), DecisionReason.SIZE_UNKNOWN, outcome));
-        outcome = withIdleActors(outcome, account.calls().states().counts());
-        Decision decision = outcome.decision();
-        long now = decision.atMicros();
-        ScalingOrder held = order(now);
-        if (held != null) {
-            long until = micros(held.untilMillis());
-            Overridden by = new Overridden(decision, "", until == Long.MAX_VALUE ? until : until - now);
-            return withinConnections(outcome.continuedFrom(
-                    decision.override(held.reason(), target, held.replicas(), by), ScalingDelay.NONE));
-        }
-        outcome = withinConnections(outcome);
-        if (rules.config().overlays().recommendOnly()) {
-            Overridden by = new Overridden(outcome.decision(), "", 0);
-            int present = servingNodes > 0 ? servingNodes : target;
-            return outcome.with(decision.override(DecisionReason.RECOMMENDS_ONLY, target, present, by));
-        }
-        return rules.config().overlays().stopAtBottleneck()
-                ? within(account.bottleneck().limit(), outcome, target)
-                : outcome;
+    /** The replicas of {@code fallback}, if data has been missing for long enough at that decision; otherwise -1. */
+    int fallbackReplicas(Decision decided) {
+        return decided.atMicros() >= fallbackMicros()
+                        && !hasData(decided.basis().coverage())
+                ? clamp(rules.config().overlays().fallback().orElseThrow().replicas())
+                : -1;
     }
 
-    private Evaluation withIdleActors(Evaluation outcome, ActorCounts actors) {
-        if (actors.all() == 0) {
-            return outcome;
-        }
-        IdleTerms terms = IdleTerms.of(rules.config(), scheduled.bounds().upper());
-        int floor = terms.floor(actors);
-        if (terms.keepsAll(actors) && actors.all() > floor) {
-            return atLeast(actors.all(), DecisionReason.IDLE_ACTORS_STAY, outcome);
-        }
-        return atLeast(
-                floor, actors.ofPools() >= floor ? DecisionReason.POOL_SIZE : DecisionReason.SECOND_NODE, outcome);
-    }
-
-    private Evaluation withinConnections(Evaluation outcome) {
-        Decision decision = outcome.decision();
-        return decision.target() <= mostNodes
-                ? outcome
-                : outcome.with(decision.override(
-                        DecisionReason.AT_MAX_CONNECTIONS,
-                        Math.min(mostNodes, decision.before()),
-                        mostNodes,
-                        new Overridden(decision, "", 0)));
-    }
-
-    /** A delay goes on, or short stalls that repeat would prevent every change. */
-    private Evaluation heldInStall(Evaluation outcome, ScalingDelay delay, LoadAccount account) {
-        Decision decision = outcome.decision();
-        if (!account.isStalled()
-                || decision.before() == 0
-                || (startsActorsAtOnce && !account.silence().isStall())
-                || !(decision.changesTarget() || account.silence().isLastingStall())) {
-            return outcome;
-        }
-        int held = scheduled.bounds().clamp(decision.before());
-        return outcome.continuedFrom(
-                decision.override(DecisionReason.STALLED, decision.before(), held, new Overridden(decision, "", 0)),
-                delay);
-    }
-
-    /** Policies for jobs read the backlog itself, from which the account cannot take the callee's part. */
-    private Evaluation heldByCallee(Evaluation outcome, ScalingDelay delay, LoadAccount account) {
-        Decision decision = outcome.decision();
-        int held = scheduled.bounds().clamp(Math.max(1, decision.before()));
-        return account.hasBacklog() && account.chain().isHeldUp() && decision.target() > held
-                ? outcome.continuedFrom(
-                        decision.override(
-                                DecisionReason.WAITS_FOR_CALLEE,
-                                decision.before(),
-                                held,
-                                new Overridden(decision, "", 0)),
-                        delay)
-                : outcome;
-    }
-
-    /** The policy goes on from its own target, so that the further replica goes with its cause, and repeated stalls do not add up. */
-    private Evaluation atLeast(int replicas, DecisionReason reason, Evaluation outcome) {
-        Decision decision = outcome.decision();
-        int least = scheduled.bounds().clamp(replicas);
-        return least <= decision.target()
-                ? outcome
-                : outcome.with(decision.override(reason, least, least, new Overridden(decision, "", 0)));
-    }
-
-    /** The policy goes on from its own target, so that replicas return without a delay when the limit rises. */
-    private Evaluation within(@Nullable Limit limit, Evaluation outcome, int target) {
-        Decision decision = outcome.decision();
-        int most = limit == null ? Integer.MAX_VALUE : scheduled.bounds().clamp(limit.replicas());
-        if (limit == null || decision.target() <= most || decision.reason() == DecisionReason.FALLBACK) {
-            return outcome.with(decision.between(target, decision.target()));
-        }
-        DecisionReason reason =
-                switch (limit.phase()) {
-                    case FEWER -> DecisionReason.TRIES_FEWER;
-                    case HOLD -> DecisionReason.AT_BOTTLENECK;
-                    case MORE -> DecisionReason.TRIES_MORE;
-                };
-        return outcome.with(decision.override(reason, target, most, new Overridden(decision, "", 0)));
-    }
-
-    private Evaluation fallBack(Evaluation outcome) {
-        Decision decided = outcome.decision();
+    /** When the fallback begins; {@link Long#MAX_VALUE} for never. */
+    private long fallbackMicros() {
         FallbackConfig fallback = rules.config().overlays().fallback().orElse(null);
-        if (fallback == null
-                || dataMissingSinceMicros == NOT_MISSING
-                || hasData(decided.basis().coverage())) {
-            return outcome;
-        }
-        long missing = decided.atMicros() - dataMissingSinceMicros;
-        long patience = DecisionRules.micros(fallback.after());
-        int replicas = scheduled.bounds().clamp(fallback.replicas());
-        return missing >= patience && decided.target() <= replicas
-                ? outcome.continuedFrom(
-                        decided.fallBack(replicas, new Delay(missing, patience)),
-                        outcome.memory().delay())
-                : outcome;
+        return fallback == null || dataMissingSinceMicros == NOT_MISSING
+                ? Long.MAX_VALUE
+                : dataMissingSinceMicros + DecisionRules.micros(fallback.after());
     }
 
-    /** When one of them may begin or end though nothing happens; {@link Long#MAX_VALUE} for never. */
+    /** The decision that overrides another one, with the times that its words need. */
+    Decision override(Decision last, DecisionReason reason, int from, int to) {
+        long now = last.atMicros();
+        if (reason == DecisionReason.FALLBACK) {
+            return last.fallBack(
+                    to, new Delay(now - dataMissingSinceMicros, fallbackMicros() - dataMissingSinceMicros));
+        }
+        ScalingOrder held = order(now);
+        long until = held != null && reason == held.reason() ? micros(held.untilMillis()) : now;
+        return last.override(reason, from, to, new Overridden(last, "", until == Long.MAX_VALUE ? until : until - now));
+    }
+
+    /** When a rule may begin or end though nothing happens; {@link Long#MAX_VALUE} for never. */
     long dueMicros(long nowMicros) {
         long due = Math.min(
                 scheduledUntilMicros, substitutes == null ? Long.MAX_VALUE : nowMicros + Substitutes.CHECK_MICROS);
@@ -299,11 +184,6 @@ final class Overrides {
         if (held != null) {
             due = Math.min(due, micros(held.untilMillis()));
         }
-        FallbackConfig fallback = rules.config().overlays().fallback().orElse(null);
-        if (fallback == null || dataMissingSinceMicros == NOT_MISSING) {
-            return due;
-        }
-        long over = dataMissingSinceMicros + DecisionRules.micros(fallback.after());
-        return over > nowMicros ? Math.min(due, over) : due;
+        return fallbackMicros() > nowMicros ? Math.min(due, fallbackMicros()) : due;
     }
 }

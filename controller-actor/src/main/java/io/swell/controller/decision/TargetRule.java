@@ -1,0 +1,218 @@
+package io.swell.controller.decision;
+
+import io.swell.controller.autoscaling.adaptive.ActorSizing;
+import io.swell.controller.autoscaling.adaptive.Bound;
+import io.swell.controller.load.bottleneck.Limit;
+import io.swell.controller.load.slots.ActorCounts;
+import io.swell.controller.load.slots.IdleTerms;
+import io.swell.controller.load.slots.Silence;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ordered list that decides a deployment's target. It answers "why this number?":
+ *
+ * <ol>
+ *   <li>The policy names a number, which {@link Decider} delays and keeps within the bounds of settings and schedule. For actors, that number
+ *       is the formula of {@link ActorSizing}.
+ *   <li>Each rule below gives a floor, a ceiling, a hold or nothing. A later rule overrides an earlier one, and the last one that has an effect
+ *       gives the {@link DecisionReason}.
+ *   <li>A budget may cut the result, once all its members have decided: {@link BudgetMember}.
+ * </ol>
+ *
+ * A rule only reads, so the list also explains what would be decided now. What it needs to remember is in {@link Overrides}.
+ */
+enum TargetRule {
+
+    /** While nothing is answered, the target stays. Actors that start at once may grow as soon as answers come again. */
+    STALL(Sequel.PAUSES) {
+        @Override
+        @Nullable
+        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
+            Decision decision = soFar.decision();
+            Silence silence = its.account().silence();
+            boolean holds = its.account().isStalled()
+                    && decision.before() > 0
+                    && (silence.isStall() || !its.policy().outlook().startsActorsAtOnce())
+                    && (decision.changesTarget() || silence.isLastingStall());
+            return holds ? Bound.hold(its.overrides().clamp(decision.before()), DecisionReason.STALLED) : null;
+        }
+    },
+
+    /** A backlog gets no more replicas behind a full callee. Its policy reads the backlog itself, with the callee's part in it. */
+    FULL_CALLEE(Sequel.PAUSES) {
+        @Override
+        @Nullable
+        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
+            return its.account().hasBacklog() && its.account().chain().isHeldUp()
+                    ? ceiling(Math.max(1, soFar.decision().before()), DecisionReason.WAITS_FOR_CALLEE, its)
+                    : null;
+        }
+    },
+
+    /** Stuck and suspect actors get {@link Substitutes}. */
+    SICK_ACTORS(Sequel.IGNORED) {
+        @Override
+        @Nullable
+        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
+            int needed = soFar.decision().target();
+            return needed > 0 ? floor(needed + its.overrides().substitutes(), DecisionReason.SUBSTITUTES, its) : null;
+        }
+    },
+
+    /** One more replica is tried in a lasting stall, or at a limit that no measurement shows. */
+    TRIAL(Sequel.IGNORED) {
+        @Override
+        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
+            return floor(its.account().withTrials(soFar.memory().replicas()), DecisionReason.TRIES_ONE_MORE, its);
+        }
+    },
+
+    /** A server keeps nodes whose idle CPU cannot be counted on. */
+    UNKNOWN_SIZE(Sequel.IGNORED) {
+        @Override
+        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
+            return floor(its.slots().keptForUnknownSize(), DecisionReason.SIZE_UNKNOWN, its);
+        }
+    },
+
+    /** When data has been missing for too long, there are at least the replicas of {@code fallback}. */
+    FALLBACK(Sequel.ADOPTED) {
+        @Override
+        @Nullable
+        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
+            int replicas = its.overrides().fallbackReplicas(soFar.decision());
+            return replicas >= soFar.decision().target() ? Bound.hold(replicas, DecisionReason.FALLBACK) : null;
+        }
+    },
+
+    /** A router keeps the idle actors that its {@link IdleTerms} allow. */
+    IDLE_ACTORS(Sequel.IGNORED) {
+        @Override
+        @Nullable
+        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
+            ActorCounts actors = its.account().calls().states().counts();
+            if (actors.all() == 0) {
+                return null;
+            }
+            IdleTerms terms = IdleTerms.of(its.config(), actors.all());
+            int least = terms.floor(actors);
+            return terms.keepsAll(actors) && actors.all() > least
+                    ? floor(actors.all(), DecisionReason.IDLE_ACTORS_STAY, its)
+                    : floor(
+                            least,
+                            actors.ofPools() >= least ? DecisionReason.POOL_SIZE : DecisionReason.SECOND_NODE,
+                            its);
+        }
+    },
+
+    /** An operator has paused the scaling, or set a number. It may be beyond the bounds. */
+    MANUAL_ORDER(Sequel.RESTARTS) {
+        @Override
+        @Nullable
+        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
+            ScalingOrder order = its.order(soFar.decision().atMicros());
+            return order == null ? null : Bound.hold(order.replicas(), order.reason());
+        }
+    },
+
+    /** A server has no more nodes than {@code max-connections} allows, even against an order or its minimum. */
+    CONNECTIONS(Sequel.IGNORED) {
+        @Override
+        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
+            return Bound.ceiling(its.overrides().mostNodes(), DecisionReason.AT_MAX_CONNECTIONS);
+        }
+    },
+
+    /** With {@code stop-at-bottleneck}, there are no more replicas than have raised the throughput, or than a test of that needs. */
+    BOTTLENECK(Sequel.IGNORED) {
+        @Override
+        @Nullable
+        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
+            Limit limit = its.bottleneck().limit();
+            if (limit == null
+                    || !its.stopsAtBottleneck(soFar.decision().atMicros())
+                    || soFar.decision().reason() == DecisionReason.FALLBACK) {
+                return null;
+            }
+            return switch (limit.phase()) {
+                case FEWER -> ceiling(limit.replicas(), DecisionReason.TRIES_FEWER, its);
+                case HOLD -> ceiling(limit.replicas(), DecisionReason.AT_BOTTLENECK, its);
+                case MORE -> ceiling(limit.replicas(), DecisionReason.TRIES_MORE, its);
+            };
+        }
+    },
+
+    /** With {@code recommend-only} and no order, the target stays, or follows a server's nodes. The number so far is the advice. */
+    RECOMMEND_ONLY(Sequel.IGNORED) {
+        @Override
+        @Nullable
+        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
+            int nodes = its.overrides().servingNodes();
+            return its.config().overlays().recommendOnly()
+                            && its.order(soFar.decision().atMicros()) == null
+                    ? Bound.hold(nodes > 0 ? nodes : its.target(), DecisionReason.RECOMMENDS_ONLY)
+                    : null;
+        }
+    };
+
+    /** What the policy's next decision makes of a rule's number. */
+    private enum Sequel {
+        /** It goes on from its own number, so the rule's effect ends with its cause, and never adds up. */
+        IGNORED,
+        /** It goes on from the rule's number. */
+        ADOPTED,
+        /** The same, with the delay that ran before. Otherwise short holds that repeat would prevent every change. */
+        PAUSES,
+        /** The same, and each delay begins again. */
+        RESTARTS
+    }
+
+    private static final List<TargetRule> ALL = List.of(values());
+
+    private final Sequel sequel;
+
+    TargetRule(Sequel sequel) {
+        this.sequel = sequel;
+    }
+
+    /** Null if the rule has nothing to say. */
+    abstract @Nullable Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its);
+
+    /** Runs the list on the policy's decision. */
+    static Evaluation applyAll(Evaluation ofPolicy, DeploymentScaler its) {
+        Evaluation soFar = ofPolicy;
+        for (TargetRule rule : ALL) {
+            Bound<DecisionReason> bound = rule.bound(soFar, its);
+            int target = soFar.decision().target();
+            if (bound != null && (bound.isHold() || bound.apply(target) != target)) {
+                soFar = rule.apply(bound, soFar, its);
+            }
+        }
+        return soFar;
+    }
+
+    private Evaluation apply(Bound<DecisionReason> bound, Evaluation soFar, DeploymentScaler its) {
+        Decision last = soFar.decision();
+        int to = bound.apply(last.target());
+        // The policy's change is news only as far as a bound lets it through.
+        int from = sequel != Sequel.IGNORED ? last.before() : bound.least() > 0 ? to : Math.min(last.before(), to);
+        Decision next = its.overrides().override(last, bound.reason(), from, to);
+        return switch (sequel) {
+            case IGNORED -> soFar.with(next);
+            case ADOPTED -> soFar.continuedFrom(next, soFar.memory().delay());
+            case PAUSES -> soFar.continuedFrom(next, its.delay());
+            case RESTARTS -> soFar.continuedFrom(next, ScalingDelay.NONE);
+        };
+    }
+
+    /** A floor that the maximum overrides. */
+    private static Bound<DecisionReason> floor(int least, DecisionReason reason, DeploymentScaler its) {
+        return Bound.floor(its.overrides().clamp(least), reason);
+    }
+
+    /** A ceiling that the minimum overrides. */
+    private static Bound<DecisionReason> ceiling(int most, DecisionReason reason, DeploymentScaler its) {
+        return Bound.ceiling(its.overrides().clamp(most), reason);
+    }
+}
