@@ -155,14 +155,14 @@ final class PlayedRouters implements Effects {
         }
 
         private long stuck() {
-            return actors.stream().filter(it -> it.state == ServingState.STUCK).count();
+            return actors.stream().filter(it -> it.isSetAside).count();
         }
 
         private void tick() {
             for (double at = now; rate > 0 && (at += arrivals.nextExponential() / rate) < now + TICK; ) {
                 at(at, () -> send(1));
             }
-            meanBusy += TICK * (busy - meanBusy);
+            meanBusy += TICK * ((double) (busy - stuck()) - meanBusy);
             actors.forEach(Actor::tick);
             dispatch();
             if (!queue.isEmpty() && running() > 0) {
@@ -217,6 +217,9 @@ final class PlayedRouters implements Effects {
         private ServingState state = ServingState.SERVING;
         private @Nullable Message message;
 
+        /** Whether its message has hung, so that the router no longer counts it as load. */
+        private boolean isSetAside;
+
         private Actor(Router router, ReplicaOperation.Start order) {
             this.router = router;
             this.order = order;
@@ -260,7 +263,11 @@ final class PlayedRouters implements Effects {
             }
             message = null;
             router.busy--;
-            if (state != ServingState.STUCK) {
+            if (isSetAside) {
+                isSetAside = false;
+                router.meter.repeated(nanos(now), 1);
+                router.meter.assigned(nanos(now), false, 1);
+            } else {
                 router.samples = Math.min(64, router.samples + 1);
                 router.meanSeconds += (now - ended.beganAt - router.meanSeconds) / router.samples;
             }
@@ -275,8 +282,12 @@ final class PlayedRouters implements Effects {
         }
 
         private void tick() {
-            boolean hangs = message != null && now - message.beganAt > 2 + 10 * router.meanSeconds;
+            boolean hangs = message != null && (isSetAside || now - message.beganAt > 2 + 10 * router.meanSeconds);
             ServingState next = hangs ? ServingState.STUCK : isBroken ? ServingState.SUSPECT : ServingState.SERVING;
+            if (hangs && !isSetAside) {
+                isSetAside = true;
+                router.meter.superseded(nanos(now), true, 1);
+            }
             haveHostsNews |= next != state;
             state = next;
             if (phase == ReplicaPhase.STARTING ? now >= readyAt : phase == ReplicaPhase.DRAINING && message == null) {
