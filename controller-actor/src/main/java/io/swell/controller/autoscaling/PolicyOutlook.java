@@ -22,7 +22,7 @@ public interface PolicyOutlook {
         return 0;
     }
 
-    /** Whether it also starts the substitutes of stuck actors, and the actors for the backlog of a stall. */
+    /** Whether it sizes actors by their open messages. It then needs no look-back window, and starts the actors for the backlog of a stall. */
     default boolean startsActorsAtOnce() {
         return false;
     }

@@ -110,7 +110,7 @@ public final class DeploymentScaler {
         if (account.countsActorTime() && !countedActorTime) { // the queue before the first replica ran says nothing
             window = LookBackWindow.of(config());
         }
-        overrides.observeActors(account, policy.outlook().startsActorsAtOnce(), load.answers(), nowMicros);
+        overrides.observeActors(account, load.answers(), nowMicros);
         if (slots() instanceof ServerNodes nodes) {
             nodes.countLate(load.lateWaits());
         }

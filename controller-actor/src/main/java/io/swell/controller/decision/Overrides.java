@@ -121,15 +121,9 @@ final class Overrides {
         }
     }
 
-    /**
-     * Notes the sick replicas. Those that a full callee holds up need no substitutes, which would only wait too.
-     *
-     * @param areStartedAtOnce see {@code PolicyOutlook.startsActorsAtOnce}
-     */
-    void observeActors(LoadAccount account, boolean areStartedAtOnce, long answers, long nowMicros) {
-        ActorStates states = areStartedAtOnce
-                ? account.calls().states().withStuckReplaced()
-                : account.calls().states();
+    /** Notes the sick replicas. Those that a full callee holds up need no substitutes, which would only wait too. */
+    void observeActors(LoadAccount account, long answers, long nowMicros) {
+        ActorStates states = account.calls().states();
         excusedUntilMicros = account.chain().isHeldUp() ? nowMicros + Substitutes.RECOVERY_MICROS : excusedUntilMicros;
         if (nowMicros < excusedUntilMicros) {
             substitutes = null;

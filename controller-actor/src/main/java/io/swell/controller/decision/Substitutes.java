@@ -1,6 +1,7 @@
 package io.swell.controller.decision;
 
 import io.swell.controller.autoscaling.adaptive.Hold;
+import io.swell.controller.autoscaling.adaptive.ThroughputLimit;
 import io.swell.controller.load.slots.ActorStates;
 
 /**
@@ -27,7 +28,10 @@ final class Substitutes {
     private long seenAnswers;
     private double answeredAt = Double.NEGATIVE_INFINITY;
 
-    /** Several suspects get a substitute each only while other replicas succeed, since otherwise those would fail too. */
+    /**
+     * Several suspects get a substitute each only while other replicas succeed, since otherwise those would fail too. For the same reason,
+     * stuck actors get only {@link ThroughputLimit#LEAST} while nothing is answered.
+     */
     void observe(ActorStates states, int running, long answers, double now) {
         if (states.suspect() != suspects || states.serving(running) <= suspects || now > answeredAt + SPREAD_SECONDS) {
             suspects = states.suspect();
@@ -36,7 +40,9 @@ final class Substitutes {
         answeredAt = answers > seenAnswers ? now : answeredAt;
         seenAnswers = answers;
         boolean doOthersSucceed = answeredAt > suspectsSince + SPREAD_SECONDS;
-        held.add(states.stuck() + (doOthersSucceed ? suspects : Math.min(1, suspects)), now);
+        int stuck =
+                now > answeredAt + SPREAD_SECONDS ? Math.min(states.stuck(), ThroughputLimit.LEAST) : states.stuck();
+        held.add(stuck + (doOthersSucceed ? suspects : Math.min(1, suspects)), now);
     }
 
     int count() {

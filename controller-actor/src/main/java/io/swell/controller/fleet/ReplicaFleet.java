@@ -537,9 +537,8 @@ public final class ReplicaFleet {
         Predicate<Replica> stays = replica -> replica.flaw().isEmpty() && !replica.mustMove();
         return new ActorStates(
                 state.countWithIdle(runs.and(Replica::hasWindow)) > 0,
-                state.countWithIdle(runs.and(stays).and(Replica::isStuck)),
+                state.countWithIdle(runs.and(Replica::isStuck)),
                 state.countWithIdle(runs.and(stays).and(Replica::isSuspect)),
-                state.countWithIdle(runs.and(stays.negate()).and(Replica::isStuck)),
                 state.countWithIdle(runs.and(Replica::hasWindow).and(Replica::isOfRouters)) > 0,
                 IdleActors.count(state));
     }

@@ -50,7 +50,7 @@ class SlotTextTest {
                 .withActor(actor);
         account.take(CallUse.of(List.of(new HostUse(4, 1, false, 0, 0, List.of(share))))
                 .getOrDefault(config.id(), CallUse.NONE));
-        account.take(new ActorStates(actor.hasWindow(), 0, 0, 0, false, ActorCounts.NONE), 1);
+        account.take(new ActorStates(actor.hasWindow(), 0, 0, false, ActorCounts.NONE), 1);
         account.watch(start, 0, null);
         account.watch(end, 0, null);
         recent = Window.between(start, end, false);

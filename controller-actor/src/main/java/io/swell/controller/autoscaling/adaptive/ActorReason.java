@@ -11,9 +11,9 @@ import java.util.Locale;
  * @param messageSeconds for which a message keeps an actor busy; 0 if that is not known
  * @param stop why it gets fewer than it wants
  */
-record ActorReason(int wanted, int waiting, double busy, int stuck, double messageSeconds, Stop stop) {
+record ActorReason(int wanted, int waiting, double busy, double messageSeconds, Stop stop) {
 
-    static final ActorReason NONE = new ActorReason(1, 0, 0, 0, 0, Stop.NONE);
+    static final ActorReason NONE = new ActorReason(1, 0, 0, 0, Stop.NONE);
 
     enum Stop {
         NONE(""),
@@ -35,20 +35,18 @@ record ActorReason(int wanted, int waiting, double busy, int stuck, double messa
 
     /** Such as "340 messages wait, of 200 ms each". */
     String words(boolean isPast) {
-        String cause;
+        String ofTime = messageSeconds > 0 ? " of " + time(messageSeconds) : "";
         if (waiting > 0) {
-            cause = String.format(Locale.ROOT, "%,d", waiting)
+            return String.format(Locale.ROOT, "%,d", waiting)
                     + (waiting == 1 ? " message " : " messages ")
                     + (isPast ? "waited" : waiting == 1 ? "waits" : "wait")
-                    + (messageSeconds > 0 ? ", of " + time(messageSeconds) + (waiting == 1 ? "" : " each") : "");
-        } else if (busy >= 0.05) {
-            cause = "messages" + (messageSeconds > 0 ? " of " + time(messageSeconds) : "")
-                    + (isPast ? " kept " : " keep ") + String.format(Locale.ROOT, "%.1f", busy) + " actors busy";
-        } else {
-            cause = isPast ? "no message waited" : "no message waits";
+                    + (ofTime.isEmpty() ? "" : "," + ofTime + (waiting == 1 ? "" : " each"));
         }
-        String verb = stuck == 1 ? (isPast ? " actor was" : " actor is") : (isPast ? " actors were" : " actors are");
-        return stuck == 0 ? cause : stuck + verb + " stuck" + (waiting > 0 ? ", and " + cause : "");
+        if (busy >= 0.05) {
+            return "messages" + ofTime + (isPast ? " kept " : " keep ") + String.format(Locale.ROOT, "%.1f", busy)
+                    + " actors busy";
+        }
+        return isPast ? "no message waited" : "no message waits";
     }
 
     static String time(double seconds) {

@@ -16,7 +16,7 @@ import java.util.Locale;
  * The rule of the policy {@code adaptive} for replicas that start quickly: as many run as the open messages need.
  *
  * <pre>
- * need     so many that the last open message begins in time ({@link Patience}), and one for each stuck actor
+ * need     so many that the last open message begins in time ({@link Patience})
  *          at least those for the usual peak of open messages
  * growth   stops at the processors ({@link ProcessorLimit}), when the throughput does not rise ({@link ThroughputLimit}), and where it
  *          does harm ({@link HarmLimit}). Of the actors that run anyway, only as many get messages as processors, callees and harm allow
@@ -95,7 +95,6 @@ public final class ActorSizing {
     private double awaitsCalleeUntil = Double.NEGATIVE_INFINITY;
     private double calleeIsBusyUntil = Double.NEGATIVE_INFINITY;
     private double hadRoomAt;
-    private double endedAt = Double.NEGATIVE_INFINITY;
 
     /** The actors for messages that have waited too long at the latest report. */
     private int forOverdue;
@@ -189,7 +188,6 @@ public final class ActorSizing {
         } else if (totals.hasNewsSince(before) || totals.waitedMicros() != before.waitedMicros()) {
             seen.set(totals);
             Progress step = progress(before, totals, account);
-            endedAt = step.ended() > 0 ? now : endedAt;
             rate = step.seconds() > 0 ? step.ended() / step.seconds() : rate;
             boolean areOfRouters = account.calls().areOfRouters(); // slots have ceilings of their own
             if (areOfRouters && !account.lacksProcess()) {
@@ -249,22 +247,19 @@ public final class ActorSizing {
     private void size(AutoscalingConfig config, Facts facts, Totals totals, double busy) {
         LoadAccount account = facts.account();
         boolean hasWindows = account.calls().haveWindows();
-        int stuck = hasWindows && startsQuickly() ? account.calls().states().stuck() : 0;
         double usualBusy = Math.min(busy, meanBusy);
         boolean mayGrow = hasWindows || (totals.queued() > 0 && startsQuickly() && !isAtCeiling(account));
         int forWaiting = mayGrow ? Math.max(forOverdue, forOpen(totals)) : 0;
         mostOpen.add(totals.queued() + totals.working(), now);
         int forUsual = hasWindows ? forUsualPeak(usualBusy) : 0;
-        int working = Math.max(1, Math.max(forWaiting, forUsual));
-        int wanted = stuck == 0 ? working : Math.max(config.minReplicas(), working) + stuck;
+        int wanted = Math.max(1, Math.max(forWaiting, forUsual));
 
         needed = Math.min(wanted, config.maxReplicas());
-        Stop stop = needed > 1 ? limitGrowth(facts, totals, stuck) : Stop.NONE;
+        Stop stop = needed > 1 ? limitGrowth(facts, totals) : Stop.NONE;
         int waiting = forWaiting > Math.max(1, forUsual) || wanted > needed
                 ? Math.max(totals.queued(), open(totals) - totals.replicas())
                 : 0;
-        reason = new ActorReason(
-                wanted, waiting, usualBusy, stuck, actor.showsItsKind() ? slots * actor.seconds() : 0, stop);
+        reason = new ActorReason(wanted, waiting, usualBusy, actor.showsItsKind() ? slots * actor.seconds() : 0, stop);
         hasHadQueue |= waiting > 0;
     }
 
@@ -319,16 +314,14 @@ public final class ActorSizing {
     }
 
     /** Lowers the need. Actors beyond the throughput's limit stay while messages wait, since they do no harm. */
-    private Stop limitGrowth(Facts facts, Totals totals, int stuck) {
+    private Stop limitGrowth(Facts facts, Totals totals) {
         LoadAccount account = facts.account();
         ActorStates states = account.calls().states();
         int present = Math.max(1, Math.min(actors, totals.replicas()));
-        // In a stall, each substitute would be stuck too.
-        long substitutes = now - endedAt < 1 ? stuck : 0;
-        Stop stop = lower(Math.max(present, throughput.actors(slots) + substitutes), Stop.THROUGHPUT, Stop.NONE);
+        Stop stop = lower(Math.max(present, throughput.actors(slots)), Stop.THROUGHPUT, Stop.NONE);
         int forProcessors =
                 WholeReplicas.up((double) processors.actors(facts.hosts().processors()) / slots);
-        stop = lower((long) forProcessors + stuck, processors.isMeasured() ? Stop.PROCESSORS : Stop.UNMEASURED, stop);
+        stop = lower(forProcessors, processors.isMeasured() ? Stop.PROCESSORS : Stop.UNMEASURED, stop);
         if (lacksRoom()) { // the one that stays pending shows when there is room again
             stop = lower(totals.replicas() + 1L, Stop.ROOM, stop);
         }
@@ -338,10 +331,7 @@ public final class ActorSizing {
         stop = lower(forCallees, Stop.CALLEE, stop);
         useful = Math.min(processors.isMeasured() ? forProcessors : Integer.MAX_VALUE, forCallees);
         holdsBackUntil = stop == Stop.PROCESSORS || stop == Stop.CALLEE ? now + MEAN_SECONDS : holdsBackUntil;
-        stop = lower(
-                (long) harm.actors() + stuck,
-                harm.harm() == HarmLimit.Harm.FAILURES ? Stop.REFUSALS : Stop.SLOWNESS,
-                stop);
+        stop = lower(harm.actors(), harm.harm() == HarmLimit.Harm.FAILURES ? Stop.REFUSALS : Stop.SLOWNESS, stop);
 
         // More of them would only use up a backlog sooner.
         return 2 * states.suspect() > totals.replicas() ? lower(present, Stop.FAILURES, stop) : stop;
@@ -376,7 +366,7 @@ public final class ActorSizing {
         if (needed == held.highest()) {
             ofHighest = reason;
         } else if (held.highest() < highestBefore) { // the cause of this later peak is not kept
-            ofHighest = new ActorReason(held.highest(), 0, 0, 0, 0, Stop.NONE);
+            ofHighest = new ActorReason(held.highest(), 0, 0, 0, Stop.NONE);
         }
         boolean isClose = held.highest() >= STILL_NEEDED * actors && needed > 1 && !isWritten;
         actors = Math.min(config.maxReplicas(), isClose ? Math.max(actors, held.highest()) : held.highest());
@@ -429,7 +419,7 @@ public final class ActorSizing {
      * @param doAllStay whether actors stay beyond the target too
      */
     public String result(int maxReplicas, boolean doAllStay) {
-        if (doAllStay && reason.waiting() + reason.stuck() == 0 && running > needed) {
+        if (doAllStay && reason.waiting() == 0 && running > needed) {
             return String.format(Locale.ROOT, "%.1f of %d actors are busy", reason.busy(), running);
         }
         if (actors() <= needed || doAllStay) {
@@ -445,9 +435,7 @@ public final class ActorSizing {
         return reason.words(false) + "; " + actors() + " stay for another " + time + ", "
                 + (ofHighest.wanted() < actors()
                         ? "since measuring has only begun"
-                        : ofHighest.waiting() + ofHighest.stuck() > 0
-                                ? "since " + ofHighest.words(true)
-                                : "after a peak");
+                        : ofHighest.waiting() > 0 ? "since " + ofHighest.words(true) : "after a peak");
     }
 
     /** The figures behind that. */

@@ -5,10 +5,10 @@ package io.swell.controller.autoscaling.adaptive;
  * actors that would give the present throughput if messages took their usual time. So it triples with each turn while more actors help, and
  * stands still otherwise. TCP's BBR limits the data in flight in the same way. Times are in seconds.
  */
-final class ThroughputLimit {
+public final class ThroughputLimit {
 
     /** So many actors are always allowed, since long jobs look like a stall. */
-    static final int LEAST = 16;
+    public static final int LEAST = 16;
 
     private static final double GAIN = 3;
 

@@ -4,32 +4,22 @@ package io.swell.controller.load.slots;
  * What hosts report of the actors in one deployment's replicas.
  *
  * @param haveWindows whether a running one has a window instead of slots
- * @param stuck running replicas that are not being replaced, as are the {@code suspect} ones
- * @param stuckReplaced stuck replicas that run until their replacement does
+ * @param stuck running replicas, also those that run only until their replacement does
+ * @param suspect running replicas that are not being replaced
  * @param areOfRouters whether those windows are for the messages of routers
  * @param counts of the actors of routers, with or without windows
  */
-public record ActorStates(
-        boolean haveWindows, int stuck, int suspect, int stuckReplaced, boolean areOfRouters, ActorCounts counts) {
+public record ActorStates(boolean haveWindows, int stuck, int suspect, boolean areOfRouters, ActorCounts counts) {
 
-    public static final ActorStates NONE = new ActorStates(false, 0, 0, 0, false, ActorCounts.NONE);
+    public static final ActorStates NONE = new ActorStates(false, 0, 0, false, ActorCounts.NONE);
 
     /** Of so many running replicas, those that take messages. */
     public int serving(int running) {
-        return Math.max(0, running - stuck - stuckReplaced);
-    }
-
-    public ActorStates withStuckReplaced() {
-        return new ActorStates(haveWindows, 0, suspect, stuck + stuckReplaced, areOfRouters, counts);
-    }
-
-    /** Whether a running one is stuck. */
-    public boolean anyIsStuck() {
-        return stuck + stuckReplaced > 0;
+        return Math.max(0, running - stuck);
     }
 
     /** Whether a running one is stuck or suspect. */
     public boolean anyIsSick() {
-        return anyIsStuck() || suspect > 0;
+        return stuck > 0 || suspect > 0;
     }
 }

@@ -263,7 +263,7 @@ public final class ActorWindows implements Capacity {
     /** A turn may take any time, and its replica says when it is stuck. Only later replies that stay away are a stall. */
     @Override
     public double usualSeconds() {
-        return calls.states().anyIsStuck() || calls.actor().kind() == Kind.LONG_TURNS
+        return calls.states().stuck() > 0 || calls.actor().kind() == Kind.LONG_TURNS
                 ? Double.POSITIVE_INFINITY
                 : calls.usual().expectedSeconds();
     }

@@ -141,7 +141,7 @@ final class PlayedChain {
             }
             autoscaler.observeRunning(config.id(), running);
             boolean haveWindows = (isSerial || stashes) && config.measuresSlots();
-            autoscaler.observeActors(config.id(), new ActorStates(haveWindows, 0, 0, 0, false, ActorCounts.NONE));
+            autoscaler.observeActors(config.id(), new ActorStates(haveWindows, 0, 0, false, ActorCounts.NONE));
             replicaSeconds += TICK * target;
             meanOpen += TICK / 2 * (open - meanOpen);
             dispatch();

@@ -129,7 +129,6 @@ final class SwellScaler extends MeteredCalls {
                         actor.hasWindow(),
                         0,
                         0,
-                        0,
                         actor.hasWindow(),
                         actor.hasWindow() ? new ActorCounts(pool.running(), 0, 1, false) : ActorCounts.NONE));
     }
