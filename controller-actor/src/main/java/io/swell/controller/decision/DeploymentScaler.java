@@ -8,6 +8,7 @@ import io.swell.controller.autoscaling.adaptive.Facts;
 import io.swell.controller.decision.Evaluation.Memory;
 import io.swell.controller.decision.LookBackWindow.Reading;
 import io.swell.controller.load.DeploymentLoad;
+import io.swell.controller.load.account.ChainLoad.Callee;
 import io.swell.controller.load.account.LoadAccount;
 import io.swell.controller.load.bottleneck.BottleneckWatch;
 import io.swell.controller.load.chain.Link;
@@ -559,7 +560,7 @@ public final class DeploymentScaler {
      * If the slots stop growing and the queue stays, they get nodes one replica at a time.
      */
     public int worthNodes() {
-        if (account.hasBacklog() && account.chain().isHeldUp()) {
+        if (account.hasBacklog() && account.chain().callee() == Callee.FULL) {
             return target;
         }
         return account.maySlotsClearQueue()

@@ -4,6 +4,7 @@ import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.decision.Decision.Delay;
 import io.swell.controller.decision.Decision.Overridden;
+import io.swell.controller.load.account.ChainLoad.Callee;
 import io.swell.controller.load.account.LoadAccount;
 import io.swell.controller.load.slots.ActorStates;
 import io.swell.shared.config.FallbackConfig;
@@ -30,8 +31,6 @@ final class Overrides {
 
     /** Null while none is needed. */
     private @Nullable Substitutes substitutes;
-
-    private long excusedUntilMicros = Long.MIN_VALUE;
 
     private long scheduledUntilMicros;
     private long dataMissingSinceMicros = NOT_MISSING;
@@ -124,8 +123,7 @@ final class Overrides {
     /** Notes the sick replicas. Those that a full callee holds up need no substitutes, which would only wait too. */
     void observeActors(LoadAccount account, long answers, long nowMicros) {
         ActorStates states = account.calls().states();
-        excusedUntilMicros = account.chain().isHeldUp() ? nowMicros + Substitutes.RECOVERY_MICROS : excusedUntilMicros;
-        if (nowMicros < excusedUntilMicros) {
+        if (account.chain().callee() == Callee.FULL) {
             substitutes = null;
         } else if (substitutes != null || states.anyIsSick()) {
             Substitutes its = substitutes == null ? new Substitutes() : substitutes;

@@ -19,9 +19,6 @@ final class Substitutes {
     /** Nothing else reports that the hold has ended. */
     static final long CHECK_MICROS = 2_500_000;
 
-    /** Actors that a callee has held up may still be reported as sick for so long. */
-    static final long RECOVERY_MICROS = 5_000_000;
-
     private final Hold held = new Hold(HOLD_SECONDS);
     private int suspects;
     private double suspectsSince;

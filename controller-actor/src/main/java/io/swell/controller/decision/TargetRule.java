@@ -2,6 +2,7 @@ package io.swell.controller.decision;
 
 import io.swell.controller.autoscaling.adaptive.ActorSizing;
 import io.swell.controller.autoscaling.adaptive.Bound;
+import io.swell.controller.load.account.ChainLoad.Callee;
 import io.swell.controller.load.bottleneck.Limit;
 import io.swell.controller.load.slots.ActorCounts;
 import io.swell.controller.load.slots.IdleTerms;
@@ -44,7 +45,7 @@ enum TargetRule {
         @Override
         @Nullable
         Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
-            return its.account().hasBacklog() && its.account().chain().isHeldUp()
+            return its.account().hasBacklog() && its.account().chain().callee() == Callee.FULL
                     ? ceiling(Math.max(1, soFar.decision().before()), DecisionReason.WAITS_FOR_CALLEE, its)
                     : null;
         }

@@ -2,7 +2,6 @@ package io.swell.controller.autoscaling.adaptive;
 
 import io.swell.controller.autoscaling.adaptive.ActorReason.Stop;
 import io.swell.controller.load.WholeReplicas;
-import io.swell.controller.load.account.ChainLoad;
 import io.swell.controller.load.account.LoadAccount;
 import io.swell.controller.load.slots.ActorStates;
 import io.swell.controller.load.throughput.KeptTotals;
@@ -32,9 +31,6 @@ public final class ActorSizing {
     private static final double HOLD_SECONDS = 30;
 
     private static final double MEAN_SECONDS = 10;
-
-    /** Two passes over the chains. It is short, since a callee that is not full may soon have its replicas. */
-    private static final double HELD_UP_SECONDS = 3;
 
     /** Random arrivals keep the open messages within so many standard deviations for 99.9 % of the time. */
     static final double DEVIATIONS = 3;
@@ -92,8 +88,6 @@ public final class ActorSizing {
     /** Messages that ended per second, up to the latest report. */
     private double rate;
 
-    private double awaitsCalleeUntil = Double.NEGATIVE_INFINITY;
-    private double calleeIsBusyUntil = Double.NEGATIVE_INFINITY;
     private double hadRoomAt;
 
     /** The actors for messages that have waited too long at the latest report. */
@@ -132,7 +126,6 @@ public final class ActorSizing {
         followStart(facts.replicaStartSeconds());
         patience = new Patience(config.slo().longestWait().orElseThrow().toNanos() / 1e9, quickestStart);
         processors.observe(account.calls().use());
-        followCallees(account.chain());
         followActor(account, totals);
         running = totals.replicas();
         harm.advance(now);
@@ -159,16 +152,6 @@ public final class ActorSizing {
         }
         ActorUse.Kind kind = throughput.isMeasured() ? ActorUse.Kind.INNER_QUEUE : ActorUse.Kind.UNKNOWN;
         actor = new ActorUse(kind, slots, throughput.messageSeconds()).withLanes(slots);
-    }
-
-    /** These findings scatter from second to second, and growth takes less. */
-    private void followCallees(ChainLoad chain) {
-        calleeIsBusyUntil = chain.isBehindBusyOne() ? now + MEAN_SECONDS : calleeIsBusyUntil;
-
-        if (chain.isBehindFullOne() || chain.isHeldUp()) {
-            awaitsCalleeUntil =
-                    Math.max(awaitsCalleeUntil, now + (chain.isBehindFullOne() ? MEAN_SECONDS : HELD_UP_SECONDS));
-        }
     }
 
     private void followStart(double start) {
@@ -325,9 +308,12 @@ public final class ActorSizing {
         if (lacksRoom()) { // the one that stays pending shows when there is room again
             stop = lower(totals.replicas() + 1L, Stop.ROOM, stop);
         }
-        int forCallees = now < awaitsCalleeUntil
-                ? present
-                : now < calleeIsBusyUntil ? Math.max(present, throughput.provenActors()) : Integer.MAX_VALUE;
+        int forCallees =
+                switch (account.chain().callee()) {
+                    case FULL -> present;
+                    case NEARLY_FULL -> Math.max(present, throughput.provenActors());
+                    case HAS_ROOM -> Integer.MAX_VALUE;
+                };
         stop = lower(forCallees, Stop.CALLEE, stop);
         useful = Math.min(processors.isMeasured() ? forProcessors : Integer.MAX_VALUE, forCallees);
         holdsBackUntil = stop == Stop.PROCESSORS || stop == Stop.CALLEE ? now + MEAN_SECONDS : holdsBackUntil;

@@ -9,6 +9,21 @@ public final class ChainLoad {
     /** From here on, a call is more likely than not. */
     private static final double WAKING_CALLS = 0.5;
 
+    /** For which a callee still counts as full after most of the time was lost there. It is short, since the callee may soon have its replicas. */
+    private static final long HELD_UP_MICROS = 3_000_000;
+
+    /** The same for a callee that can get no more replicas. Findings scatter from second to second, and growth takes less. */
+    private static final long LIMITED_MICROS = 10_000_000;
+
+    /** The verdict on whether its callees have room for the calls of further replicas. */
+    public enum Callee {
+        HAS_ROOM,
+        /** One is nearly always busy, and can get no more replicas. */
+        NEARLY_FULL,
+        /** Further replicas would only wait too. */
+        FULL
+    }
+
     /**
      * What its callers hold back.
      *
@@ -46,7 +61,7 @@ public final class ChainLoad {
 
         public static final Blocked NONE = new Blocked(0, 0, false);
 
-        /** Whether it is most of their time. Further replicas would then only wait too. */
+        /** Whether it is most of their time. */
         public boolean holdsUp() {
             return share > 0.5;
         }
@@ -55,6 +70,8 @@ public final class ChainLoad {
     private Held held = Held.NONE;
     private Blocked blocked = Blocked.NONE;
     private boolean isBehindBusyOne;
+    private long fullUntilMicros = Long.MIN_VALUE;
+    private long busyUntilMicros = Long.MIN_VALUE;
 
     /** As of the latest {@link #watch}, since the integral must not change for a time that is over. */
     private Held heldSince = Held.NONE;
@@ -86,21 +103,19 @@ public final class ChainLoad {
         return blocked.share() > 0;
     }
 
-    /** See {@link Blocked#holdsUp}. */
+    /** Whether most of the time of its calls is lost at callees right now, so that nothing may be learned from it. */
     public boolean isHeldUp() {
         return blocked.holdsUp();
     }
 
-    /** Whether its requests wait for a deployment that can get no more replicas. */
-    public boolean isBehindFullOne() {
-        return blocked.isBehindFullOne();
+    /** As of the present decision. Whatever would add replicas asks this. */
+    public Callee callee() {
+        return watchedMicros < fullUntilMicros
+                ? Callee.FULL
+                : watchedMicros < busyUntilMicros ? Callee.NEARLY_FULL : Callee.HAS_ROOM;
     }
 
-    /** Whether its requests call a deployment that is nearly always busy, and can get no more replicas. */
-    public boolean isBehindBusyOne() {
-        return isBehindBusyOne;
-    }
-
+    /** Sets whether its requests call a deployment that is nearly always busy, and can get no more replicas. */
     public void setBehindBusyOne(boolean isBehind) {
         isBehindBusyOne = isBehind;
     }
@@ -127,6 +142,11 @@ public final class ChainLoad {
         watchedMicros = nowMicros;
         heldSince = held;
         blockedSince = blocked;
+        if (blocked.isBehindFullOne() || isHeldUp()) {
+            fullUntilMicros = Math.max(
+                    fullUntilMicros, nowMicros + (blocked.isBehindFullOne() ? LIMITED_MICROS : HELD_UP_MICROS));
+        }
+        busyUntilMicros = isBehindBusyOne ? nowMicros + LIMITED_MICROS : busyUntilMicros;
     }
 
     /** The integral of the {@link #demand} and the held concurrency. */

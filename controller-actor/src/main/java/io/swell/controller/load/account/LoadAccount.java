@@ -1,5 +1,6 @@
 package io.swell.controller.load.account;
 
+import io.swell.controller.load.account.ChainLoad.Callee;
 import io.swell.controller.load.bottleneck.BottleneckWatch;
 import io.swell.controller.load.bottleneck.Finding;
 import io.swell.controller.load.slots.ActorStates;
@@ -350,7 +351,7 @@ public final class LoadAccount {
         }
         boolean triesOne = stall.hasLastedWithQueue()
                 && capacity.mayCureStall()
-                && !chain.isHeldUp()
+                && chain.callee() != Callee.FULL
                 && !calls.states().anyIsSick();
         return triesOne ? Math.max(needed, stall.replicasBefore() + 1) : needed;
     }
@@ -389,7 +390,7 @@ public final class LoadAccount {
 
     /** Whether calls have waited for a measured slot for more than a moment. */
     public boolean hasLastingQueue() {
-        return hasQueue && capacity instanceof AutoSlots auto && auto.isStuck() && !chain.isHeldUp();
+        return hasQueue && capacity instanceof AutoSlots auto && auto.isStuck() && chain.callee() != Callee.FULL;
     }
 
     /** How long its recent calls took at its replicas; 0 if none has ended lately. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.decision.QueueLimits;
 import io.swell.controller.decision.WorkerTraits;
+import io.swell.controller.load.account.ChainLoad.Callee;
 import io.swell.controller.load.chain.PlayedChain.Service;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.EdgeUse;
@@ -129,15 +130,16 @@ class ChainsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 6, true", "1, 1, false", "10, 6, false"})
-    void callersKnowWhetherTheEndOfTheirChainHasLittleRoom(int most, int rate, boolean isBehind) {
+    @CsvSource({"1, 6, 6, true", "1, 1, 6, false", "10, 6, 40, false"})
+    void callersKnowWhetherTheEndOfTheirChainHasLittleRoom(int most, int rate, int seconds, boolean isBehind) {
         Service ledger = chain.add("ledger", 0.3, "max-ongoing-requests = 1, autoscaling.max-replicas = " + most);
         Service prices = chain.add("prices", 0.01, "max-ongoing-requests = 1").calls(ledger);
         Service orders = chain.add("orders", 0.01, "max-ongoing-requests = 4").calls(prices);
 
-        chain.play(orders, 1, 60).play(orders, rate, 6);
+        chain.play(orders, 1, 60).play(orders, rate, seconds);
 
-        assertThat(orders.scaler().account().chain().isBehindBusyOne()).isEqualTo(isBehind);
+        assertThat(orders.scaler().account().chain().callee() != Callee.HAS_ROOM)
+                .isEqualTo(isBehind);
     }
 
     @ParameterizedTest
