@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The policy names a number, which {@link Decider} delays and keeps within the bounds of settings and schedule. For actors, that number
- *       is the formula of {@link ActorSizing}.
+ *       is the formula of {@link ActorSizing}, under its ceilings: throughput, processors, room, callee, harm and failures.
  *   <li>Each rule below gives a floor, a ceiling, a hold or nothing. A later rule overrides an earlier one, and the last one that has an effect
  *       gives the {@link DecisionReason}.
  *   <li>A budget may cut the result, once all its members have decided: {@link BudgetMember}.

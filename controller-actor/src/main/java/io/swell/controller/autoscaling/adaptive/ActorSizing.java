@@ -3,7 +3,6 @@ package io.swell.controller.autoscaling.adaptive;
 import io.swell.controller.autoscaling.adaptive.ActorReason.Stop;
 import io.swell.controller.load.WholeReplicas;
 import io.swell.controller.load.account.LoadAccount;
-import io.swell.controller.load.slots.ActorStates;
 import io.swell.controller.load.throughput.KeptTotals;
 import io.swell.controller.load.throughput.Totals;
 import io.swell.shared.config.AutoscalingConfig;
@@ -17,8 +16,7 @@ import java.util.Locale;
  * <pre>
  * need     so many that the last open message begins in time ({@link Patience})
  *          at least those for the usual peak of open messages
- * growth   stops at the processors ({@link ProcessorLimit}), when the throughput does not rise ({@link ThroughputLimit}), and where it
- *          does harm ({@link HarmLimit}). Of the actors that run anyway, only as many get messages as processors, callees and harm allow
+ * ceiling  the lowest of {@link ActorLimits}: throughput, processors, room, callee, harm and failures
  * target   the highest need of 30 s, or of a written keep-after-peak
  * </pre>
  *
@@ -30,7 +28,8 @@ public final class ActorSizing {
     /** With a shorter time, a steady random load would start an actor every few seconds. */
     private static final double HOLD_SECONDS = 30;
 
-    private static final double MEAN_SECONDS = 10;
+    /** For which the busy actors are averaged, and for which a ceiling goes on holding back messages. */
+    static final double MEAN_SECONDS = 10;
 
     /** Random arrivals keep the open messages within so many standard deviations for 99.9 % of the time. */
     static final double DEVIATIONS = 3;
@@ -61,9 +60,7 @@ public final class ActorSizing {
     /** The starts within this time are compared. The first loads classes, and many at once wait for each other. */
     private static final double STARTS_SECONDS = 60;
 
-    private final ThroughputLimit throughput = new ThroughputLimit();
-    private final ProcessorLimit processors = new ProcessorLimit();
-    private final HarmLimit harm = new HarmLimit();
+    private final ActorLimits limits = new ActorLimits();
     private final Hold held = new Hold(HOLD_SECONDS);
     /** Callers that wait for their answers have no peaks. */
     private final Hold mostOpen = new Hold(2 * HOLD_SECONDS);
@@ -98,10 +95,6 @@ public final class ActorSizing {
     /** Whether messages have had to wait before, so that their classes are loaded. */
     private boolean hasHadQueue;
 
-    /** The actors that the processors and callees have use for, and until when that holds back messages. */
-    private int useful = Integer.MAX_VALUE;
-
-    private double holdsBackUntil = Double.NEGATIVE_INFINITY;
     private int running;
 
     private int needed = 1;
@@ -125,10 +118,10 @@ public final class ActorSizing {
         now += seconds;
         followStart(facts.replicaStartSeconds());
         patience = new Patience(config.slo().longestWait().orElseThrow().toNanos() / 1e9, quickestStart);
-        processors.observe(account.calls().use());
+        limits.processors.observe(account.calls().use());
         followActor(account, totals);
         running = totals.replicas();
-        harm.advance(now);
+        limits.harm.advance(now);
         followReports(config, totals, account);
         hadRoomAt = !account.calls().haveWindows() && facts.hosts().lackRoom() ? hadRoomAt : now;
         double busy = account.calls().haveWindows()
@@ -150,8 +143,8 @@ public final class ActorSizing {
             int most = Math.min(account.capacity().present(), actor.lanes() > 0 ? actor.lanes() : Integer.MAX_VALUE);
             slots = Math.max(1, Math.min(most, seen.get().queued() > 0 ? Math.max(slots, taken) : taken));
         }
-        ActorUse.Kind kind = throughput.isMeasured() ? ActorUse.Kind.INNER_QUEUE : ActorUse.Kind.UNKNOWN;
-        actor = new ActorUse(kind, slots, throughput.messageSeconds()).withLanes(slots);
+        ActorUse.Kind kind = limits.throughput.isMeasured() ? ActorUse.Kind.INNER_QUEUE : ActorUse.Kind.UNKNOWN;
+        actor = new ActorUse(kind, slots, limits.throughput.messageSeconds()).withLanes(slots);
     }
 
     private void followStart(double start) {
@@ -174,14 +167,14 @@ public final class ActorSizing {
             rate = step.seconds() > 0 ? step.ended() / step.seconds() : rate;
             boolean areOfRouters = account.calls().areOfRouters(); // slots have ceilings of their own
             if (areOfRouters && !account.lacksProcess()) {
-                harm.observe(
+                limits.harm.observe(
                         step,
                         new HarmLimit.Situation(
-                                totals.queued(), running, config.maxReplicas(), throughput.messageSeconds()),
+                                totals.queued(), running, config.maxReplicas(), limits.throughput.messageSeconds()),
                         now);
             }
-            throughput.observe(
-                    step, before.queued() > 0 ? reason.wanted() : 0, areOfRouters ? harm.usualFailures() : 1);
+            limits.throughput.observe(
+                    step, before.queued() > 0 ? reason.wanted() : 0, areOfRouters ? limits.harm.usualFailures() : 1);
             forOverdue = account.lacksProcess() ? 0 : forOverdue(step, totals, account);
         } else if (totals.queued() == 0) {
             forOverdue = 0;
@@ -238,7 +231,13 @@ public final class ActorSizing {
         int wanted = Math.max(1, Math.max(forWaiting, forUsual));
 
         needed = Math.min(wanted, config.maxReplicas());
-        Stop stop = needed > 1 ? limitGrowth(facts, totals) : Stop.NONE;
+        Stop stop = Stop.NONE;
+        if (needed > 1) {
+            Bound<Stop> ceiling =
+                    limits.lowest(needed, Math.max(1, Math.min(actors, running)), slots, lacksRoom(), facts, now);
+            needed = ceiling.apply(needed);
+            stop = ceiling.reason();
+        }
         int waiting = forWaiting > Math.max(1, forUsual) || wanted > needed
                 ? Math.max(totals.queued(), open(totals) - totals.replicas())
                 : 0;
@@ -280,7 +279,7 @@ public final class ActorSizing {
     }
 
     private int actorsFor(int open, Patience within) {
-        return actorsFor(open, actor.showsItsKind() ? actor.seconds() : throughput.messageSeconds(), within);
+        return actorsFor(open, actor.showsItsKind() ? actor.seconds() : limits.throughput.messageSeconds(), within);
     }
 
     private int actorsFor(int open, double seconds, Patience within) {
@@ -296,44 +295,9 @@ public final class ActorSizing {
         return WholeReplicas.up(Math.min(ifRandom, (double) mostOpen.highest() / lanes));
     }
 
-    /** Lowers the need. Actors beyond the throughput's limit stay while messages wait, since they do no harm. */
-    private Stop limitGrowth(Facts facts, Totals totals) {
-        LoadAccount account = facts.account();
-        ActorStates states = account.calls().states();
-        int present = Math.max(1, Math.min(actors, totals.replicas()));
-        Stop stop = lower(Math.max(present, throughput.actors(slots)), Stop.THROUGHPUT, Stop.NONE);
-        int forProcessors =
-                WholeReplicas.up((double) processors.actors(facts.hosts().processors()) / slots);
-        stop = lower(forProcessors, processors.isMeasured() ? Stop.PROCESSORS : Stop.UNMEASURED, stop);
-        if (lacksRoom()) { // the one that stays pending shows when there is room again
-            stop = lower(totals.replicas() + 1L, Stop.ROOM, stop);
-        }
-        int forCallees =
-                switch (account.chain().callee()) {
-                    case FULL -> present;
-                    case NEARLY_FULL -> Math.max(present, throughput.provenActors());
-                    case HAS_ROOM -> Integer.MAX_VALUE;
-                };
-        stop = lower(forCallees, Stop.CALLEE, stop);
-        useful = Math.min(processors.isMeasured() ? forProcessors : Integer.MAX_VALUE, forCallees);
-        holdsBackUntil = stop == Stop.PROCESSORS || stop == Stop.CALLEE ? now + MEAN_SECONDS : holdsBackUntil;
-        stop = lower(harm.actors(), harm.harm() == HarmLimit.Harm.FAILURES ? Stop.REFUSALS : Stop.SLOWNESS, stop);
-
-        // More of them would only use up a backlog sooner.
-        return 2 * states.suspect() > totals.replicas() ? lower(present, Stop.FAILURES, stop) : stop;
-    }
-
     /** Whether replicas with slots fit on no node, after those that fit have had the time to start. */
     private boolean lacksRoom() {
         return now - hadRoomAt > patience.goalSeconds();
-    }
-
-    private Stop lower(long most, Stop why, Stop otherwise) {
-        if (most >= needed) {
-            return otherwise;
-        }
-        needed = (int) most;
-        return why;
     }
 
     private void hold(AutoscalingConfig config, Facts facts, Totals totals) {
@@ -383,9 +347,7 @@ public final class ActorSizing {
 
     /** When actors are removed or a limit ends, unless a report comes first. */
     public long dueMicros() {
-        double due = Math.min(
-                actors > 1 ? held.until() : Double.POSITIVE_INFINITY,
-                Math.min(harm.forgetsAt(), now < holdsBackUntil ? holdsBackUntil : Double.POSITIVE_INFINITY));
+        double due = Math.min(actors > 1 ? held.until() : Double.POSITIVE_INFINITY, limits.endsAt(now));
         return Double.isFinite(due) ? (long) Math.ceil(1e6 * due) + 1_000 : Long.MAX_VALUE;
     }
 
@@ -395,7 +357,7 @@ public final class ActorSizing {
      * @param forecast actors whose CPU the load is expected to need
      */
     public int mostBusy(int forecast) {
-        int most = Math.min(harm.actors(), now < holdsBackUntil ? Math.max(useful, forecast) : Integer.MAX_VALUE);
+        int most = limits.mostBusy(forecast, now);
         return most < Math.max(running, actors) ? most : 0;
     }
 
