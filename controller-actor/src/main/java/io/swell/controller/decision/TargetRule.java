@@ -8,6 +8,7 @@ import io.swell.controller.load.slots.ActorCounts;
 import io.swell.controller.load.slots.IdleTerms;
 import io.swell.controller.load.slots.Silence;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,136 +27,92 @@ import org.jspecify.annotations.Nullable;
 enum TargetRule {
 
     /** While nothing is answered, the target stays. Actors that start at once may grow as soon as answers come again. */
-    STALL(Sequel.PAUSES) {
-        @Override
-        @Nullable
-        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
-            Decision decision = soFar.decision();
-            Silence silence = its.account().silence();
-            boolean holds = its.account().isStalled()
-                    && decision.before() > 0
-                    && (silence.isStall() || !its.policy().outlook().startsActorsAtOnce())
-                    && (decision.changesTarget() || silence.isLastingStall());
-            return holds ? Bound.hold(its.overrides().clamp(decision.before()), DecisionReason.STALLED) : null;
-        }
-    },
+    STALL(Sequel.PAUSES, (soFar, its) -> {
+        Decision decision = soFar.decision();
+        Silence silence = its.account().silence();
+        boolean holds = its.account().isStalled()
+                && decision.before() > 0
+                && (silence.isStall() || !its.policy().outlook().startsActorsAtOnce())
+                && (decision.changesTarget() || silence.isLastingStall());
+        return holds ? Bound.hold(its.overrides().clamp(decision.before()), DecisionReason.STALLED) : null;
+    }),
 
     /** A backlog gets no more replicas behind a full callee. Its policy reads the backlog itself, with the callee's part in it. */
-    FULL_CALLEE(Sequel.PAUSES) {
-        @Override
-        @Nullable
-        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
-            return its.account().hasBacklog() && its.account().chain().callee() == Callee.FULL
+    FULL_CALLEE(
+            Sequel.PAUSES,
+            (soFar, its) -> its.account().hasBacklog() && its.account().chain().callee() == Callee.FULL
                     ? ceiling(Math.max(1, soFar.decision().before()), DecisionReason.WAITS_FOR_CALLEE, its)
-                    : null;
-        }
-    },
+                    : null),
 
     /** Stuck and suspect actors get {@link Substitutes}. */
-    SICK_ACTORS(Sequel.IGNORED) {
-        @Override
-        @Nullable
-        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
-            int needed = soFar.decision().target();
-            return needed > 0 ? floor(needed + its.overrides().substitutes(), DecisionReason.SUBSTITUTES, its) : null;
-        }
-    },
+    SICK_ACTORS(Sequel.IGNORED, (soFar, its) -> {
+        int needed = soFar.decision().target();
+        return needed > 0 ? floor(needed + its.overrides().substitutes(), DecisionReason.SUBSTITUTES, its) : null;
+    }),
 
     /** One more replica is tried in a lasting stall, or at a limit that no measurement shows. */
-    TRIAL(Sequel.IGNORED) {
-        @Override
-        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
-            return floor(its.account().withTrials(soFar.memory().replicas()), DecisionReason.TRIES_ONE_MORE, its);
-        }
-    },
+    TRIAL(
+            Sequel.IGNORED,
+            (soFar, its) ->
+                    floor(its.account().withTrials(soFar.memory().replicas()), DecisionReason.TRIES_ONE_MORE, its)),
 
     /** A server keeps nodes whose idle CPU cannot be counted on. */
-    UNKNOWN_SIZE(Sequel.IGNORED) {
-        @Override
-        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
-            return floor(its.slots().keptForUnknownSize(), DecisionReason.SIZE_UNKNOWN, its);
-        }
-    },
+    UNKNOWN_SIZE(
+            Sequel.IGNORED, (soFar, its) -> floor(its.slots().keptForUnknownSize(), DecisionReason.SIZE_UNKNOWN, its)),
 
     /** When data has been missing for too long, there are at least the replicas of {@code fallback}. */
-    FALLBACK(Sequel.ADOPTED) {
-        @Override
-        @Nullable
-        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
-            int replicas = its.overrides().fallbackReplicas(soFar.decision());
-            return replicas >= soFar.decision().target() ? Bound.hold(replicas, DecisionReason.FALLBACK) : null;
-        }
-    },
+    FALLBACK(Sequel.ADOPTED, (soFar, its) -> {
+        int replicas = its.overrides().fallbackReplicas(soFar.decision());
+        return replicas >= soFar.decision().target() ? Bound.hold(replicas, DecisionReason.FALLBACK) : null;
+    }),
 
     /** A router keeps the idle actors that its {@link IdleTerms} allow. */
-    IDLE_ACTORS(Sequel.IGNORED) {
-        @Override
-        @Nullable
-        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
-            ActorCounts actors = its.account().calls().states().counts();
-            if (actors.all() == 0) {
-                return null;
-            }
-            IdleTerms terms = IdleTerms.of(its.config(), actors.all());
-            int least = terms.floor(actors);
-            return terms.keepsAll(actors) && actors.all() > least
-                    ? floor(actors.all(), DecisionReason.IDLE_ACTORS_STAY, its)
-                    : floor(
-                            least,
-                            actors.ofPools() >= least ? DecisionReason.POOL_SIZE : DecisionReason.SECOND_NODE,
-                            its);
+    IDLE_ACTORS(Sequel.IGNORED, (soFar, its) -> {
+        ActorCounts actors = its.account().calls().states().counts();
+        if (actors.all() == 0) {
+            return null;
         }
-    },
+        IdleTerms terms = IdleTerms.of(its.config(), actors.all());
+        int least = terms.floor(actors);
+        return terms.keepsAll(actors) && actors.all() > least
+                ? floor(actors.all(), DecisionReason.IDLE_ACTORS_STAY, its)
+                : floor(least, actors.ofPools() >= least ? DecisionReason.POOL_SIZE : DecisionReason.SECOND_NODE, its);
+    }),
 
     /** An operator has paused the scaling, or set a number. It may be beyond the bounds. */
-    MANUAL_ORDER(Sequel.RESTARTS) {
-        @Override
-        @Nullable
-        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
-            ScalingOrder order = its.order(soFar.decision().atMicros());
-            return order == null ? null : Bound.hold(order.replicas(), order.reason());
-        }
-    },
+    MANUAL_ORDER(Sequel.RESTARTS, (soFar, its) -> {
+        ScalingOrder order = its.order(soFar.decision().atMicros());
+        return order == null ? null : Bound.hold(order.replicas(), order.reason());
+    }),
 
     /** A server has no more nodes than {@code max-connections} allows, even against an order or its minimum. */
-    CONNECTIONS(Sequel.IGNORED) {
-        @Override
-        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
-            return Bound.ceiling(its.overrides().mostNodes(), DecisionReason.AT_MAX_CONNECTIONS);
-        }
-    },
+    CONNECTIONS(
+            Sequel.IGNORED,
+            (soFar, its) -> Bound.ceiling(its.overrides().mostNodes(), DecisionReason.AT_MAX_CONNECTIONS)),
 
     /** With {@code stop-at-bottleneck}, there are no more replicas than have raised the throughput, or than a test of that needs. */
-    BOTTLENECK(Sequel.IGNORED) {
-        @Override
-        @Nullable
-        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
-            Limit limit = its.bottleneck().limit();
-            if (limit == null
-                    || !its.stopsAtBottleneck(soFar.decision().atMicros())
-                    || soFar.decision().reason() == DecisionReason.FALLBACK) {
-                return null;
-            }
-            return switch (limit.phase()) {
-                case FEWER -> ceiling(limit.replicas(), DecisionReason.TRIES_FEWER, its);
-                case HOLD -> ceiling(limit.replicas(), DecisionReason.AT_BOTTLENECK, its);
-                case MORE -> ceiling(limit.replicas(), DecisionReason.TRIES_MORE, its);
-            };
+    BOTTLENECK(Sequel.IGNORED, (soFar, its) -> {
+        Limit limit = its.bottleneck().limit();
+        if (limit == null
+                || !its.stopsAtBottleneck(soFar.decision().atMicros())
+                || soFar.decision().reason() == DecisionReason.FALLBACK) {
+            return null;
         }
-    },
+        return switch (limit.phase()) {
+            case FEWER -> ceiling(limit.replicas(), DecisionReason.TRIES_FEWER, its);
+            case HOLD -> ceiling(limit.replicas(), DecisionReason.AT_BOTTLENECK, its);
+            case MORE -> ceiling(limit.replicas(), DecisionReason.TRIES_MORE, its);
+        };
+    }),
 
     /** With {@code recommend-only} and no order, the target stays, or follows a server's nodes. The number so far is the advice. */
-    RECOMMEND_ONLY(Sequel.IGNORED) {
-        @Override
-        @Nullable
-        Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its) {
-            int nodes = its.overrides().servingNodes();
-            return its.config().overlays().recommendOnly()
-                            && its.order(soFar.decision().atMicros()) == null
-                    ? Bound.hold(nodes > 0 ? nodes : its.target(), DecisionReason.RECOMMENDS_ONLY)
-                    : null;
-        }
-    };
+    RECOMMEND_ONLY(Sequel.IGNORED, (soFar, its) -> {
+        int nodes = its.overrides().servingNodes();
+        return its.config().overlays().recommendOnly()
+                        && its.order(soFar.decision().atMicros()) == null
+                ? Bound.hold(nodes > 0 ? nodes : its.target(), DecisionReason.RECOMMENDS_ONLY)
+                : null;
+    });
 
     /** What the policy's next decision makes of a rule's number. */
     private enum Sequel {
@@ -173,21 +130,23 @@ enum TargetRule {
 
     private final Sequel sequel;
 
-    TargetRule(Sequel sequel) {
-        this.sequel = sequel;
-    }
+    /** Gives null if it has nothing to say. */
+    @SuppressWarnings("ImmutableEnumChecker") // captures nothing
+    private final BiFunction<Evaluation, DeploymentScaler, @Nullable Bound<DecisionReason>> rule;
 
-    /** Null if the rule has nothing to say. */
-    abstract @Nullable Bound<DecisionReason> bound(Evaluation soFar, DeploymentScaler its);
+    TargetRule(Sequel sequel, BiFunction<Evaluation, DeploymentScaler, @Nullable Bound<DecisionReason>> rule) {
+        this.sequel = sequel;
+        this.rule = rule;
+    }
 
     /** Runs the list on the policy's decision. */
     static Evaluation applyAll(Evaluation ofPolicy, DeploymentScaler its) {
         Evaluation soFar = ofPolicy;
-        for (TargetRule rule : ALL) {
-            Bound<DecisionReason> bound = rule.bound(soFar, its);
+        for (TargetRule next : ALL) {
+            Bound<DecisionReason> bound = next.rule.apply(soFar, its);
             int target = soFar.decision().target();
             if (bound != null && (bound.isHold() || bound.apply(target) != target)) {
-                soFar = rule.apply(bound, soFar, its);
+                soFar = next.apply(bound, soFar, its);
             }
         }
         return soFar;
