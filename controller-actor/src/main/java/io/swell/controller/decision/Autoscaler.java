@@ -233,7 +233,7 @@ public final class Autoscaler {
     /** Notes how many nodes run a server, with or without a replica. */
     public void observeNodes(DeploymentId server, int nodes) {
         Scaled scaled = deployments.get(server);
-        if (scaled.state.servedBy(nodes)) {
+        if (scaled.state.overrides().servedBy(nodes)) {
             deployments.touch(scaled);
         }
     }
@@ -241,7 +241,7 @@ public final class Autoscaler {
     /** Sets the nodes that {@code max-connections} allows a server. */
     public void limitNodes(DeploymentId server, int most) {
         Scaled scaled = deployments.get(server);
-        if (scaled.state.limitNodes(most)) {
+        if (scaled.state.overrides().limitNodes(most)) {
             deployments.touch(scaled);
         }
     }
@@ -354,8 +354,8 @@ public final class Autoscaler {
             scaled.idleTerms = terms;
             withOtherNeeds.add(scaler.id());
         }
-        if (scaled.mostBusyActors != scaler.mostBusyActors()) {
-            scaled.mostBusyActors = scaler.mostBusyActors();
+        if (scaled.mostBusyActors != scaler.outlook().mostBusyActors()) {
+            scaled.mostBusyActors = scaler.outlook().mostBusyActors();
             resized.add(scaler.id());
         }
     }

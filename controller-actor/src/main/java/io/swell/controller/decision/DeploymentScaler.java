@@ -422,29 +422,19 @@ public final class DeploymentScaler {
         return policy;
     }
 
-    /** See {@link PolicyOutlook#burstRate}. */
-    public double burstRate() {
-        return policy.outlook().burstRate();
+    /** What its policy tells beside its number. */
+    public PolicyOutlook outlook() {
+        return policy.outlook();
     }
 
     /** Whether it decides on a queue at once, and so needs the latest readings of its hosts. */
     public boolean followsOpenMessages() {
-        return account.calls().haveWindows() || policy.outlook().forOpenMessages() > 0;
-    }
-
-    /** See {@link PolicyOutlook#replicasOfCpu}. */
-    public double replicasOfCpu() {
-        return policy.outlook().replicasOfCpu();
-    }
-
-    /** See {@link PolicyOutlook#breach}. */
-    public String breach() {
-        return policy.outlook().breach();
+        return account.calls().haveWindows() || outlook().forOpenMessages() > 0;
     }
 
     /** Why late jobs may go uncounted; empty if none does. */
     public Optional<String> unmeasured() {
-        return Stream.of(policy.outlook().unmeasured(), queue().facts().unmeasured())
+        return Stream.of(outlook().unmeasured(), queue().facts().unmeasured())
                 .filter(why -> !why.isEmpty())
                 .findFirst();
     }
@@ -481,16 +471,6 @@ public final class DeploymentScaler {
         return window.lookBackMicros();
     }
 
-    /** Notes the nodes that run its server, and returns whether a decision is due. */
-    boolean servedBy(int nodes) {
-        return overrides.servedBy(nodes);
-    }
-
-    /** Returns whether a decision is due. */
-    boolean limitNodes(int most) {
-        return overrides.limitNodes(most);
-    }
-
     /** The part of its target that is no idle actors. */
     public int needed() {
         return latest == null || latest.target() != target ? target : latest.needed();
@@ -504,11 +484,6 @@ public final class DeploymentScaler {
         int room = budget == null ? Integer.MAX_VALUE : Math.max(target, budget.room());
         return IdleTerms.of(
                 config(), latest.reason().limit == Link.Limit.NONE ? Math.min(mostReplicas(), room) : target);
-    }
-
-    /** See {@link PolicyOutlook#mostBusyActors}. */
-    public int mostBusyActors() {
-        return policy.outlook().mostBusyActors();
     }
 
     /** The target that it would have without {@code recommend-only}. */
@@ -551,7 +526,7 @@ public final class DeploymentScaler {
         if (latest == null || latest.target() != target) {
             return ReplicaNeed.exactly(target);
         }
-        int most = Math.max(Math.max(account.replicas(), policy.outlook().forOpenMessages()), worthNodes());
+        int most = Math.max(Math.max(account.replicas(), outlook().forOpenMessages()), worthNodes());
         return ReplicaNeed.of(latest, most, overrides.rulesAt(latest.atMicros()).bounds(), budget != null);
     }
 
@@ -565,7 +540,7 @@ public final class DeploymentScaler {
         }
         return account.maySlotsClearQueue()
                 ? 1
-                : Math.max(policy.outlook().lastingReplicas(), account.hasLastingQueue() ? account.replicas() + 1 : 0);
+                : Math.max(outlook().lastingReplicas(), account.hasLastingQueue() ? account.replicas() + 1 : 0);
     }
 
     /**
@@ -592,6 +567,6 @@ public final class DeploymentScaler {
     public int wanted() {
         return latest == null
                 ? target
-                : Math.max(latest.basis().wanted().replicas(), policy.outlook().beyondMaximum());
+                : Math.max(latest.basis().wanted().replicas(), outlook().beyondMaximum());
     }
 }

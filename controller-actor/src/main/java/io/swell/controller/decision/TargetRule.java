@@ -32,7 +32,7 @@ enum TargetRule {
         Silence silence = its.account().silence();
         boolean holds = its.account().isStalled()
                 && decision.before() > 0
-                && (silence.isStall() || !its.policy().outlook().startsActorsAtOnce())
+                && (silence.isStall() || !its.outlook().startsActorsAtOnce())
                 && (decision.changesTarget() || silence.isLastingStall());
         return holds ? Bound.hold(its.overrides().clamp(decision.before()), DecisionReason.STALLED) : null;
     }),

@@ -376,7 +376,8 @@ final class CpuReservations {
                         ongoing,
                         (double) replicas * autoscaler.of(config.id()).slots().present());
         if (hasActors(config) && !use.computesElsewhere) { // a batch is over before a node could start
-            bySlots = Math.min(bySlots, autoscaler.of(config.id()).replicasOfCpu() * Packing.cpu(config.resources()));
+            bySlots = Math.min(
+                    bySlots, autoscaler.of(config.id()).outlook().replicasOfCpu() * Packing.cpu(config.resources()));
         }
         // Thousands of short calls that wait may be done in a second.
         return use.measuredRate > 0
@@ -446,7 +447,7 @@ final class CpuReservations {
     /** Replicas that are kept for the next burst are of no use without their nodes. */
     private double forBursts(DeploymentConfig config, Use use) {
         double ofCall = use.measuredRate > 0 ? use.measuredCpu / use.measuredRate : 0;
-        return autoscaler.of(config.id()).burstRate() * ofCall
+        return autoscaler.of(config.id()).outlook().burstRate() * ofCall
                 - (RESERVED_PER_USED - 1) * Math.max(0, meanCpuOfAll - use.meanCpu);
     }
 

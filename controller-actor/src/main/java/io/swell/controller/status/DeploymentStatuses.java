@@ -157,7 +157,7 @@ final class DeploymentStatuses {
                         ? "jobs are late"
                         : DelayText.of(diagnosis, scaler.unit()),
                 view.detail(),
-                scaler.breach());
+                scaler.outlook().breach());
     }
 
     private Optional<ChainStatus> chain(Diagnosis diagnosis, long nowMicros) {

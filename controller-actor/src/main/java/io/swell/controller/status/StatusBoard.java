@@ -267,7 +267,7 @@ public final class StatusBoard {
                 DeploymentStatuses.availability(view),
                 tellsWhy ? view.detail() : "",
                 specs.limits(config, autoscaler.of(deployment).slots().present())
-                        .withMostBusyActors(autoscaler.of(deployment).mostBusyActors()),
+                        .withMostBusyActors(autoscaler.of(deployment).outlook().mostBusyActors()),
                 located(deployment));
     }
 

@@ -267,9 +267,9 @@ class JobGoalTest {
                 new Worker(600, 1, 1, "\"max-replicas\": 2").burst(10_000).run(60, 0);
 
         assertThat(worker.late).isZero();
-        assertThat(worker.scaler.breach())
+        assertThat(worker.scaler.outlook().breach())
                 .isEqualTo("slo.wait cannot be met: the waiting jobs need 6 replicas, and max-replicas is 2");
-        assertThat(worker.run(1_500, 0).scaler.breach()).isEmpty();
+        assertThat(worker.run(1_500, 0).scaler.outlook().breach()).isEmpty();
     }
 
     @Test
@@ -278,7 +278,7 @@ class JobGoalTest {
         Worker overdue = new Worker(600, 1, 60).burst(20_000);
         overdue.now += 3_600;
 
-        assertThat(overdue.run(10, 0).scaler.breach()).endsWith("only 0 of 1 replicas run");
+        assertThat(overdue.run(10, 0).scaler.outlook().breach()).endsWith("only 0 of 1 replicas run");
         assertThat(overdue.run(700, 0).waiting).isEmpty();
         assertThat(overdue.peak).isLessThanOrEqualTo(fresh.peak);
     }
@@ -290,7 +290,8 @@ class JobGoalTest {
         worker.parallelism = 1;
         worker.mostRunning = 1;
 
-        assertThat(worker.burst(5_000).run(120, 0).scaler.breach()).contains("a partition runs one job at a time");
+        assertThat(worker.burst(5_000).run(120, 0).scaler.outlook().breach())
+                .contains("a partition runs one job at a time");
         assertThat(worker.peak).isLessThanOrEqualTo(2);
     }
 

@@ -103,7 +103,7 @@ class DrawnOperationsTest {
                 // A pool adds the warm-up, once a controller has seen one.
                 assertThat(service.startSeconds()).as(story).isBetween(start - 2, start + 2 + (hasPool ? warmUp : 0));
                 assertThat(service.cost()).as(story).isCloseTo(Service.COST, withinPercentage(10));
-                assertThat(service.cluster.autoscaler.of(SHOP).burstRate())
+                assertThat(service.cluster.autoscaler.of(SHOP).outlook().burstRate())
                         .as(story)
                         .isZero();
                 assertThat(service.number("([\\d.]+) % waited"))

@@ -142,7 +142,7 @@ final class PlayedRouters implements Effects {
                 timeouts++;
                 queue.remove().answer(false);
             }
-            int most = scaler().mostBusyActors();
+            int most = scaler().outlook().mostBusyActors();
             for (int i = 0; i < actors.size() && !queue.isEmpty() && (most == 0 || busy - stuck() < most); i++) {
                 Actor actor = actors.get(i);
                 if (actor.phase == ReplicaPhase.RUNNING && actor.message == null) {

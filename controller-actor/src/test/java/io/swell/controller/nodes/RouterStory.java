@@ -161,7 +161,7 @@ final class RouterStory {
                                         router.actors.size(),
                                         scaler.target(),
                                         scaler.needed(),
-                                        scaler.mostBusyActors(),
+                                        scaler.outlook().mostBusyActors(),
                                         scaler.need(),
                                         cluster.board
                                                 .deployment(router.id, cluster.micros())

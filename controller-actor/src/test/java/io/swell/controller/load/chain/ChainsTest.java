@@ -183,7 +183,7 @@ class ChainsTest {
 
             assertThat(store.mostTarget).isGreaterThan(before + 2);
             assertThat(store.scaler().target()).isLessThanOrEqualTo(before);
-            assertThat(store.scaler().burstRate()).isLessThan(3);
+            assertThat(store.scaler().outlook().burstRate()).isLessThan(3);
         }
     }
 

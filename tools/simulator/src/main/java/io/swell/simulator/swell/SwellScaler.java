@@ -135,7 +135,7 @@ final class SwellScaler extends MeteredCalls {
 
     /** What {@code explain} says about a missed goal. */
     String breach() {
-        return autoscaler.of(id).breach();
+        return autoscaler.of(id).outlook().breach();
     }
 
     @Override
