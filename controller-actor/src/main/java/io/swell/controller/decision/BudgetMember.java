@@ -118,6 +118,6 @@ final class BudgetMember {
     }
 
     private Decision override(DecisionReason reason, int from, int to, Decision decided) {
-        return decided.override(reason, from, to, new Overridden(decided, budget, 0));
+        return new Decision(from, to, reason, decided.basis(), new Overridden(decided, budget, 0));
     }
 }

@@ -137,11 +137,6 @@ public record Decision(int before, int target, DecisionReason reason, Basis basi
         return new Decision(before, replicas, DecisionReason.FALLBACK, basis.with(missing, ""), overridden);
     }
 
-    /** A decision that overrides this one. */
-    Decision override(DecisionReason why, int from, int to, Overridden by) {
-        return new Decision(from, to, why, basis, by);
-    }
-
     /** The same decision with other targets. */
     Decision between(int from, int to) {
         return from == before && to == target ? this : new Decision(from, to, reason, basis, overridden);

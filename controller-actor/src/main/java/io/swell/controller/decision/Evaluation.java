@@ -18,14 +18,4 @@ record Evaluation(Decision decision, Memory memory, long dueMicros) {
      * @param recentPeak null without {@code downscale-to-recent-peak}
      */
     record Memory(int replicas, ScalingDelay delay, @Nullable RecentPeak recentPeak) {}
-
-    /** Another decision takes its place, and the next one continues from the same memory. */
-    Evaluation with(Decision other) {
-        return new Evaluation(other, memory, dueMicros);
-    }
-
-    /** Another decision takes its place, and the next one continues from its target. */
-    Evaluation continuedFrom(Decision other, ScalingDelay delay) {
-        return new Evaluation(other, new Memory(other.target(), delay, memory.recentPeak()), dueMicros);
-    }
 }

@@ -165,7 +165,8 @@ final class Overrides {
         }
         ScalingOrder held = order(now);
         long until = held != null && reason == held.reason() ? micros(held.untilMillis()) : now;
-        return last.override(reason, from, to, new Overridden(last, "", until == Long.MAX_VALUE ? until : until - now));
+        long left = until == Long.MAX_VALUE ? until : until - now;
+        return new Decision(from, to, reason, last.basis(), new Overridden(last, "", left));
     }
 
     /** When a rule may begin or end though nothing happens; {@link Long#MAX_VALUE} for never. */

@@ -2,6 +2,7 @@ package io.swell.controller.decision;
 
 import io.swell.controller.autoscaling.adaptive.ActorSizing;
 import io.swell.controller.autoscaling.adaptive.Bound;
+import io.swell.controller.decision.Evaluation.Memory;
 import io.swell.controller.load.account.ChainLoad.Callee;
 import io.swell.controller.load.bottleneck.Limit;
 import io.swell.controller.load.slots.ActorCounts;
@@ -155,15 +156,18 @@ enum TargetRule {
     private Evaluation apply(Bound<DecisionReason> bound, Evaluation soFar, DeploymentScaler its) {
         Decision last = soFar.decision();
         int to = bound.apply(last.target());
-        // The policy's change is news only as far as a bound lets it through.
+        // With recommend-only, a change is logged. A floor or ceiling that stands would be one at each decision.
         int from = sequel != Sequel.IGNORED ? last.before() : bound.least() > 0 ? to : Math.min(last.before(), to);
         Decision next = its.overrides().override(last, bound.reason(), from, to);
-        return switch (sequel) {
-            case IGNORED -> soFar.with(next);
-            case ADOPTED -> soFar.continuedFrom(next, soFar.memory().delay());
-            case PAUSES -> soFar.continuedFrom(next, its.delay());
-            case RESTARTS -> soFar.continuedFrom(next, ScalingDelay.NONE);
-        };
+        Memory memory = soFar.memory();
+        Memory continued =
+                switch (sequel) {
+                    case IGNORED -> memory;
+                    case ADOPTED -> new Memory(to, memory.delay(), memory.recentPeak());
+                    case PAUSES -> new Memory(to, its.delay(), memory.recentPeak());
+                    case RESTARTS -> new Memory(to, ScalingDelay.NONE, memory.recentPeak());
+                };
+        return new Evaluation(next, continued, soFar.dueMicros());
     }
 
     /** A floor that the maximum overrides. */
