@@ -51,12 +51,12 @@ public final class ChainLoad {
      * @param share of their time at the replicas; 0 while that counts as its own cost
      * @param offered the requests that would run if none waited anywhere
      * @param isMainWait whether that, and the queue which it causes, has lately been most of their wait
-     * @param isBehindFullOne whether they wait for a deployment that can get no more replicas
+     * @param limited how full a deployment is that they wait for, and that can get no more replicas
      */
-    public record Blocked(double share, double offered, boolean isMainWait, boolean isBehindFullOne) {
+    public record Blocked(double share, double offered, boolean isMainWait, Callee limited) {
 
         public Blocked(double share, double offered, boolean isMainWait) {
-            this(share, offered, isMainWait, false);
+            this(share, offered, isMainWait, Callee.HAS_ROOM);
         }
 
         public static final Blocked NONE = new Blocked(0, 0, false);
@@ -69,7 +69,6 @@ public final class ChainLoad {
 
     private Held held = Held.NONE;
     private Blocked blocked = Blocked.NONE;
-    private boolean isBehindBusyOne;
     private long fullUntilMicros = Long.MIN_VALUE;
     private long busyUntilMicros = Long.MIN_VALUE;
 
@@ -115,11 +114,6 @@ public final class ChainLoad {
                 : watchedMicros < busyUntilMicros ? Callee.NEARLY_FULL : Callee.HAS_ROOM;
     }
 
-    /** Sets whether its requests call a deployment that is nearly always busy, and can get no more replicas. */
-    public void setBehindBusyOne(boolean isBehind) {
-        isBehindBusyOne = isBehind;
-    }
-
     /** Whether no reserve of its own would have saved its late requests. */
     public boolean explainsWaits() {
         return blocked.isMainWait();
@@ -142,11 +136,12 @@ public final class ChainLoad {
         watchedMicros = nowMicros;
         heldSince = held;
         blockedSince = blocked;
-        if (blocked.isBehindFullOne() || isHeldUp()) {
-            fullUntilMicros = Math.max(
-                    fullUntilMicros, nowMicros + (blocked.isBehindFullOne() ? LIMITED_MICROS : HELD_UP_MICROS));
+        if (blocked.limited() == Callee.FULL) {
+            fullUntilMicros = nowMicros + LIMITED_MICROS;
+        } else if (isHeldUp()) {
+            fullUntilMicros = Math.max(fullUntilMicros, nowMicros + HELD_UP_MICROS);
         }
-        busyUntilMicros = isBehindBusyOne ? nowMicros + LIMITED_MICROS : busyUntilMicros;
+        busyUntilMicros = blocked.limited() == Callee.NEARLY_FULL ? nowMicros + LIMITED_MICROS : busyUntilMicros;
     }
 
     /** The integral of the {@link #demand} and the held concurrency. */

@@ -2,6 +2,7 @@ package io.swell.controller.load.chain;
 
 import io.swell.controller.load.account.ChainLoad;
 import io.swell.controller.load.account.ChainLoad.Blocked;
+import io.swell.controller.load.account.ChainLoad.Callee;
 import io.swell.controller.load.account.ChainLoad.Held;
 import io.swell.controller.load.account.LoadAccount;
 import io.swell.controller.load.slots.Slowdown;
@@ -146,7 +147,7 @@ final class Stage {
                 share,
                 blocked.holdsUp() ? flow.arrivalRate() * ownSeconds() : 0,
                 isMainWait,
-                isBehindFullOne && share > 0);
+                isBehindFullOne && share > 0 ? Callee.FULL : isBehindBusyOne ? Callee.NEARLY_FULL : Callee.HAS_ROOM);
     }
 
     /** A request's time beyond the usual one that no callee explains, such as a wait for a connection. */
@@ -236,9 +237,7 @@ final class Stage {
         Held held = new Held(heldCalls, toDrain(), chain.held().arrivals() + heldGrowth, concurrency);
         heldCalls = 0;
         heldGrowth = 0;
-        chain.setBehindBusyOne(isBehindBusyOne);
-        return chain.set(
-                held, isExcused() ? blocked : new Blocked(0, 0, blocked.isMainWait(), blocked.isBehindFullOne()));
+        return chain.set(held, isExcused() ? blocked : new Blocked(0, 0, blocked.isMainWait(), blocked.limited()));
     }
 
     /** If only some requests wait for a callee, further slots do help: they serve the others, as long as all that wait could get one. */
