@@ -48,14 +48,8 @@ public final class ActorSizing {
     /** Of the tolerated wait. A handle reports a message when it has waited for half, and again after as long. */
     private static final double OVERDUE_SHARE = 0.4;
 
-    /** The same for the very first messages, of what a single actor tolerates. */
-    private static final double COLD_SHARE = 0.7;
-
     /** Times the usual time of a message. */
     static final double LONGER = 1.5;
-
-    /** Under load, actors go only once the need has fallen below this share of them, since it scatters. */
-    private static final double STILL_NEEDED = 0.8;
 
     /** The starts within this time are compared. The first loads classes, and many at once wait for each other. */
     private static final double STARTS_SECONDS = 60;
@@ -89,11 +83,6 @@ public final class ActorSizing {
 
     /** The actors for messages that have waited too long at the latest report. */
     private int forOverdue;
-
-    private double overdueMessageSeconds;
-
-    /** Whether messages have had to wait before, so that their classes are loaded. */
-    private boolean hasHadQueue;
 
     private int running;
 
@@ -201,17 +190,12 @@ public final class ActorSizing {
         int serving = account.calls().states().serving(totals.replicas());
         double messageSeconds = step.messageSeconds();
         boolean areLonger = messageSeconds > LONGER * actor.seconds();
-        boolean mayBeCold = !actor.isKnown() && !hasHadQueue;
-        double mostSeconds = mayBeCold
-                ? COLD_SHARE * patience.seconds(1)
-                : (areLonger ? OVERDUE_SHARE : 1) * patience.seconds(serving);
+        double mostSeconds = (areLonger ? OVERDUE_SHARE : 1) * patience.seconds(serving);
         long overdue = account.queueAge().olderThan(mostSeconds, totals.atMicros());
-        double twiceSeen = Math.min(messageSeconds, overdueMessageSeconds); // one long step may be a pause of the JVM
-        overdueMessageSeconds = overdue == 0 ? 0 : messageSeconds;
         if (overdue == 0 || messageSeconds < QUICK_SECONDS || !startsQuickly() || takesAnyNumber()) {
             return 0;
         }
-        double forAll = patience.actorsFor(serving + totals.queued(), twiceSeen, 1);
+        double forAll = patience.actorsFor(serving + totals.queued(), messageSeconds, 1);
         return Math.max(serving + 1, WholeReplicas.up(forAll));
     }
 
@@ -242,7 +226,6 @@ public final class ActorSizing {
                 ? Math.max(totals.queued(), open(totals) - totals.replicas())
                 : 0;
         reason = new ActorReason(wanted, waiting, usualBusy, actor.showsItsKind() ? slots * actor.seconds() : 0, stop);
-        hasHadQueue |= waiting > 0;
     }
 
     /** A ceiling holds for each replica, so further ones on the same nodes would get around it. */
@@ -266,9 +249,7 @@ public final class ActorSizing {
     }
 
     private int forTurns(Totals totals) {
-        // A few first messages may only wait for the loading of classes.
-        boolean mayBeCold = !actor.showsItsKind() && !hasHadQueue && totals.queued() <= totals.replicas() + 1;
-        if (mayBeCold || (actor.lanes() == 0 && totals.queued() == 0)) {
+        if (actor.lanes() == 0 && totals.queued() == 0) {
             return 0;
         }
         int open = open(totals);
@@ -318,8 +299,7 @@ public final class ActorSizing {
         } else if (held.highest() < highestBefore) { // the cause of this later peak is not kept
             ofHighest = new ActorReason(held.highest(), 0, 0, 0, Stop.NONE);
         }
-        boolean isClose = held.highest() >= STILL_NEEDED * actors && needed > 1 && !isWritten;
-        actors = Math.min(config.maxReplicas(), isClose ? Math.max(actors, held.highest()) : held.highest());
+        actors = Math.min(config.maxReplicas(), held.highest());
     }
 
     private void keepAtMost(int most) {
@@ -374,9 +354,6 @@ public final class ActorSizing {
             boolean isAtMaximum = reason.stop() == Stop.NONE && reason.wanted() > maxReplicas;
             return reason.words(false)
                     + (isAtMaximum ? ", but max-replicas allows " + maxReplicas : reason.stop().words);
-        }
-        if (actors > held.highest()) {
-            return reason.words(false) + "; " + actors + " stay, since it is close to needing them again";
         }
         long left = (long) Math.ceil(held.until() - now);
         String time = left < 120 ? left + " s" : Math.round(left / 60.0) + " min";
