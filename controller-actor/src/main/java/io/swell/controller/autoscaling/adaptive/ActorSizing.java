@@ -25,7 +25,7 @@ import java.util.Locale;
  */
 public final class ActorSizing {
 
-    /** With a shorter time, a steady random load would start an actor every few seconds. */
+    /** For which the highest need is kept. With a shorter time, a steady random load would start an actor every few seconds. */
     private static final double HOLD_SECONDS = 30;
 
     /** For which the busy actors are averaged, and for which a ceiling goes on holding back messages. */
@@ -34,21 +34,22 @@ public final class ActorSizing {
     /** Random arrivals keep the open messages within so many standard deviations for 99.9 % of the time. */
     static final double DEVIATIONS = 3;
 
-    /** Fuller actors work off a queue too slowly. */
+    /** The highest share of its time for which an actor is planned to be busy. Fuller ones work off a queue too slowly. */
     private static final double FULLEST = 0.9;
 
     /** Shorter messages mostly wait for their sender or the network, so they get actors only while those are busy. */
     private static final double QUICK_SECONDS = 0.001;
 
+    /** The share of its time for which an actor with such messages must be busy. */
     private static final double IDLE_SHARE = 0.4;
 
     /** So much of a turn may be cold code, or Swell's own work. The forecast sizes actors with shorter turns by their CPU use. */
     private static final double OVERHEAD_SECONDS = 100e-6;
 
-    /** Of the tolerated wait. A handle reports a message when it has waited for half, and again after as long. */
+    /** The share of the tolerated wait after which a message behind long ones is overdue. It is below the half at which a handle reports it. */
     private static final double OVERDUE_SHARE = 0.4;
 
-    /** Times the usual time of a message. */
+    /** A message counts as longer than usual from this factor on. */
     static final double LONGER = 1.5;
 
     /** The starts within this time are compared. The first loads classes, and many at once wait for each other. */
@@ -56,7 +57,8 @@ public final class ActorSizing {
 
     private final ActorLimits limits = new ActorLimits();
     private final Hold held = new Hold(HOLD_SECONDS);
-    /** Callers that wait for their answers have no peaks. */
+
+    /** The most open messages lately. Callers that wait for their answers never have more, so they need no actors for random peaks. */
     private final Hold mostOpen = new Hold(2 * HOLD_SECONDS);
 
     private final KeptTotals seen = new KeptTotals();
@@ -119,7 +121,7 @@ public final class ActorSizing {
         meanBusy += Math.min(1, seconds / MEAN_SECONDS) * (busy - meanBusy);
 
         size(config, facts, totals, busy);
-        hold(config, facts, totals);
+        hold(config, facts);
     }
 
     private void followActor(LoadAccount account, Totals totals) {
@@ -185,7 +187,7 @@ public final class ActorSizing {
                 Math.min(WholeReplicas.up((double) to.working() / slots), to.replicas()));
     }
 
-    /** Messages are overdue if those ahead of them are longer than usual. Only the latest step shows how long. */
+    /** The actors for messages that have waited too long, since those ahead of them are longer than usual. Only the latest step shows how long. */
     private int forOverdue(Progress step, Totals totals, LoadAccount account) {
         int serving = account.calls().states().serving(totals.replicas());
         double messageSeconds = step.messageSeconds();
@@ -199,7 +201,7 @@ public final class ActorSizing {
         return Math.max(serving + 1, WholeReplicas.up(forAll));
     }
 
-    /** Such an actor is given ever more messages at a time, without any further actor. One that writes batches is filled by its turns. */
+    /** Whether an actor takes ever more messages at a time, so that they need no further one. One that writes batches is filled by its turns. */
     private boolean takesAnyNumber() {
         return actor.kind() == ActorUse.Kind.MANY && actor.lanes() == 0 && actor.seconds() < QUICK_SECONDS;
     }
@@ -228,7 +230,7 @@ public final class ActorSizing {
         reason = new ActorReason(wanted, waiting, usualBusy, actor.showsItsKind() ? slots * actor.seconds() : 0, stop);
     }
 
-    /** A ceiling holds for each replica, so further ones on the same nodes would get around it. */
+    /** Whether a limit holds the slots down. It counts for each replica, so further ones on the same nodes would get around it. */
     private static boolean isAtCeiling(LoadAccount account) {
         return !account.calls().haveWindows()
                 && (account.capacity().isAtCeiling()
@@ -236,7 +238,7 @@ public final class ActorSizing {
                         || account.bottleneck().isTested());
     }
 
-    /** Messages inside an actor wait there only if it has lanes, as with a stash or a few children. */
+    /** The messages that need an actor. Those inside one wait there only if it has lanes, as with a stash or a few children. */
     private int open(Totals totals) {
         return totals.queued() + (actor.lanes() > 0 ? totals.working() : Math.min(totals.working(), totals.replicas()));
     }
@@ -260,10 +262,7 @@ public final class ActorSizing {
     }
 
     private int actorsFor(int open, Patience within) {
-        return actorsFor(open, actor.showsItsKind() ? actor.seconds() : limits.throughput.messageSeconds(), within);
-    }
-
-    private int actorsFor(int open, double seconds, Patience within) {
+        double seconds = actor.showsItsKind() ? actor.seconds() : limits.throughput.messageSeconds();
         double wanted = within.actorsFor(open, seconds, Math.max(1, actor.lanes()));
         return WholeReplicas.up(
                 seconds < QUICK_SECONDS ? Math.min(wanted, rate * (seconds - OVERHEAD_SECONDS) / IDLE_SHARE) : wanted);
@@ -281,16 +280,16 @@ public final class ActorSizing {
         return now - hadRoomAt > patience.goalSeconds();
     }
 
-    private void hold(AutoscalingConfig config, Facts facts, Totals totals) {
+    /** Keeps the highest need for a while, unless those actors are in the way or fit nowhere. */
+    private void hold(AutoscalingConfig config, Facts facts) {
         boolean isWritten = config.more().hasWrittenKeepAfterPeak();
         held.setSeconds(isWritten ? (double) config.more().keepAfterPeak().toSeconds() : HOLD_SECONDS);
-
-        if (actors > needed
-                && (isAtCeiling(facts.account()) || (!isWritten && facts.hosts().keepNeighbourOut()))) {
-            keepAtMost(needed);
-        }
-        if (lacksRoom()) {
-            keepAtMost(Math.max(needed, totals.replicas()));
+        boolean givesWay =
+                isAtCeiling(facts.account()) || (!isWritten && facts.hosts().keepNeighbourOut());
+        int most = givesWay ? needed : lacksRoom() ? Math.max(needed, running) : actors;
+        if (actors > most) {
+            held.clear();
+            held.add(most, now);
         }
         int highestBefore = held.highest();
         held.add(needed, now);
@@ -300,14 +299,6 @@ public final class ActorSizing {
             ofHighest = new ActorReason(held.highest(), 0, 0, 0, Stop.NONE);
         }
         actors = Math.min(config.maxReplicas(), held.highest());
-    }
-
-    private void keepAtMost(int most) {
-        if (actors > most) {
-            actors = most;
-            held.clear();
-            held.add(most, now);
-        }
     }
 
     /** Whether a message that waits for a new actor is still on time. */
