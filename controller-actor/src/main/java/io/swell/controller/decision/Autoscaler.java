@@ -31,6 +31,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -272,10 +273,7 @@ public final class Autoscaler {
 
     /** Notes how long a replica took from its command until it ran. It counts from the deployment's next decision on. */
     public void observeStart(DeploymentId deployment, Duration took) {
-        Scaled scaled = deployments.find(deployment);
-        if (scaled != null) {
-            scaled.state.observeStart(took);
-        }
+        ifDeployed(deployment, scaler -> scaler.observeStart(took));
     }
 
     /** Takes in what the hosts have measured. It counts from each deployment's next decision on. */
@@ -298,26 +296,17 @@ public final class Autoscaler {
 
     /** Only the status shows these requests. They cause no decision. */
     public void observeUnexplained(Unexplained found, long nowMicros) {
-        Scaled scaled = deployments.find(found.deployment());
-        if (scaled != null) {
-            scaled.state.account().misses().take(found, nowMicros);
-        }
+        ifDeployed(found.deployment(), scaler -> scaler.account().misses().take(found, nowMicros));
     }
 
     /** These cause no decision either. */
     public void observeErrors(ErrorCounts counts, long nowMicros) {
-        Scaled scaled = deployments.find(counts.deployment());
-        if (scaled != null) {
-            scaled.state.account().outcomes().take(counts, nowMicros);
-        }
+        ifDeployed(counts.deployment(), scaler -> scaler.account().outcomes().take(counts, nowMicros));
     }
 
     /** Nor does this. */
     public void observeHoldUp(HoldUp news, long nowMicros) {
-        Scaled scaled = deployments.find(news.deployment());
-        if (scaled != null) {
-            scaled.state.account().take(news, nowMicros);
-        }
+        ifDeployed(news.deployment(), scaler -> scaler.account().take(news, nowMicros));
     }
 
     public UndeclaredServers undeclaredServers() {
@@ -382,17 +371,18 @@ public final class Autoscaler {
 
     /** Sets how many of the running replicas warm up. It counts from the deployment's next decision on. */
     public void observeWarming(DeploymentId deployment, int replicas) {
-        Scaled scaled = deployments.find(deployment);
-        if (scaled != null) {
-            scaled.state.account().cold().setWarming(replicas);
-        }
+        ifDeployed(deployment, scaler -> scaler.account().cold().setWarming(replicas));
     }
 
     /** Notes how long a replica took to warm up. */
     public void observeWarmUp(DeploymentId deployment, Duration took) {
+        ifDeployed(deployment, scaler -> scaler.account().cold().warmedUp(took));
+    }
+
+    private void ifDeployed(DeploymentId deployment, Consumer<DeploymentScaler> action) {
         Scaled scaled = deployments.find(deployment);
         if (scaled != null) {
-            scaled.state.account().cold().warmedUp(took);
+            action.accept(scaled.state);
         }
     }
 
