@@ -28,11 +28,6 @@ public final class ClusterHistory {
     /** Age of the oldest step. */
     public static final long SPAN_MILLIS = (long) DeploymentTrack.COARSE_MILLIS * DeploymentTrack.COARSE_STEPS;
 
-    /** Most memory of a deployment. One that never changed takes next to nothing. */
-    public static final int MOST_BYTES_PER_DEPLOYMENT =
-            (DeploymentTrack.FINE_STEPS + DeploymentTrack.COARSE_STEPS) * Measure.COUNT * Float.BYTES
-                    + ReplayTrack.MOST_BYTES;
-
     /** Not sorted: comparing names would cost more than adding a sample. */
     private final Map<DeploymentId, DeploymentTrack> tracks = new HashMap<>();
 
