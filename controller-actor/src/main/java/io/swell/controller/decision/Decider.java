@@ -71,16 +71,11 @@ final class Decider {
         this.wanted = current;
     }
 
-    /** Sets the limits of a queue or scale target, and the time since the last change. */
-    Decider within(QueueLimits limits, long sinceChangeMicros) {
+    /** Sets the limits of a queue, the time since the last change, and whether callers are about to call, which counts like a request that waits. */
+    Decider within(QueueLimits limits, long sinceChangeMicros, boolean areCallsComing) {
         queue = limits;
         unchangedMicros = sinceChangeMicros;
-        return this;
-    }
-
-    /** Sets whether callers are about to call, which counts like a request that waits. */
-    Decider awaited(boolean is) {
-        isAwaited = is;
+        isAwaited = areCallsComing;
         return this;
     }
 

@@ -90,20 +90,19 @@ public record Decision(int before, int target, DecisionReason reason, Basis basi
 
     /** The part of the target that is no idle actors. */
     public int needed() {
-        return overridden != null
-                        && (reason.nodes == Nodes.NOT_FOR_IDLE
-                                || !overridden.budget().isEmpty())
-                ? Math.min(target, overridden.decision().needed())
-                : target;
+        return Math.min(target, withoutBudget().withoutIdleActors().target);
     }
 
     /** The target that the rules gave before {@code recommend-only} and a budget. */
     int recommended() {
-        return overridden != null
-                        && (reason == DecisionReason.RECOMMENDS_ONLY
-                                || !overridden.budget().isEmpty())
-                ? overridden.decision().recommended()
-                : target;
+        Decision own = withoutBudget();
+        return own.overridden != null && own.reason == DecisionReason.RECOMMENDS_ONLY
+                ? own.overridden.decision().target
+                : own.target;
+    }
+
+    private Decision withoutBudget() {
+        return overridden == null || overridden.budget().isEmpty() ? this : overridden.decision();
     }
 
     /** The decision to which this one only adds idle actors; itself if it adds none. */
@@ -115,11 +114,12 @@ public record Decision(int before, int target, DecisionReason reason, Basis basi
         return before != target;
     }
 
-    /** Whether a deployment that only recommends would have another target now. */
-    boolean changesAdvice() {
-        return reason == DecisionReason.RECOMMENDS_ONLY
-                && overridden != null
-                && overridden.decision().changesTarget();
+    /** Whether it changes the target, or the advice of a deployment that only recommends. */
+    boolean isChange() {
+        return changesTarget()
+                || (reason == DecisionReason.RECOMMENDS_ONLY
+                        && overridden != null
+                        && overridden.decision().changesTarget());
     }
 
     /**

@@ -222,8 +222,7 @@ public final class DeploymentScaler {
     private Decider decider(DecisionRules now, Observation seen, Reading load) {
         long sinceChange = changedMicros == Long.MIN_VALUE ? Long.MAX_VALUE : seen.nowMicros() - changedMicros;
         return new Decider(id, now.withSlots(slots().proven()), policy, seen, load, memory)
-                .within(queue, sinceChange)
-                .awaited(account.chain().isAwaited());
+                .within(queue, sinceChange, account.chain().isAwaited());
     }
 
     /** The limits of its queue or scale target. */
@@ -248,12 +247,12 @@ public final class DeploymentScaler {
 
     /** Sets the target. Each change of target or reason is remembered. */
     private Decision carryOut(Decision decision) {
-        if (isChange(decision)) {
+        if (decision.isChange()) {
             changedAt(decision.atMicros());
         }
         target = decision.target();
         latest = decision;
-        if (isChange(decision) || decision.reason() != lastReason) {
+        if (decision.isChange() || decision.reason() != lastReason) {
             lastReason = decision.reason();
             latest = decision.explained(policy.followed());
             history.addLast(latest);
@@ -264,15 +263,11 @@ public final class DeploymentScaler {
         return latest;
     }
 
-    private static boolean isChange(Decision decision) {
-        return decision.changesTarget() || decision.changesAdvice();
-    }
-
     /** Forgets the oldest decision that changed nothing, except the latest one; if all are changes, the oldest. */
     private void forgetOne() {
         Iterator<Decision> decisions = history.iterator();
         for (int older = history.size() - 1; older > 0; older--) {
-            if (!isChange(decisions.next())) {
+            if (!decisions.next().isChange()) {
                 decisions.remove();
                 return;
             }
@@ -282,15 +277,13 @@ public final class DeploymentScaler {
 
     /** What would be decided now. Changes nothing. */
     Decision explain(Observation seen) {
-        Decision decision = decideAgain(seen);
-        decision = budget == null ? decision : budget.cut(decision, target);
+        Decision decision = budget == null ? decideAgain(seen) : budget.cut(decideAgain(seen), target);
         return decision.between(target, decision.target()).explained(policy.followed());
     }
 
     private Decision decideAgain(Observation seen) {
-        DecisionRules now = overrides.rulesAt(seen.nowMicros());
-        return TargetRule.applyAll(decider(now, seen, window.read(seen)).decide(), this)
-                .decision();
+        Decider decider = decider(overrides.rulesAt(seen.nowMicros()), seen, window.read(seen));
+        return TargetRule.applyAll(decider.decide(), this).decision();
     }
 
     /** The latest decision. */

@@ -25,9 +25,10 @@ final class Overrides {
     private DecisionRules scheduled;
 
     /** The nodes that run the deployment, if it is a server; otherwise 0. */
-    private int servingNodes;
+    int servingNodes;
 
-    private int mostNodes = Integer.MAX_VALUE;
+    /** That {@code max-connections} allows a server. */
+    int mostNodes = Integer.MAX_VALUE;
 
     /** Null while none is needed. */
     private @Nullable Substitutes substitutes;
@@ -54,26 +55,18 @@ final class Overrides {
         return order != null || !rules.schedule().isEmpty();
     }
 
-    /** Whether that changes the decision. */
+    /** Notes the nodes that run its server, and returns whether a decision is due. */
     boolean servedBy(int nodes) {
         boolean isNews = nodes != servingNodes;
         servingNodes = nodes;
         return isNews && rules.config().overlays().recommendOnly();
     }
 
-    int servingNodes() {
-        return servingNodes;
-    }
-
-    /** Whether that is news. */
+    /** Sets {@link #mostNodes}, and returns whether a decision is due. */
     boolean limitNodes(int most) {
         boolean isNews = most != mostNodes;
         mostNodes = most;
         return isNews;
-    }
-
-    int mostNodes() {
-        return mostNodes;
     }
 
     /** A null order ends the last one. */

@@ -89,7 +89,7 @@ enum TargetRule {
     /** A server has no more nodes than {@code max-connections} allows, even against an order or its minimum. */
     CONNECTIONS(
             Sequel.IGNORED,
-            (soFar, its) -> Bound.ceiling(its.overrides().mostNodes(), DecisionReason.AT_MAX_CONNECTIONS)),
+            (soFar, its) -> Bound.ceiling(its.overrides().mostNodes, DecisionReason.AT_MAX_CONNECTIONS)),
 
     /** With {@code stop-at-bottleneck}, there are no more replicas than have raised the throughput, or than a test of that needs. */
     BOTTLENECK(Sequel.IGNORED, (soFar, its) -> {
@@ -108,9 +108,9 @@ enum TargetRule {
 
     /** With {@code recommend-only} and no order, the target stays, or follows a server's nodes. The number so far is the advice. */
     RECOMMEND_ONLY(Sequel.IGNORED, (soFar, its) -> {
-        int nodes = its.overrides().servingNodes();
-        return its.config().overlays().recommendOnly()
-                        && its.order(soFar.decision().atMicros()) == null
+        int nodes = its.overrides().servingNodes;
+        boolean hasOrder = its.order(soFar.decision().atMicros()) != null;
+        return its.config().overlays().recommendOnly() && !hasOrder
                 ? Bound.hold(nodes > 0 ? nodes : its.target(), DecisionReason.RECOMMENDS_ONLY)
                 : null;
     });

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.cycle.PlayedActors.Actor;
 import io.swell.controller.load.account.ChainLoad;
+import io.swell.controller.load.account.ChainLoad.Callee;
 import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.ServingState;
 import org.junit.jupiter.api.Test;
@@ -90,13 +91,26 @@ final class SickActorsTest {
     }
 
     @Test
+    void substitutesStopAtSixteenWhileNothingIsAnswered() {
+        PlayedActors tax = quiet(README + ", autoscaling.max-replicas = 100");
+
+        for (int i = 0; i < 60; i++) {
+            tax.running().forEach(it -> it.state = STUCK);
+            tax.rate = 0;
+            tax.play(i == 0 ? 10 : 2);
+        }
+
+        assertThat(tax.target()).isEqualTo(17);
+    }
+
+    @Test
     void aSubstituteGoesForGoodOnceACalleeTurnsOutToBeTheCause() {
         PlayedActors tax = quiet(GOING);
         Actor waiting = tax.oneBecomes(STUCK);
         assertThat(tax.play(1).target()).isEqualTo(2);
 
         for (double share : new double[] {0.9, 0.4, 0.9, 0}) {
-            tax.account().chain().set(ChainLoad.Held.NONE, new ChainLoad.Blocked(share, 0.1, true));
+            tax.account().chain().set(ChainLoad.Held.NONE, new ChainLoad.Blocked(share, 0.1, true, Callee.HAS_ROOM));
             assertThat(tax.play(2).target()).isOne();
         }
         waiting.state = SERVING;
@@ -107,7 +121,7 @@ final class SickActorsTest {
     @Test
     void aFullCalleeBringsNoSubstitute() {
         PlayedActors tax = quiet(README);
-        tax.account().chain().set(ChainLoad.Held.NONE, new ChainLoad.Blocked(0.9, 0.1, true));
+        tax.account().chain().set(ChainLoad.Held.NONE, new ChainLoad.Blocked(0.9, 0.1, true, Callee.HAS_ROOM));
         tax.oneBecomes(STUCK);
 
         assertThat(tax.play(30).starts).isOne();

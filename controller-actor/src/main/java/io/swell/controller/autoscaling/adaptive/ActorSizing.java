@@ -217,17 +217,15 @@ public final class ActorSizing {
         int wanted = Math.max(1, Math.max(forWaiting, forUsual));
 
         needed = Math.min(wanted, config.maxReplicas());
-        Stop stop = Stop.NONE;
-        if (needed > 1) {
-            Bound<Stop> ceiling =
-                    limits.lowest(needed, Math.max(1, Math.min(actors, running)), slots, lacksRoom(), facts, now);
-            needed = ceiling.apply(needed);
-            stop = ceiling.reason();
-        }
+        Bound<Stop> ceiling = needed > 1
+                ? limits.lowest(needed, Math.max(1, Math.min(actors, running)), slots, lacksRoom(), facts, now)
+                : Bound.ceiling(1, Stop.NONE);
+        needed = ceiling.apply(needed);
         int waiting = forWaiting > Math.max(1, forUsual) || wanted > needed
                 ? Math.max(totals.queued(), open(totals) - totals.replicas())
                 : 0;
-        reason = new ActorReason(wanted, waiting, usualBusy, actor.showsItsKind() ? slots * actor.seconds() : 0, stop);
+        reason = new ActorReason(
+                wanted, waiting, usualBusy, actor.showsItsKind() ? slots * actor.seconds() : 0, ceiling.reason());
     }
 
     /** Whether a limit holds the slots down. It counts for each replica, so further ones on the same nodes would get around it. */

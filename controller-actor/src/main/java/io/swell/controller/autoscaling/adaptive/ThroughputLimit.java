@@ -47,7 +47,7 @@ public final class ThroughputLimit {
      */
     void observe(Progress step, int wanted, double failingShare) {
         usualFailures = failingShare;
-        boolean wasReached = wanted > measuredLimit();
+        boolean wasReached = wanted > Math.max(LEAST, provenActors());
         ofRate = ofRate.plus(step);
         if (ofRate.seconds() >= Math.max(SHORTEST_SAMPLE_SECONDS, messageSeconds())) {
             rate = done(ofRate) / ofRate.seconds();
@@ -116,10 +116,6 @@ public final class ThroughputLimit {
                 && sinceReached.seconds() < messageSeconds()
                 && sinceReached.ended() < sinceReached.busy() / 4.0;
         return areJobsLong ? Integer.MAX_VALUE : Math.max((LEAST + slots - 1) / slots, provenActors());
-    }
-
-    private int measuredLimit() {
-        return Math.max(LEAST, provenActors());
     }
 
     /** The limit without any actors on trust. */

@@ -55,11 +55,7 @@ public final class ChainLoad {
      */
     public record Blocked(double share, double offered, boolean isMainWait, Callee limited) {
 
-        public Blocked(double share, double offered, boolean isMainWait) {
-            this(share, offered, isMainWait, Callee.HAS_ROOM);
-        }
-
-        public static final Blocked NONE = new Blocked(0, 0, false);
+        public static final Blocked NONE = new Blocked(0, 0, false, Callee.HAS_ROOM);
 
         /** Whether it is most of their time. */
         public boolean holdsUp() {

@@ -130,7 +130,7 @@ final class Stage {
             slowest = lostShare() > 2 * share ? full : slowest;
             share = lostShare();
         }
-        blocked = new Blocked(share, 0, false);
+        blocked = new Blocked(share, 0, false, Callee.HAS_ROOM);
 
         double age = nowMicros / 1e6 / BLAME_SECONDS;
         // A few callers can keep a callee full without waiting for most of their time.
