@@ -11,7 +11,7 @@ record NodesOfActors(ReplicaFleet fleet) implements Autoscaler.Nodes {
 
     @Override
     public CallUse useOf(DeploymentId deployment) {
-        return CallUse.of(deployment, fleet.uses().values());
+        return CallUse.of(deployment, fleet.usesOfHostsWith(deployment));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import java.util.stream.Stream;
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.deployments.Attention;
 import io.swell.controller.fleet.deployments.DeploymentState;
@@ -246,6 +247,16 @@ public final class ReplicaFleet {
             }
         }
         return uses;
+    }
+
+    /** The same for the hosts of one deployment, which are few among those of a large cluster. */
+    public List<HostUse> usesOfHostsWith(DeploymentId deployment) {
+        return state(deployment).allReplicas().stream()
+                .map(Replica::host)
+                .distinct()
+                .filter(Host::isReachable)
+                .flatMap(host -> Stream.ofNullable(host.use()))
+                .toList();
     }
 
     /** Whether a host has more of its replicas than their declared CPU would allow. */
