@@ -1,12 +1,10 @@
 package io.swell.controller.load;
 
-import io.swell.shared.annotation.InternalApi;
 
 /**
  * Rounds to whole replicas without being misled by floating point: 63 requests at 0.7 each are 90.00000000000001
  * replicas, and 90 serve them.
  */
-@InternalApi
 public final class WholeReplicas {
 
     /** Far above what rounding errors add up to, and far below any load that is worth a replica. */
