@@ -50,7 +50,6 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ControllerCommand;
-import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.removal.RemovedDeployments;
@@ -67,6 +66,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -464,12 +464,15 @@ public final class Swell implements Extension, AutoCloseable {
     }
 
     /**
-     * Knows the replicas that this node's routers and handles use.
+     * Whether a deployment's running replicas, as this node's routers know them, pass a test of their number in all and on this node.
      *
-     * @hidden its messages are internal
+     * @hidden for Swell's parts that Akka creates
      */
-    public ActorRef<DirectoryCommand> directory() {
-        return parts.directory();
+    public CompletionStage<Boolean> hasReplicas(String deployment, BiPredicate<Integer, Integer> inAllAndHere) {
+        DeploymentId id = new DeploymentId(deployment);
+        return parts.countReplicas()
+                .thenApply(counted -> inAllAndHere.test(
+                        counted.running().getOrDefault(id, 0), counted.here().getOrDefault(id, 0)));
     }
 
     /**

@@ -8,6 +8,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.UniqueAddress;
 import akka.cluster.typed.Cluster;
 import com.typesafe.config.Config;
@@ -19,6 +20,7 @@ import io.swell.handle.DeploymentHandle;
 import io.swell.handle.HandleActor;
 import io.swell.handle.HandleRegistry;
 import io.swell.handle.HandleThreads;
+import io.swell.handle.directory.CountReplicas;
 import io.swell.handle.directory.ReachabilitySource;
 import io.swell.handle.directory.ReplicaDirectoryActor;
 import io.swell.handle.reports.LoadRecorderActor;
@@ -82,10 +84,12 @@ import io.swell.shared.timer.PreciseTimer;
 import io.swell.shared.transport.SampleCall;
 import java.io.File;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
@@ -96,6 +100,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProcessParts implements HandleRegistry {
 
     public static final String REPLICA_ROLE = "replica";
+    private static final Duration DIRECTORY_TIMEOUT = Duration.ofSeconds(5);
     private static final String CLUSTER_PROVIDER = "akka.cluster.ClusterActorRefProvider";
 
     private final ActorSystem<?> system;
@@ -266,8 +271,9 @@ public final class ProcessParts implements HandleRegistry {
                 .map(Path::getParent);
     }
 
-    public ActorRef<DirectoryCommand> directory() {
-        return directory;
+    /** Counts the replicas that this node's routers and handles use. */
+    public CompletionStage<CountReplicas.Counted> countReplicas() {
+        return AskPattern.ask(directory, CountReplicas::new, DIRECTORY_TIMEOUT, system.scheduler());
     }
 
     public ActorRef<ControllerCommand> controller() {

@@ -12,7 +12,6 @@ import akka.actor.NoScopeGiven;
 import akka.actor.Props;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Adapter;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.routing.NoRouter;
@@ -20,7 +19,6 @@ import akka.routing.RouterConfig;
 import com.typesafe.config.Config;
 import io.swell.Swell;
 import io.swell.handle.SpawnedRouter;
-import io.swell.handle.directory.CountReplicas;
 import io.swell.node.NodeMain;
 import io.swell.node.NodeRoles;
 import io.swell.node.ProcessParts;
@@ -29,8 +27,6 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.RouterEntry;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
-import io.swell.shared.protocol.DirectoryCommand;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,8 +68,6 @@ public final class ReplacedPools implements Extension {
     };
 
     private static final String STARTS = "swell.start-with-routers";
-
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final ExtendedActorSystem system;
     private final List<RouterEntry> entries;
@@ -235,18 +229,15 @@ public final class ReplacedPools implements Extension {
         if (scaling == null || !Swell.runsIn(typed)) { // the router fails at its start, and says why
             return CompletableFuture.completedFuture(true);
         }
-        DeploymentId deployment = new DeploymentId(entry.get().deployment());
+
         boolean hasFloor = scaling.minReplicas() == 1
                 && !scaling.more().hasWrittenMinimumOfOne()
                 && Cluster.get(system).getSelfRoles().contains(ProcessParts.REPLICA_ROLE);
         int size = hasFloor ? entry.get().size(system.settings().config()) : 0;
-        return AskPattern.<DirectoryCommand, CountReplicas.Counted>ask(
-                        Swell.get(typed).directory(), CountReplicas::new, PATIENCE, typed.scheduler())
-                .thenApply(counted -> {
-                    int all = counted.running().getOrDefault(deployment, 0);
-                    int here = counted.here().getOrDefault(deployment, 0);
-                    return all >= scaling.maxReplicas() || (all >= scaling.minReplicas() && here >= size);
-                });
+        return Swell.get(typed)
+                .hasReplicas(
+                        entry.get().deployment(),
+                        (all, here) -> all >= scaling.maxReplicas() || (all >= scaling.minReplicas() && here >= size));
     }
 
     private RouterEntry entryOf(ActorPath pool) {
