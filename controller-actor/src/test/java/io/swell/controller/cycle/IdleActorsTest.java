@@ -283,6 +283,15 @@ class IdleActorsTest {
     }
 
     @Test
+    void aPeakThatMeetsANewNodeStopsNoActor() {
+        Cluster cluster = new Cluster(README + ", autoscaling.initial-replicas = 4", A).play(5);
+        cluster.join(B).play(1).peak(10).play(600);
+
+        assertThat(cluster.hostsOf(TAX)).hasSize(10).contains(B);
+        assertThat(cluster.stops).isEmpty();
+    }
+
+    @Test
     void aNewNodeStopsNoActor() {
         Cluster cluster = new Cluster(README, A).peak(10).play(600).join(B).play(600);
 

@@ -395,9 +395,8 @@ public final class DeploymentReconciler {
         if (most < 2 || !hosts.wasComplete() || !deployment.isSettled()) {
             return false;
         }
-        if (IdleActors.allStay(deployment)
-                && (IdleActors.room(deployment) <= 0 || !deployment.idle().isEmpty())) {
-            return false; // the move would stop an actor, or start one beside idle ones
+        if (IdleActors.allStay(deployment) && (deployment.idleTerms().hasFloor() || IdleActors.room(deployment) <= 0)) {
+            return false; // the move could stop an actor, and the floor reaches a second host without that
         }
         Predicate<Host> stays = host -> host.isKept() || (deployment.prefersTwoHosts() && host.serves());
         Optional<Host> host = nextHost(deployment, now)
