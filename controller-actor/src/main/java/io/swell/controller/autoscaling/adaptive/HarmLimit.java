@@ -56,6 +56,9 @@ final class HarmLimit {
     /** For the routers to learn of a limit, and to report what came of it. */
     private static final double SHORTEST_PROBE_SECONDS = 0.25;
 
+    /** Further cuts without any gain end after this time. Refusals show at once, and slow failures would hold up sound messages for long. */
+    private static final double LONGEST_SEARCH_SECONDS = 0.75;
+
     /** Between probes that bring the harm back. The first is short, since that may be chance. It grows up to the time for which a finding holds. */
     private static final double FIRST_PAUSE_SECONDS = 5;
 
@@ -230,7 +233,7 @@ final class HarmLimit {
             }
         } else if (sample.failed() >= FEWEST_FAILURES / 2.0 && exceedsUsual()) {
             // A refusal frees its actor at once, so refusals stay the majority until the limit is nearly right.
-            boolean isWorthIt = now - trialBeganAt < LASTING_SECONDS || sample.succeeded() == 0;
+            boolean isWorthIt = now - trialBeganAt < LONGEST_SEARCH_SECONDS;
             if ((isWorthIt && sample.failedShare() > 0.5) || beforeCut.failsMoreThan(sample)) {
                 cut(sample, limit);
             } else if (sample.failed() >= FEWEST_FAILURES || !isWorthIt) {
