@@ -103,6 +103,9 @@ final class HarmLimit {
     /** The time of a message that fewer actors did not shorten. */
     private double harmlessSeconds;
 
+    /** The most actors that were busy without a failure. Failures with no more than these are not due to growth. */
+    private long provenBusy;
+
     private double now;
     private double changedAt;
     private double trialBeganAt;
@@ -116,7 +119,7 @@ final class HarmLimit {
         boolean hasSettled =
                 phase == Phase.OPEN || now > changedAt + (phase == Phase.CUT ? beforeCut.messageSeconds() : 0);
         now = nowSeconds;
-        boolean isFull = at.queued > 0 && at.running >= limit;
+        boolean isFull = (at.queued > 0 || step.busy() > limit) && at.running >= limit; // some may wait in stashes
         reachedAt = isFull ? now : reachedAt;
         if (hasSettled || phase == Phase.PROBE) { // earlier messages still end under the former limit
             sample = sample.plus(step);
@@ -151,7 +154,10 @@ final class HarmLimit {
             usual = Progress.NONE;
             usualUntil = Double.POSITIVE_INFINITY;
         }
-        boolean isOutage = usual.failedShare() > 0.5;
+        if (step.failed() == 0 && step.succeeded() >= step.meanBusy()) {
+            provenBusy = Math.max(provenBusy, Math.round(step.meanBusy()));
+        }
+        boolean isOutage = usual.failedShare() > 0.5 || (sample.busy() > 0 && sample.busy() <= provenBusy);
         if (!isOutage && hasFailures(Double.isFinite(usualUntil) ? 2 * FEWEST_FAILURES : FEWEST_FAILURES)) {
             double mean = sample.meanBusy();
             int peak = Math.max(sample.busy(), (int) Math.ceil(mean + ActorSizing.DEVIATIONS * Math.sqrt(mean)));
@@ -201,6 +207,7 @@ final class HarmLimit {
 
     private void cut(Progress evidence, int busy) {
         beforeCut = evidence;
+        provenBusy = Math.min(provenBusy, busy / 2);
         if (busy > 1) {
             enter(Phase.CUT, busy / 2);
         } else {

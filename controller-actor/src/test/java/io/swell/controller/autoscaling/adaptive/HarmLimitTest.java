@@ -25,6 +25,7 @@ final class HarmLimitTest {
     private final SplittableRandom random = new SplittableRandom(5);
     private final List<Running> running = new ArrayList<>();
     private Progress step = Progress.NONE;
+    private int reportMillis = 50;
     private long now;
 
     /** @param jobs by the number of jobs that are being done well */
@@ -49,7 +50,7 @@ final class HarmLimitTest {
                     (double) (ended - failed),
                     (double) failed,
                     running.size()));
-            if (now % 50 == 49) {
+            if ((now + 1) % reportMillis == 0) {
                 limit.advance(now / 1e3);
                 limit.observe(step, new HarmLimit.Situation((int) now, ACTORS, ACTORS, 0.1), now / 1e3);
                 all = all.plus(step);
@@ -87,6 +88,14 @@ final class HarmLimitTest {
         Progress all = play(600, open -> random.nextDouble() < share ? new Job(1, true) : new Job(millis, false));
 
         assertThat(all.meanBusy()).isGreaterThan(0.97 * ACTORS);
+    }
+
+    @Test
+    void anOutageWithoutGrowthCausesNoTrial() {
+        reportMillis = 1_000;
+        play(5, partner(ACTORS));
+
+        assertThat(play(5, open -> new Job(100, true)).meanBusy()).isGreaterThan(ACTORS - 0.01);
     }
 
     @Test
