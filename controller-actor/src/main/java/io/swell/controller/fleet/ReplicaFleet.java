@@ -1,6 +1,5 @@
 package io.swell.controller.fleet;
 
-import java.util.stream.Stream;
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.deployments.Attention;
 import io.swell.controller.fleet.deployments.DeploymentState;
@@ -54,6 +53,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Tracks all replicas of the cluster, and plans which to start, drain and stop. The controller tells it what happens ({@code deploy},

@@ -1,6 +1,5 @@
 package io.swell.controller.load;
 
-
 /**
  * Rounds to whole replicas without being misled by floating point: 63 requests at 0.7 each are 90.00000000000001
  * replicas, and 90 serve them.
