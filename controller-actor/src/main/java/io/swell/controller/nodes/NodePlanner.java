@@ -220,6 +220,11 @@ public final class NodePlanner implements NodeSupply {
         requireNonNull(pools.get(config.name()), config.name()).reconfigure(config);
     }
 
+    /** Takes in how long the controller's own JVM took to start Swell. Pools guess their start time from it, until they have timed one. */
+    public void observeJvmStart(long micros) {
+        pools.values().forEach(pool -> pool.observeJvmStart(micros));
+    }
+
     /** In order of name. */
     public List<NodePoolConfig> configs() {
         return pools.values().stream().map(Pool::config).toList();

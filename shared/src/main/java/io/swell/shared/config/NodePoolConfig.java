@@ -31,6 +31,7 @@ import java.util.OptionalInt;
  * @param version of the code that its nodes run; when it changes, all nodes are replaced. Empty for none
  * @param moveReplicas whether running replicas are moved to save money
  * @param maxRetiring most nodes whose replicas are replaced at a time
+ * @param guessesStartTime whether {@code start-time} is {@code auto}. {@code startTime} is then the longest guess
  */
 public record NodePoolConfig(
         String name,
@@ -48,7 +49,11 @@ public record NodePoolConfig(
         Duration callTimeout,
         String version,
         boolean moveReplicas,
-        int maxRetiring) {
+        int maxRetiring,
+        boolean guessesStartTime) {
+
+    /** What a machine of a cloud takes to boot and join. */
+    private static final Duration LONGEST_GUESS = Duration.ofSeconds(60);
 
     private static final int LONGEST_VERSION = 200;
 
@@ -61,6 +66,13 @@ public record NodePoolConfig(
             value -> "auto".equals(value.unwrapped())
                     ? OptionalInt.empty()
                     : OptionalInt.of(ValueType.WHOLE_NUMBER.parse().apply(value)));
+
+    private static final ValueType<Optional<Duration>> START_TIME = new ValueType<>(
+            ValueType.DURATION.rule() + ", or auto",
+            Optional.empty(),
+            value -> "auto".equals(value.unwrapped())
+                    ? Optional.empty()
+                    : Optional.of(ValueType.DURATION.parse().apply(value)));
 
     /** HOCON reads 1.10 as a number, and keeps its text. */
     private static final ValueType<String> VERSION =
@@ -102,6 +114,44 @@ public record NodePoolConfig(
                         version)
                 .between(1, 1_000, "max-retiring", maxRetiring)
                 .orThrow();
+    }
+
+    /** Of a pool whose start time is given. */
+    public NodePoolConfig(
+            String name,
+            String provider,
+            Config providerConfig,
+            ResourceAmounts resources,
+            int minNodes,
+            int maxNodes,
+            OptionalInt spare,
+            Optional<Duration> keepEmpty,
+            double pricePerHour,
+            Duration startTime,
+            Duration startTimeout,
+            Duration pollInterval,
+            Duration callTimeout,
+            String version,
+            boolean moveReplicas,
+            int maxRetiring) {
+        this(
+                name,
+                provider,
+                providerConfig,
+                resources,
+                minNodes,
+                maxNodes,
+                spare,
+                keepEmpty,
+                pricePerHour,
+                startTime,
+                startTimeout,
+                pollInterval,
+                callTimeout,
+                version,
+                moveReplicas,
+                maxRetiring,
+                false);
     }
 
     /** Of a pool without a version, which moves the replicas of one node at a time. */
@@ -166,7 +216,8 @@ public record NodePoolConfig(
                 callTimeout,
                 version,
                 moveReplicas,
-                maxRetiring);
+                maxRetiring,
+                guessesStartTime);
     }
 
     private static String pathOf(String name) {
@@ -199,6 +250,7 @@ public record NodePoolConfig(
         String provider = section.text("provider");
         String own = sectionOf(provider);
         section.require(!section.isNull("max-nodes"), "max-nodes", "must be set: it limits what the pool can cost");
+        Optional<Duration> startTime = section.read("start-time", START_TIME);
         return section.build(() -> new NodePoolConfig(
                 name,
                 provider,
@@ -211,13 +263,14 @@ public record NodePoolConfig(
                 section.read("spare", SPARE),
                 section.optionalDuration("keep-empty"),
                 section.number("price-per-hour"),
-                section.duration("start-time"),
+                startTime.orElse(LONGEST_GUESS),
                 section.duration("start-timeout"),
                 section.duration("poll-interval"),
                 section.duration("call-timeout"),
                 section.read("version", VERSION),
                 section.read("move-replicas", ValueType.TRUTH),
-                section.wholeNumber("max-retiring")));
+                section.wholeNumber("max-retiring"),
+                startTime.isEmpty()));
     }
 
     /** The module of each provider adds its section to the defaults, and checks it. */

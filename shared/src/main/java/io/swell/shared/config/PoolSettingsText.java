@@ -24,6 +24,7 @@ import java.util.Set;
 public final class PoolSettingsText {
 
     private static final String DEFAULTS = "swell.node-pool-defaults";
+    private static final String AUTO = "auto";
 
     /** Swell's defaults, without the system properties of this process. */
     private static final ConfigObject REFERENCE = ConfigFactory.defaultReferenceUnresolved()
@@ -34,7 +35,9 @@ public final class PoolSettingsText {
     private PoolSettingsText() {}
 
     public static String of(NodePoolConfig pool) {
-        return ConfigValueFactory.fromMap(values(pool)).render(ConfigRenderOptions.concise());
+        Map<String, Object> values = values(pool);
+        values.remove("start-time", AUTO); // 0.11 refuses the word, and has a default for the key
+        return ConfigValueFactory.fromMap(values).render(ConfigRenderOptions.concise());
     }
 
     /**
@@ -79,10 +82,10 @@ public final class PoolSettingsText {
         values.put("resources", pool.resources().withServer(false).amounts());
         values.put("min-nodes", pool.minNodes());
         values.put("max-nodes", pool.maxNodes());
-        values.put("spare", pool.spare().isPresent() ? pool.spare().getAsInt() : "auto");
+        values.put("spare", pool.spare().isPresent() ? pool.spare().getAsInt() : AUTO);
         values.put("keep-empty", pool.keepEmpty().map(DurationText::of).orElse(null));
         values.put("price-per-hour", pool.pricePerHour());
-        values.put("start-time", DurationText.of(pool.startTime()));
+        values.put("start-time", pool.guessesStartTime() ? AUTO : DurationText.of(pool.startTime()));
         values.put("start-timeout", DurationText.of(pool.startTimeout()));
         values.put("poll-interval", DurationText.of(pool.pollInterval()));
         values.put("call-timeout", DurationText.of(pool.callTimeout()));

@@ -33,6 +33,20 @@ final class NodePoolConfigTest {
     }
 
     @Test
+    void aStartTimeThatIsNotWrittenStaysAGuessWhenItIsApplied() {
+        NodePoolConfig guessed = Reading.settings(LEAST).nodePools().get(0);
+        NodePoolConfig written = Reading.settings(LEAST, "swell.node-pools.general.start-time = 60s")
+                .nodePools()
+                .get(0);
+
+        assertThat(guessed.guessesStartTime()).isTrue();
+        assertThat(guessed.startTime()).isEqualTo(written.startTime());
+        assertThat(PoolSettingsText.of(guessed)).as("what 0.11 must read").doesNotContain("\"start-time\"");
+        assertThat(PoolSettingsText.read(written, PoolSettingsText.of(guessed))).isEqualTo(guessed);
+        assertThat(PoolSettingsText.read(guessed, PoolSettingsText.of(written))).isEqualTo(written);
+    }
+
+    @Test
     void aMaximumOfZeroNeedsNoOtherChange() {
         assertThat(Reading.settings(LEAST, "swell.node-pools.general { min-nodes = 2, spare = 1, max-nodes = 0 }")
                         .nodePools())
@@ -85,6 +99,7 @@ final class NodePoolConfigTest {
                     spare = some           | spare must be auto or a whole number of nodes
                     spare = 11             | spare must not be above max-nodes
                     keep-empty = 120       | keep-empty must be a duration with a unit
+                    start-time = soon      | start-time must be a duration with a unit
                     price-per-hour = -1    | price-per-hour must be finite and not negative
                     poll-interval = 1ms    | poll-interval must be from 100ms to 1m
                     max-node = 3           | max-node is not a known key (nearest: max-nodes)

@@ -66,6 +66,7 @@ public final class NodeOrders {
         this.savedMicros = nowMicros;
         pools.forEach(
                 pool -> providers.put(pool.name(), ProviderActors.get(system).of(pool)));
+        scaler.planner().observeJvmStart(ProviderActors.get(system).jvmStartMicros());
         saved.nodePools().map(PoolMemory::read).ifPresent(scaler.planner()::restore);
         if (!saved.verdicts().map(state.cycle().verdicts().all()::restore).orElse(true)) {
             log.warn(

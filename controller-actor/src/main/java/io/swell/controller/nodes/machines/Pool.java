@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,12 @@ public final class Pool {
 
     /** A listing that is slow or throttled for less than this, or than a node's start, is no reason to buy from a dearer pool. */
     private static final long LISTING_PATIENCE_MICROS = Times.MINUTE;
+
+    /** What a start takes beside its JVM's: the platform launches a process or pod, which then finds the cluster, joins and reports. */
+    private static final long LAUNCH_MICROS = 10 * Times.SECOND;
+
+    /** Providers whose nodes are usually machines of a cloud. A JVM's start says little about theirs. */
+    private static final Set<String> BOOT_MACHINES = Set.of("command", "external");
 
     public final MachineTracker machines;
     public final ProviderLine line;
@@ -56,6 +64,7 @@ public final class Pool {
     private NodePoolConfig config;
     private List<HostState> hosts = List.of();
     private ResourceAmounts size;
+    private OptionalLong jvmStartMicros = OptionalLong.empty();
     private int sizesForgotten;
     private long forgetSizeMicros = Long.MIN_VALUE;
     private String managedBy = "";
@@ -113,9 +122,22 @@ public final class Pool {
         boolean isResized = !changed.resources().equals(config.resources());
         config = changed;
         size = isResized ? declaredOver(UNKNOWN) : size;
-        startTimes.assume(Times.micros(changed.startTime()));
+        assumeStartTime();
         machines.giveUpAfter(Times.micros(changed.startTimeout()));
         line.pollEvery(Times.micros(changed.pollInterval()));
+    }
+
+    /** Takes in how long the controller's own JVM took to start Swell, which a node's JVM will need too. */
+    public void observeJvmStart(long micros) {
+        jvmStartMicros = OptionalLong.of(micros);
+        assumeStartTime();
+    }
+
+    private void assumeStartTime() {
+        long longest = Times.micros(config.startTime());
+        boolean guesses = config.guessesStartTime() && !BOOT_MACHINES.contains(config.provider());
+        long likely = guesses && jvmStartMicros.isPresent() ? jvmStartMicros.getAsLong() + LAUNCH_MICROS : longest;
+        startTimes.assume(Math.min(likely, longest), longest);
     }
 
     public NodePoolConfig config() {

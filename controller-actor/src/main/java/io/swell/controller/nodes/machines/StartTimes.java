@@ -12,19 +12,25 @@ public final class StartTimes {
 
     private final Deque<Long> latest = new ArrayDeque<>();
     private long usualMicros;
+    private long longestAssumedMicros;
 
     StartTimes(long assumedMicros) {
-        this.usualMicros = assumedMicros;
+        assume(assumedMicros, assumedMicros);
     }
 
-    /** Sets the time that holds until one is measured. */
-    void assume(long micros) {
-        usualMicros = latest.isEmpty() ? micros : usualMicros;
+    /**
+     * Sets the times that hold until one is measured.
+     *
+     * @param longestMicros decides when a node is overdue, since a guess that is too short must not get a node ordered twice
+     */
+    void assume(long likelyMicros, long longestMicros) {
+        usualMicros = latest.isEmpty() ? likelyMicros : usualMicros;
+        longestAssumedMicros = longestMicros;
     }
 
     /** After this time a node is overdue. A time that is only assumed gets more leeway than a measured one. */
     long overdueMicros() {
-        return (latest.isEmpty() ? 2 * usualMicros : usualMicros * 3 / 2) + 5 * Times.SECOND;
+        return (latest.isEmpty() ? 2 * longestAssumedMicros : usualMicros * 3 / 2) + 5 * Times.SECOND;
     }
 
     public void add(long micros) {

@@ -11,6 +11,7 @@ import io.swell.controller.nodes.machines.NodeCommand.Call;
 import io.swell.controller.nodes.machines.ProviderAnswer;
 import io.swell.provider.NodeProvider;
 import io.swell.shared.config.NodePoolConfig;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,8 @@ public final class ProviderActors implements Extension {
 
     private final ActorSystem<?> system;
     private final Map<String, ActorRef<ProviderActor.Command>> actors = new HashMap<>();
+    private final long jvmStartMicros =
+            1_000 * ManagementFactory.getRuntimeMXBean().getUptime();
 
     private ProviderActors(ActorSystem<?> system) {
         this.system = system;
@@ -38,6 +41,11 @@ public final class ProviderActors implements Extension {
 
     public static ProviderActors get(ActorSystem<?> system) {
         return system.registerExtension(ID);
+    }
+
+    /** How long this JVM had run when its node created the providers, which is part of the node's start. */
+    public long jvmStartMicros() {
+        return jvmStartMicros;
     }
 
     /** Lists the pools, and changes nothing. */
