@@ -3,6 +3,7 @@ package io.swell.simulator;
 import io.swell.shared.balancing.CallWeight;
 import io.swell.shared.balancing.NodeLoads;
 import io.swell.shared.config.NodePoolConfig;
+import io.swell.shared.config.ResourceAmounts;
 import java.util.PriorityQueue;
 import java.util.function.DoubleConsumer;
 
@@ -112,7 +113,11 @@ public final class Cores extends Agenda.Event {
 
     /** The processors of a node. If its pool declares none, no request waits for one. */
     public static double of(NodePoolConfig pool) {
-        return pool.resources().amounts().getOrDefault("cpu", (double) Integer.MAX_VALUE);
+        return of(pool.resources());
+    }
+
+    public static double of(ResourceAmounts node) {
+        return node.amounts().getOrDefault("cpu", (double) Integer.MAX_VALUE);
     }
 
     double count() {

@@ -425,6 +425,11 @@ public final class SimulatedPool {
         return arrived > 0 && started == 0;
     }
 
+    /** When a request has ended, which it must have. Only until the outcome is taken. */
+    public double end(int request) {
+        return trace.arrival(request) + waits[request] + trace.service(request);
+    }
+
     /** Requests that have ended, and were late. */
     public int late() {
         return late;

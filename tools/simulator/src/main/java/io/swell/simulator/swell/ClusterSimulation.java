@@ -14,6 +14,7 @@ import io.swell.shared.protocol.NodesStatus.Usage;
 import io.swell.simulator.Agenda;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.NodeSeries;
+import io.swell.simulator.SteeredPool;
 import io.swell.simulator.Trace;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -32,11 +34,19 @@ import java.util.function.Predicate;
  */
 public final class ClusterSimulation {
 
-    /** A deployment and its requests. The cold start, the warm replicas, the callers and the SLO are taken from the conditions. */
-    public record Load(DeploymentConfig deployment, Trace trace, Conditions conditions) {
+    /**
+     * A deployment and its requests. The cold start, the warm replicas, the callers and the SLO are taken from the conditions.
+     *
+     * @param isBehindHandle whether the trace's actor gets the calls of handles, and not the messages of routers
+     */
+    public record Load(DeploymentConfig deployment, Trace trace, Conditions conditions, boolean isBehindHandle) {
+
+        public Load(DeploymentConfig deployment, Trace trace, Conditions conditions) {
+            this(deployment, trace, conditions, false);
+        }
 
         public Load withWarmUp(Duration time) {
-            return new Load(deployment, trace, conditions.withWarmUp(time));
+            return new Load(deployment, trace, conditions.withWarmUp(time), isBehindHandle);
         }
     }
 
@@ -65,11 +75,17 @@ public final class ClusterSimulation {
     private final SimulatedPusher pusher;
     final PlayedController controller;
     private final Agenda agenda = new Agenda();
-    private final PlayedController.Platform platform;
+    final PlayedController.Platform platform;
     private LongConsumer eachSecond = second -> {};
     private long cycles;
 
     ClusterSimulation(SwellSettings settings, List<Load> loads, double phase) {
+        this(settings, loads, phase, platform -> {});
+    }
+
+    /** @param preparation may change the platform before any controller sees it */
+    ClusterSimulation(
+            SwellSettings settings, List<Load> loads, double phase, Consumer<PlayedController.Platform> preparation) {
         this.settings = settings;
         this.loads = loads;
         Map<DeploymentId, LoadMeter> meters = new LinkedHashMap<>();
@@ -89,7 +105,7 @@ public final class ClusterSimulation {
         this.servers = deployments.values().stream()
                 .filter(each -> each.config.isServer())
                 .toList();
-        this.platform = warmPlatform();
+        this.platform = warmPlatform(preparation);
         this.controller = new PlayedController(settings, deployments, platform, false);
         controller.autoscaler.load().admit(SimulatedPusher.PROCESS, true, true);
         controller.autoscaler.wallTime(
@@ -124,8 +140,9 @@ public final class ClusterSimulation {
     }
 
     /** An earlier controller places the warm replicas, so that the one that is played learns nothing from starts without delay. */
-    private PlayedController.Platform warmPlatform() {
+    private PlayedController.Platform warmPlatform(Consumer<PlayedController.Platform> preparation) {
         PlayedController.Platform platform = new PlayedController.Platform(agenda);
+        preparation.accept(platform);
         PlayedController earlier = new PlayedController(settings, deployments, platform, true);
         deployments.forEach((id, played) -> {
             int warm = played.conditions.bounded(played.conditions.warmReplicas());
@@ -149,6 +166,10 @@ public final class ClusterSimulation {
         eachSecond = action;
     }
 
+    SteeredPool requestsOf(DeploymentId deployment) {
+        return requireNonNull(deployments.get(deployment)).requests;
+    }
+
     /** The ids of the nodes that start or run, oldest first. */
     List<String> stayingNodes() {
         return platform.nodes.values().stream()
@@ -158,6 +179,11 @@ public final class ClusterSimulation {
     }
 
     ClusterOutcome play(DoubleConsumer progress) {
+        return play(progress, () -> {});
+    }
+
+    /** @param afterRequests is run when all have ended, before the outcome sorts their waits */
+    ClusterOutcome play(DoubleConsumer progress, Runnable afterRequests) {
         List<Load> requested =
                 loads.stream().filter(load -> load.trace().size() > 0).toList();
         double end = seconds(loads);
@@ -178,6 +204,7 @@ public final class ClusterSimulation {
         controller.status().orElseThrow().pools().forEach(pool -> pools.put(pool.name(), pool.usage()));
         int launched = controller.launched();
         finishRequests();
+        afterRequests.run();
         return new ClusterOutcome(
                 end,
                 requested.stream()

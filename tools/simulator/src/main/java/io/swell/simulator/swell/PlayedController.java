@@ -10,15 +10,21 @@ import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.deployments.Question;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
 import io.swell.controller.fleet.hosts.HostChanges;
+import io.swell.controller.load.pace.ReportPace;
+import io.swell.controller.nodes.AppliedPools;
 import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.controller.nodes.machines.ProviderAnswer;
+import io.swell.controller.status.StatusBoard;
 import io.swell.provider.NodeListing;
 import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.NodesStatus;
+import io.swell.shared.protocol.StatusPage;
+import io.swell.shared.protocol.Term;
 import io.swell.simulator.Agenda;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +51,10 @@ final class PlayedController implements Effects {
         final Map<ProcessId, PlayedNode> nodes = new LinkedHashMap<>();
         final SplittableRandom random = new SplittableRandom(0);
         final Agenda agenda;
+
+        /** How long a node takes to join; empty if its pool's {@code start-time} is right. */
+        Optional<Duration> nodeStart = Optional.empty();
+
         int nodesOrdered;
         int replicasNamed;
 
@@ -61,6 +71,7 @@ final class PlayedController implements Effects {
     private final Map<String, NodeListing> listings = new HashMap<>();
     private final Platform platform;
     private final boolean startsAtOnce;
+    private final DeployedSpecs specs;
     private final ReplicaFleet fleet;
     final ControlCycle cycle;
     private final Duration maxWarmUp;
@@ -91,7 +102,7 @@ final class PlayedController implements Effects {
         this.startsAtOnce = startsAtOnce;
         this.measureMicros = deployments.values().stream().anyMatch(each -> each.hasCpu) ? 0 : Long.MAX_VALUE;
         settings.nodePools().forEach(pool -> pools.put(pool.name(), pool));
-        DeployedSpecs specs = new DeployedSpecs(
+        this.specs = new DeployedSpecs(
                 deployments.values().stream().map(each -> each.config).toList(), List.of(), Map.of());
         this.autoscaler = new Autoscaler(settings.controller(), () -> 0);
         this.fleet = new ReplicaFleet(
@@ -173,6 +184,23 @@ final class PlayedController implements Effects {
         return scaler.planner().status();
     }
 
+    /** The deployments, as an operator would see them now. */
+    List<DeploymentStatus> deploymentStatuses() {
+        return new StatusBoard(
+                        Term.NONE,
+                        autoscaler,
+                        fleet,
+                        scaler,
+                        cycle.diagnoses(),
+                        cycle.verdicts(),
+                        new AppliedPools(List.copyOf(pools.values())),
+                        specs,
+                        0)
+                .page(StatusPage.Cursor.START, 0, now, new ReportPace(Duration.ofSeconds(1), now))
+                .status()
+                .deployments();
+    }
+
     /** By pool, what keeps it from its size. */
     Map<String, List<String>> troubles() {
         return scaler.planner().troubles();
@@ -210,8 +238,9 @@ final class PlayedController implements Effects {
         } else if (command instanceof NodeCommand.Call call) {
             NodePoolConfig pool = requireNonNull(pools.get(call.pool()));
             for (int count = ordered(pool); count < call.growTo().orElse(0); count++) {
-                PlayedNode node = new PlayedNode(
-                        pool, ++platform.nodesOrdered, after(now, pool.startTime()), maxWarmUp, platform.agenda);
+                long joinsMicros = after(now, platform.nodeStart.orElse(pool.startTime()));
+                PlayedNode node =
+                        new PlayedNode(pool, ++platform.nodesOrdered, joinsMicros, maxWarmUp, platform.agenda);
                 platform.nodes.put(node.process, node);
                 deployments
                         .values()
@@ -251,7 +280,7 @@ final class PlayedController implements Effects {
 
     private List<PlayedNode> nodesOf(NodePoolConfig pool) {
         return platform.nodes.values().stream()
-                .filter(node -> node.pool.name().equals(pool.name()))
+                .filter(node -> node.pool.equals(pool.name()))
                 .toList();
     }
 

@@ -19,6 +19,7 @@ final class PlayedDeployment extends MeteredCalls {
     final Conditions conditions;
     final SteeredPool requests;
     final boolean hasCpu;
+    final boolean isBehindHandle;
 
     final ServerReports servers;
 
@@ -31,6 +32,7 @@ final class PlayedDeployment extends MeteredCalls {
     PlayedDeployment(ClusterSimulation.Load load, SimulatedPusher pusher, Agenda agenda) {
         super(load.deployment(), load.trace(), pusher);
         this.conditions = load.conditions();
+        this.isBehindHandle = load.isBehindHandle();
         this.hasCpu = load.trace().hasCpu();
 
         this.requests = new SteeredPool(load.trace(), conditions, Routing.BY_NODE, agenda, this);

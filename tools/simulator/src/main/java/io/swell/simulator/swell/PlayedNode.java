@@ -17,6 +17,7 @@ import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.RouteeTraits;
 import io.swell.simulator.Agenda;
+import io.swell.simulator.Cores;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,11 +65,15 @@ final class PlayedNode {
 
     final String id;
     final ProcessId process;
-    final NodePoolConfig pool;
+
+    /** Empty for a node outside the pools. */
+    final String pool;
+
     final long joinsMicros;
     long endsMicros = Long.MAX_VALUE;
 
     private final Map<ReplicaId, Hosted> replicas = new TreeMap<>();
+    private final ResourceAmounts resources;
     private final PlayedProcessors processors;
     private final Duration maxWarmUp;
     private final Map<PlayedDeployment, PlayedCode> codes = new HashMap<>();
@@ -89,12 +94,36 @@ final class PlayedNode {
     private long sequence;
 
     PlayedNode(NodePoolConfig pool, int number, long joinsMicros, Duration maxWarmUp, Agenda agenda) {
-        this.maxWarmUp = maxWarmUp;
-        this.id = pool.name() + "-" + number;
-        this.process = new ProcessId(id + ":1", number);
+        this(
+                pool.name(),
+                pool.name() + "-" + number,
+                new ProcessId(pool.name() + "-" + number + ":1", number),
+                pool.resources(),
+                joinsMicros,
+                maxWarmUp,
+                agenda);
+    }
+
+    /** The callers' node, which is in no pool and runs from the beginning. */
+    PlayedNode(ResourceAmounts resources, Duration maxWarmUp, Agenda agenda) {
+        this("", "first", SimulatedPusher.PROCESS, resources, Long.MIN_VALUE, maxWarmUp, agenda);
+    }
+
+    private PlayedNode(
+            String pool,
+            String id,
+            ProcessId process,
+            ResourceAmounts resources,
+            long joinsMicros,
+            Duration maxWarmUp,
+            Agenda agenda) {
         this.pool = pool;
-        this.processors = new PlayedProcessors(pool, agenda);
+        this.id = id;
+        this.process = process;
+        this.resources = resources;
         this.joinsMicros = joinsMicros;
+        this.maxWarmUp = maxWarmUp;
+        this.processors = new PlayedProcessors(Cores.of(resources), agenda);
     }
 
     /** Starts the deployment's server with the node, if it has one and the node is behind its load balancer. */
@@ -106,7 +135,7 @@ final class PlayedNode {
     }
 
     private boolean servesCallers() {
-        return pool.resources().amounts().containsKey(ResourceAmounts.SERVER);
+        return pool.isEmpty() || resources.amounts().containsKey(ResourceAmounts.SERVER);
     }
 
     /**
@@ -145,6 +174,15 @@ final class PlayedNode {
         return processors.measure(servers.entrySet().stream()
                 .mapToDouble(each -> each.getKey().servers.cpu(each.getValue()))
                 .sum());
+    }
+
+    /** Its replicas, their requests, and the share of its processors that they used at the last measurement. */
+    PoolSimulation.NodeUse use() {
+        return new PoolSimulation.NodeUse(
+                id,
+                replicas.size(),
+                replicas.values().stream().mapToInt(Hosted::busy).sum(),
+                processors.latestShare());
     }
 
     boolean isEnding() {
@@ -288,11 +326,11 @@ final class PlayedNode {
                 replica.deployment.actor.hasWindow(),
                 Optional.empty(),
                 MessageFindings.NONE,
-                replica.deployment.actor.hasWindow(),
+                replica.deployment.actor.hasWindow() && !replica.deployment.isBehindHandle,
                 RouteeTraits.PLAIN)));
         HostNode node = new HostNode(
-                pool.name(),
-                id,
+                pool,
+                pool.isEmpty() ? "" : id,
                 isSealed,
                 replicas.values().stream()
                         .anyMatch(each -> each.phase == ReplicaPhase.DRAINING && each.drainsWithoutDeadline),
@@ -306,7 +344,7 @@ final class PlayedNode {
                 process,
                 HostChanges.EVERYTHING,
                 ++sequence,
-                pool.resources(),
+                resources,
                 false,
                 observed,
                 List.of(),

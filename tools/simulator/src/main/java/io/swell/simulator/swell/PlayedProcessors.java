@@ -1,6 +1,5 @@
 package io.swell.simulator.swell;
 
-import io.swell.shared.config.NodePoolConfig;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.simulator.Agenda;
 import io.swell.simulator.Cores;
@@ -15,6 +14,9 @@ final class PlayedProcessors {
 
     /** Of Swell itself on a member of a cluster, by {@code bench/web/run join}. Requests get the rest. */
     private static final double OWN_CPU = 0.04;
+
+    /** The share of its processors from which a host calls them used up. */
+    private static final double BUSY = 0.9;
 
     private static final class Tenant {
         final Cores.Tenant cores;
@@ -31,10 +33,21 @@ final class PlayedProcessors {
     private final Cores cores;
     private final Map<PlayedDeployment, Tenant> tenants = new LinkedHashMap<>();
 
-    PlayedProcessors(NodePoolConfig pool, Agenda agenda) {
-        this.count = Cores.of(pool);
+    private double latestShare;
+
+    PlayedProcessors(double count, Agenda agenda) {
+        this.count = count;
         this.agenda = agenda;
-        this.cores = new Cores(Math.max(count / 2, count - OWN_CPU), agenda);
+        this.cores = new Cores(forRequests(count), agenda);
+    }
+
+    /** What requests get of so many processors. */
+    static double forRequests(double count) {
+        return Math.max(count / 2, count - OWN_CPU);
+    }
+
+    double latestShare() {
+        return latestShare;
     }
 
     /** The deployment has so many more replicas on the node. */
@@ -77,6 +90,8 @@ final class PlayedProcessors {
             taken = Math.max(taken, heap.taken());
             held += heap.perRequest() * use.calls();
         }
+        latestShare = cpu / forRequests(count);
+        isUsedUp |= count < 1 && latestShare >= BUSY; // one thread fills it, and no other waits
         return new HostUse(count, cpu, isUsedUp, 0, 0, shares, Math.min(1, taken + held));
     }
 }

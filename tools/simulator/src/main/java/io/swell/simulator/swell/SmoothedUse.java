@@ -17,6 +17,6 @@ final class SmoothedUse {
         calls += HostUse.READING_WEIGHT * (use.calls() - calls);
         waiting += HostUse.READING_WEIGHT * (use.waiting() - waiting);
         return new HostUse.Share(
-                deployment, replicas, cpu, waiting >= processors, 0, calls < 0.01 ? 0 : calls, waiting, 0);
+                deployment, replicas, cpu, waiting >= Math.ceil(processors), 0, calls < 0.01 ? 0 : calls, waiting, 0);
     }
 }
