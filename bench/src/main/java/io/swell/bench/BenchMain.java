@@ -1,5 +1,6 @@
 package io.swell.bench;
 
+import io.swell.bench.batches.Batches;
 import io.swell.bench.cost.Costs;
 import io.swell.bench.cost.FirstHour;
 import io.swell.bench.idle.IdleActors;
@@ -36,7 +37,8 @@ import java.util.Set;
 /**
  * Runs one bench and prints its results. Arguments:
  * {@code NAME [--quick] [--json FILE] [--markdown FILE] [--shared DIR] [--first N] [--beside DIR]
- * [--server NAME] [--only NAMES] [--minutes N] [--data DIR] [--days N] [--callers N] [--deployments N] [--jvms N]}.
+ * [--server NAME] [--only NAMES] [--minutes N] [--data DIR] [--days N] [--callers N] [--deployments N] [--jvms N]
+ * [--seed N] [--count N] [--parallel N] [--simulated] [--verbose]}.
  *
  * <p>Exit code 1 if a promise is broken, or if the figures cannot be valid or cannot be written; 2 for wrong arguments. A missed
  * goal is a result, not an error.
@@ -56,7 +58,14 @@ public final class BenchMain {
             "--days",
             "--deployments",
             "--jvms",
-            "--callers");
+            "--callers",
+            "--seed",
+            "--count",
+            "--parallel");
+
+    /** The options without a value, beside {@code --quick}. */
+    private static final Set<String> SWITCHES = Set.of("--simulated", "--verbose");
+
     private static final Map<String, Bench> BENCHES = benches();
 
     private BenchMain() {}
@@ -138,6 +147,7 @@ public final class BenchMain {
         benches.put("node-kills", new NodeKills());
         benches.put("quiet-fleet", new QuietFleet());
         benches.put("shared-pool", new SharedPool());
+        benches.put("batches", new Batches());
         benches.put("soak", new Soak());
         benches.put("decision-quality", new DecisionQuality());
         benches.put("drawn-loads", new DrawnLoads());
@@ -152,7 +162,7 @@ public final class BenchMain {
      * The parsed command line.
      *
      * @param quick whether to run fewer and shorter rounds: enough to develop a bench, not to quote its figures
-     * @param options value of each option that has one, by its flag, such as {@code --json}
+     * @param options value of each option by its flag, such as {@code --json}; empty for a switch
      */
     public record Call(String name, boolean quick, Map<String, String> options) {
 
@@ -174,6 +184,10 @@ public final class BenchMain {
             }
         }
 
+        public boolean has(String flag) {
+            return options.containsKey(flag);
+        }
+
         /** Whether {@code --only} is absent, or has this name in its list. */
         public boolean includes(String part) {
             return List.of(options.getOrDefault("--only", part).split(",", -1)).contains(part);
@@ -188,6 +202,8 @@ public final class BenchMain {
                 if (OPTIONS.contains(argument) && i + 1 < arguments.size()) {
                     i++;
                     options.put(argument, arguments.get(i));
+                } else if (SWITCHES.contains(argument)) {
+                    options.put(argument, "");
                 } else if (argument.equals("--quick")) {
                     quick = true;
                 } else if (name.isEmpty() && !argument.startsWith("-")) {

@@ -1,0 +1,72 @@
+package io.swell.bench.batches;
+
+import io.swell.bench.Bench;
+import io.swell.bench.BenchMain.Call;
+import io.swell.bench.BenchReport;
+import io.swell.bench.jvm.BenchFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Gives drawn batches to a cluster with a node pool, and judges their time and node-seconds by an ideal fleet. */
+public final class Batches implements Bench {
+
+    private static final int COUNT = 20;
+    private static final int QUICK_COUNT = 2;
+
+    @Override
+    public String question() {
+        return "does queued work get its nodes at once, and give them back? [--simulated] [--verbose] [--seed N]"
+                + " [--first N] [--count N] [--only NAMES] [--parallel N]";
+    }
+
+    @Override
+    public BenchReport run(Call call) {
+        int seed = call.number("--seed", 1);
+        List<Batch> batches = chosen(call, seed);
+        BenchFailure.unless(call.has("--simulated"), "batches needs --simulated");
+        System.out.println("seed " + seed);
+        BenchReport report = new BenchReport("batches");
+        List<Verdict> verdicts = new ArrayList<>();
+        for (Batch batch : batches) {
+            Timeline timeline = new Timeline(batch);
+            verdicts.add(SimulatedBatch.play(batch, timeline));
+            if (call.has("--verbose")) {
+                System.out.println(timeline.text());
+            }
+        }
+        BatchTables.besideIdeal(verdicts, report);
+        BatchTables.besidePeers(verdicts, report);
+        return report;
+    }
+
+    /** The named rows take longest, so they come first. They are left out if only some numbers are asked for. */
+    static List<Batch> chosen(Call call, int seed) {
+        if (call.has("--only")) {
+            return Stream.of(call.options().getOrDefault("--only", "").split(",", -1))
+                    .map(name -> named(name, seed))
+                    .toList();
+        }
+        int first = call.number("--first", 1);
+        int count = call.number("--count", call.quick() ? QUICK_COUNT : COUNT);
+        BenchFailure.unless(first >= 1 && count >= 1, "--first and --count must be at least 1");
+        boolean isWhole = !call.quick() && !call.has("--first") && !call.has("--count");
+        return Stream.concat(
+                        isWhole ? Stream.of(Batch.step(), Batch.patient()) : Stream.empty(),
+                        IntStream.range(first, first + count).mapToObj(number -> Drawing.batch(seed, number)))
+                .toList();
+    }
+
+    private static Batch named(String name, int seed) {
+        return switch (name) {
+            case "step" -> Batch.step();
+            case "patient" -> Batch.patient();
+            default -> {
+                BenchFailure.unless(
+                        name.matches("[1-9]\\d{0,5}"), "--only takes step, patient and numbers from 1, was: " + name);
+                yield Drawing.batch(seed, Integer.parseInt(name));
+            }
+        };
+    }
+}

@@ -1,0 +1,11 @@
+package io.swell.bench.batches;
+
+/** How jobs reach their code. */
+enum Way {
+    /** Messages to actors. */
+    ROUTER,
+    /** Calls to actors. */
+    HANDLE,
+    /** Calls of a blocking method. */
+    SERVICE
+}

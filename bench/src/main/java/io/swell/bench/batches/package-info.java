@@ -1,0 +1,5 @@
+/** Internal. The bench of queued work on a node pool: how soon it gets its nodes, and gives them back. */
+@NullMarked
+package io.swell.bench.batches;
+
+import org.jspecify.annotations.NullMarked;
