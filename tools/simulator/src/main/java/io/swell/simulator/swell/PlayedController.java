@@ -52,7 +52,7 @@ final class PlayedController implements Effects {
         final SplittableRandom random = new SplittableRandom(0);
         final Agenda agenda;
 
-        /** How long a node takes to join; empty if its pool's {@code start-time} is right. */
+        /** How long a node takes to join, as the controller's own did; empty if its pool's {@code start-time} is right. */
         Optional<Duration> nodeStart = Optional.empty();
 
         int nodesOrdered;
@@ -110,6 +110,7 @@ final class PlayedController implements Effects {
         fleet.skipFirstStarts();
         this.cycle = new ControlCycle(settings, specs, autoscaler, fleet, 0);
         this.scaler = cycle.nodes();
+        platform.nodeStart.ifPresent(start -> scaler.planner().observeJvmStart(start.toNanos() / 1_000));
         deployments.forEach((id, played) -> {
             PlayedDeployment.deploy(autoscaler, played.config, played.hasCpu);
             autoscaler.adopt(id, played.runningReplicas());
