@@ -6,6 +6,7 @@ import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.NodeSupply;
+import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.fleet.hosts.Phase;
 import io.swell.controller.nodes.accounting.NodeLedger;
 import io.swell.controller.nodes.accounting.PoolMemory;
@@ -118,8 +119,13 @@ public final class NodePlanner implements NodeSupply {
                 .collect(Collectors.groupingBy(host -> host.node().pool()));
         pools.forEach((name, pool) -> pool.observe(byPool.getOrDefault(name, List.of()), now));
         strangers.observe(fleet.hosts(), pools, now);
+        double largestCpu = fleet.hosts().stream()
+                .mapToDouble(host -> Packing.cpu(host.resources()))
+                .max()
+                .orElse(0);
         for (Pool pool : pools.values()) {
             pool.judge(since -> strangers.onMachineFrom(since).count(), fleet.allReported(), fleet.deployments(), now);
+            pool.nodeSize.guess(largestCpu);
             pool.retirements.observe(
                     exchange.nodes(),
                     latest == null ? Map.of() : latest.layout().useless());
@@ -403,6 +409,7 @@ public final class NodePlanner implements NodeSupply {
             Pool pool = pools.get(memory.pool());
             if (pool != null) {
                 memory.startMicros().forEach(pool.startTimes::add);
+                pool.nodeSize.restore(memory.nodeCpu());
                 requireNonNull(ledgers.get(pool)).add(memory);
             }
         }

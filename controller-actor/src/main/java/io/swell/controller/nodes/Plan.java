@@ -336,7 +336,8 @@ record Plan(
                 pools.stream().filter(pool -> pool.fits(demand.declared())).toList();
         String why = "its replicas do not start on new nodes either; another is tried later";
         if (fitting.isEmpty()) {
-            why = "no pool has nodes with " + Packing.words(demand.declared());
+            why = "no pool has nodes with " + Packing.words(demand.declared())
+                    + "; write that in the resources of a pool that has it, or lower the deployment's";
         } else if (fitting.stream().allMatch(pool -> pool.handlers.lacks(demand.code()))) {
             why = "the newest node of each pool that fits has not registered its handler";
         }

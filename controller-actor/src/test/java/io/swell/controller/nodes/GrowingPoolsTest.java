@@ -63,7 +63,8 @@ class GrowingPoolsTest {
 
         assertThat(cluster.platform().orders).isZero();
         assertThat(cluster.status().troubles())
-                .containsExactly("no node is requested for model: no pool has nodes with cpu 1, gpu 1");
+                .containsExactly(
+                        "no node is requested for model: no pool has nodes with cpu 1, gpu 1; write that in the resources of a pool that has it, or lower the deployment's");
     }
 
     @Test

@@ -249,8 +249,8 @@ class ShrinkingPoolsTest {
                 .isCloseTo(before.paid().price() + 100 * 0.01, withinPercentage(2));
 
         int bills = Double.BYTES + 2 * Integer.BYTES + 3 * Double.BYTES;
-        PoolMemory old =
-                PoolMemory.read(Arrays.copyOf(saved, saved.length - bills)).get(0);
+        PoolMemory old = PoolMemory.read(Arrays.copyOf(saved, saved.length - bills - Double.BYTES))
+                .get(0);
         assertThat(old.usage().paid().price()).isCloseTo(before.paid().price(), withinPercentage(0.1));
         assertThat(old.secondsByNeed()).isEmpty();
     }

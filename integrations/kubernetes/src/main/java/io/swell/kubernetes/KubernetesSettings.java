@@ -41,7 +41,7 @@ record KubernetesSettings(String deployment, Optional<String> namespace, Optiona
         ConfigObject keys = pool.providerConfig().root();
         ConfigSection section = new ConfigSection(pool.providerPath(), keys, keys, problems);
         return section.build(() -> new KubernetesSettings(
-                        section.read("deployment", NAME),
+                        section.optional("deployment", NAME).orElse(pool.name()),
                         section.optional("namespace", NAME),
                         section.optional("api-server", URL),
                         section.read("service-account", ValueType.PATH)))

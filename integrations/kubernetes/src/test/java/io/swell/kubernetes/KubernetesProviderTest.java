@@ -464,8 +464,16 @@ class KubernetesProviderTest {
     }
 
     @Test
+    void theDeploymentHasThePoolsNameUnlessAnotherIsWritten() {
+        assertThat(KubernetesSettings.of(pool("")).deployment()).isEqualTo("general");
+        assertThat(KubernetesSettings.of(pool("deployment = nodes")).deployment())
+                .isEqualTo("nodes");
+    }
+
+    @Test
     void refusesAllWrongSettingsAtOnce() {
-        assertThatThrownBy(() -> new KubernetesProvider(pool("namespace = \"a/b\", api-server = host, deploymnt = a")))
+        assertThatThrownBy(() -> new KubernetesProvider(
+                        pool("deployment = A, namespace = \"a/b\", api-server = host, deploymnt = a")))
                 .hasMessageContainingAll(
                         "general.kubernetes.deployment must be a name",
                         "namespace must be a name",

@@ -48,10 +48,12 @@ final class DeploymentsReader {
      * Checks the defaults.
      *
      * @param swell with {@code deployment-defaults}
+     * @param host what this node offers. Like the sizes of the pools, it may lower a default
      * @param problems receives what is wrong
      */
-    DeploymentsReader(ConfigSection swell, List<ConfigProblem> problems) {
-        this(swell.section("deployment-defaults").freeForm(), problems);
+    DeploymentsReader(
+            ConfigSection swell, ResourceAmounts host, List<NodePoolConfig> pools, List<ConfigProblem> problems) {
+        this(SmallNodes.fit(swell.section("deployment-defaults").freeForm(), host, pools), problems);
         if (!defaults.isEmpty()) {
             ConfigSection section = new ConfigSection(DEFAULTS, defaults, defaults, problems);
             DeploymentConfig.read(new DeploymentId("defaults"), section);

@@ -20,7 +20,7 @@ import java.util.OptionalInt;
  *
  * @param provider a name under {@code swell.node-providers}, or a class
  * @param providerConfig the pool's section with the provider's name, or {@code provider-config} for a class; over its defaults
- * @param resources what each node offers to replicas
+ * @param resources what each node offers to replicas; what is missing is learned from its nodes
  * @param spare nodes' worth of room that is kept free; empty for as much as the load grows while a node starts
  * @param keepEmpty how long a node that is not needed stays; empty for twice the time that a node takes to start
  * @param pricePerHour of one node, in any currency
@@ -58,7 +58,6 @@ public record NodePoolConfig(
     private static final int LONGEST_VERSION = 200;
 
     private static final String CUSTOM_SECTION = "provider-config";
-    private static final ResourceAmounts STAND_IN = new ResourceAmounts(Map.of("cpu", 1.0));
 
     private static final ValueType<OptionalInt> SPARE = new ValueType<>(
             "must be auto or a whole number of nodes",
@@ -81,7 +80,6 @@ public record NodePoolConfig(
     public NodePoolConfig {
         new Require()
                 .notBlank("provider", provider)
-                .that(!resources.amounts().isEmpty(), "resources", "must say what a node offers, such as cpu = 4", "{}")
                 .atLeast(0, "min-nodes", minNodes)
                 .between(0, 1_000, "max-nodes", maxNodes)
                 .that(
@@ -188,6 +186,11 @@ public record NodePoolConfig(
                 1);
     }
 
+    /** Whether {@code resources} says anything about the size of its nodes. */
+    public boolean declaresSize() {
+        return !resources.withServer(false).amounts().isEmpty();
+    }
+
     /** The full key of the pool, for messages. */
     public String path() {
         return pathOf(name);
@@ -257,7 +260,7 @@ public record NodePoolConfig(
                 section.isNull(own)
                         ? ConfigFactory.empty()
                         : section.section(own).freeForm().toConfig(),
-                section.part(ResourceAmounts.read(section.section("resources"), Map.of()), STAND_IN),
+                section.part(ResourceAmounts.read(section.section("resources"), Map.of()), ResourceAmounts.NONE),
                 section.wholeNumber("min-nodes"),
                 section.optionalWholeNumber("max-nodes").orElse(1),
                 section.read("spare", SPARE),

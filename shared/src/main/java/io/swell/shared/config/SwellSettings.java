@@ -147,9 +147,10 @@ public record SwellSettings(
                         .orThrow();
                 return copiesLocal;
             });
-            List<DeploymentConfig> deployments = readDeployments();
-            List<BudgetConfig> budgets = BudgetConfig.readAll(swell, problems);
             List<NodePoolConfig> pools = NodePoolConfig.readAll(swell, problems);
+            List<DeploymentConfig> deployments =
+                    readDeployments(host.map(ReplicaHostSettings::resources).orElse(ResourceAmounts.NONE), pools);
+            List<BudgetConfig> budgets = BudgetConfig.readAll(swell, problems);
             permitSectionsOfOtherModules();
             boolean complete = controller.isPresent()
                     && pusher.isPresent()
@@ -198,8 +199,8 @@ public record SwellSettings(
             }
         }
 
-        private List<DeploymentConfig> readDeployments() {
-            DeploymentsReader reader = new DeploymentsReader(swell, problems);
+        private List<DeploymentConfig> readDeployments(ResourceAmounts host, List<NodePoolConfig> pools) {
+            DeploymentsReader reader = new DeploymentsReader(swell, host, pools, problems);
             ConfigObject declared = swell.section("deployments").freeForm();
             problems.addAll(RouterEntry.problemsIn(root, declared.keySet()));
             return reader.readAll(declared);

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class NodePoolConfigTest {
 
-    private static final String LEAST = "swell.node-pools.general { resources.cpu = 4, max-nodes = 10 }";
+    private static final String LEAST = "swell.node-pools.general { max-nodes = 10 }";
 
     @Test
     void thereIsNoPoolUnlessOneIsDeclared() {
@@ -23,10 +23,11 @@ final class NodePoolConfigTest {
     }
 
     @Test
-    void aPoolNeedsOnlyItsSizeAndItsMaximum() {
+    void aPoolNeedsOnlyItsMaximum() {
         NodePoolConfig pool = Reading.settings(LEAST).nodePools().get(0);
 
         assertThat(pool.provider()).isEqualTo("processes");
+        assertThat(pool.declaresSize()).isFalse();
         assertThat(pool.minNodes()).isZero();
         assertThat(pool.spare()).isEmpty();
         assertThat(pool.keepEmpty()).isEmpty();
@@ -94,7 +95,6 @@ final class NodePoolConfigTest {
                     max-retiring = 0       | max-retiring must be from 1 to 1000
                     version = [1]          | version must be text
                     min-nodes = 11         | max-nodes must not be below min-nodes
-                    resources.cpu = null   | resources must say what a node offers
                     resources.cpu = auto   | resources.cpu must be a number
                     spare = some           | spare must be auto or a whole number of nodes
                     spare = 11             | spare must not be above max-nodes
@@ -109,6 +109,30 @@ final class NodePoolConfigTest {
                 .singleElement()
                 .asString()
                 .startsWith("swell.node-pools.general." + problem);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    1    | replica-host.resources.cpu = auto
+                    0.25 | replica-host.resources.cpu = 0.25
+                    0.5  | node-pools.general.resources { cpu = 0.5, memory = 1GiB }
+                    0.5  | node-pools.general.resources.cpu = 0.5, replica-host.resources.cpu = 4
+                    1    | node-pools.general = null, replica-host.resources.cpu = 0.25
+                    1    | node-pools.general.resources.cpu = 4, replica-host.resources.cpu = 0.25
+                    0.5  | node-pools { general.resources.cpu = 0.5, gpu { max-nodes = 1, resources { cpu = 4, gpu = 1 } } }
+                    1    | replica-host.resources.cpu = 0.25, deployments.it.resources.cpu = 1
+                    1    | replica-host.resources.cpu = 0.25, deployment-defaults.resources.cpu = 1
+                    """)
+    void aReplicaTakesAWholeNodeOfLessThanOneCpuUnlessItsCpuIsWritten(double cpu, String sizes) {
+        assertThat(Reading.settings(LEAST, "swell { deployments.it {}, " + sizes + " }")
+                        .deployments()
+                        .get(0)
+                        .resources()
+                        .amounts())
+                .isEqualTo(Map.of("cpu", cpu));
     }
 
     @Test

@@ -180,7 +180,12 @@ public final class NodeLedger {
     }
 
     public PoolMemory memory() {
-        return new PoolMemory(pool.config().name(), pool.startTimes.all(), usage(), List.copyOf(secondsByNeed));
+        return new PoolMemory(
+                pool.config().name(),
+                pool.startTimes.all(),
+                usage(),
+                List.copyOf(secondsByNeed),
+                pool.nodeSize.learnedCpu());
     }
 
     /** The fewest nodes that were enough while all but a hundredth of the load came. */

@@ -18,10 +18,11 @@ import java.util.TreeMap;
  *
  * @param startMicros how long the latest nodes took to start, oldest first
  * @param secondsByNeed how long the load needed 0, 1, 2 and more nodes
+ * @param nodeCpu processors that its latest node offered; 0 if they are declared or not known
  */
-public record PoolMemory(String pool, List<Long> startMicros, Usage usage, List<Double> secondsByNeed) {
+public record PoolMemory(String pool, List<Long> startMicros, Usage usage, List<Double> secondsByNeed, double nodeCpu) {
 
-    /** The bills of all pools follow the pools. Version 0.3 does not write them, and stops reading before them. */
+    /** The bills of all pools follow the pools, and then their nodes' processors. Version 0.3 stops reading and writing before the bills, and 0.11 after them. */
     private static final int FORMAT = 1;
 
     public static byte[] write(List<PoolMemory> pools) {
@@ -34,6 +35,9 @@ public record PoolMemory(String pool, List<Long> startMicros, Usage usage, List<
             }
             for (PoolMemory pool : pools) {
                 pool.writeBills(out);
+            }
+            for (PoolMemory pool : pools) {
+                out.writeDouble(pool.nodeCpu);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -75,7 +79,11 @@ public record PoolMemory(String pool, List<Long> startMicros, Usage usage, List<
         for (int left = in.readInt(); left > 0; left--) {
             seconds.add(in.readDouble());
         }
-        return new PoolMemory(pool, startMicros, billed, seconds);
+        return new PoolMemory(pool, startMicros, billed, seconds, nodeCpu);
+    }
+
+    private PoolMemory withNodeCpu(double cpu) {
+        return new PoolMemory(pool, startMicros, usage, secondsByNeed, cpu);
     }
 
     /** Nothing if the bytes are cut off or have a later format. */
@@ -88,6 +96,10 @@ public record PoolMemory(String pool, List<Long> startMicros, Usage usage, List<
             boolean hasBills = in.available() > 0;
             for (int i = 0; hasBills && i < pools.size(); i++) {
                 pools.set(i, pools.get(i).readBills(in));
+            }
+            boolean hasSizes = in.available() > 0;
+            for (int i = 0; hasSizes && i < pools.size(); i++) {
+                pools.set(i, pools.get(i).withNodeCpu(in.readDouble()));
             }
             return pools;
         } catch (IOException e) {
@@ -117,6 +129,7 @@ public record PoolMemory(String pool, List<Long> startMicros, Usage usage, List<
                         in.readDouble(),
                         in.readDouble(),
                         in.readDouble()),
-                List.of());
+                List.of(),
+                0);
     }
 }

@@ -15,7 +15,6 @@ import io.swell.shared.id.ProcessId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,12 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** The planner's state of one pool between plans. */
 public final class Pool {
 
-    /** Stands for processors or memory that the pool does not declare, until a node has shown how much it has. */
-    private static final Map<String, Double> UNKNOWN = Map.of("cpu", 1e18, "memory", 1e18);
-
-    /** A pool must declare some resource, but a node outside pools may offer none. */
-    private static final ResourceAmounts NEXT_TO_NOTHING = new ResourceAmounts(Map.of("cpu", 1e-6));
-
     /** A listing that is slow or throttled for less than this, or than a node's start, is no reason to buy from a dearer pool. */
     private static final long LISTING_PATIENCE_MICROS = Times.MINUTE;
 
@@ -48,6 +41,7 @@ public final class Pool {
     public final MachineTracker machines;
     public final ProviderLine line;
     public final StartTimes startTimes;
+    public final NodeSize nodeSize;
     public final Retirements retirements;
     public final OrderBackoff backoff = new OrderBackoff();
     public final Rejections rejections = new Rejections();
@@ -63,10 +57,7 @@ public final class Pool {
 
     private NodePoolConfig config;
     private List<HostState> hosts = List.of();
-    private ResourceAmounts size;
     private OptionalLong jvmStartMicros = OptionalLong.empty();
-    private int sizesForgotten;
-    private long forgetSizeMicros = Long.MIN_VALUE;
     private String managedBy = "";
     private boolean onlyRecommends;
     private Map<ProcessId, DeploymentId> undeclaredServers = Map.of();
@@ -92,7 +83,7 @@ public final class Pool {
         this.machines = new MachineTracker(backoff, startTimes, Times.micros(config.startTimeout()));
         this.line = new ProviderLine(config.name(), Times.micros(config.pollInterval()), machines, backoff);
         this.retirements = new Retirements(this, new Roll(config));
-        this.size = declaredOver(UNKNOWN);
+        this.nodeSize = new NodeSize(config);
     }
 
     /** The pool that these nodes of one size would be, if another autoscaler sized it. */
@@ -103,7 +94,7 @@ public final class Pool {
                 first.node().pool(),
                 "external",
                 ConfigFactory.empty(),
-                first.resources().amounts().isEmpty() ? NEXT_TO_NOTHING : first.resources(),
+                first.resources(),
                 0,
                 0,
                 OptionalInt.of(0),
@@ -119,9 +110,10 @@ public final class Pool {
     }
 
     public void reconfigure(NodePoolConfig changed) {
-        boolean isResized = !changed.resources().equals(config.resources());
+        if (!changed.resources().equals(config.resources())) {
+            nodeSize.forget(changed);
+        }
         config = changed;
-        size = isResized ? declaredOver(UNKNOWN) : size;
         assumeStartTime();
         machines.giveUpAfter(Times.micros(changed.startTimeout()));
         line.pollEvery(Times.micros(changed.pollInterval()));
@@ -146,23 +138,13 @@ public final class Pool {
 
     /** What a new node will offer. */
     public ResourceAmounts size() {
-        return size;
+        return nodeSize.expected();
     }
 
-    private ResourceAmounts declaredOver(Map<String, Double> others) {
-        Map<String, Double> amounts = new HashMap<>(others);
-        amounts.putAll(config.resources().amounts());
-        return new ResourceAmounts(amounts);
-    }
-
-    /** A replica fits no pool. If this one has no node, its next may be larger than its last; that is tried ever more rarely. */
+    /** A replica fits no pool. If this one has no node, its next may be larger than its last. */
     public void doubtSize(long now) {
-        if (machines.total() == 0
-                && hosts.isEmpty()
-                && now >= forgetSizeMicros
-                && !size.equals(declaredOver(UNKNOWN))) {
-            size = declaredOver(UNKNOWN);
-            forgetSizeMicros = now + Times.pause(++sizesForgotten, 5 * Times.MINUTE, Times.HOUR);
+        if (machines.total() == 0 && hosts.isEmpty()) {
+            nodeSize.doubt(now);
         }
     }
 
@@ -263,7 +245,7 @@ public final class Pool {
         handlers.observe(machines.all());
         for (int i = hosts.size() - 1; i >= 0; i--) {
             if (isCurrent(hosts.get(i))) {
-                size = declaredOver(hosts.get(i).resources().amounts());
+                nodeSize.observe(hosts.get(i).resources().amounts());
                 break;
             }
         }
@@ -299,7 +281,7 @@ public final class Pool {
         if (line.listings() > listingsBeforeRoll && allReported) {
             roll.begin(config, machines);
             listingsBeforeRoll = Long.MAX_VALUE;
-            size = declaredOver(UNKNOWN);
+            nodeSize.forget(config);
             backoff.forget();
             rejections.forget();
             handlers.forget(now);
@@ -435,7 +417,7 @@ public final class Pool {
 
     public boolean fits(ResourceAmounts need) {
         return need.amounts().entrySet().stream().allMatch(amount -> {
-            double offered = size.amounts().getOrDefault(amount.getKey(), 0.0);
+            double offered = nodeSize.known().amounts().getOrDefault(amount.getKey(), 0.0);
             return Packing.roomFor(amount.getValue(), offered, offered) >= 1;
         });
     }

@@ -47,7 +47,7 @@ public final class SpareRoom {
             double nodes = pool.spareFor(tally.withoutReserve, now) - tally.surplus;
             Demand like = tally.largest;
             Shape shape = like == null
-                    ? layout.shapes.of(pool.config().resources())
+                    ? layout.shapes.of(pool.nodeSize.filled())
                     : layout.shapes.of(like.declared(), like.neighbours());
             int replicas = (int) Math.ceil(nodes * layout.fitting(pool, shape) - 1e-6);
             if (replicas > 0) {

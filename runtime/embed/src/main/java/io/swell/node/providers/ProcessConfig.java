@@ -27,6 +27,7 @@ import java.util.Map;
 record ProcessConfig(String system, String mainClass, List<String> arguments, Config whole, Config own) {
 
     private static final String RESOURCES = "swell.replica-host.resources";
+    private static final String CPU = RESOURCES + ".cpu";
 
     /** The role by which any controller finds the processes of a pool. The id follows it. */
     static String rolePrefix(String pool) {
@@ -36,7 +37,7 @@ record ProcessConfig(String system, String mainClass, List<String> arguments, Co
     /** The pool, id and roles of a process. Swell adds its own roles. */
     record Identity(String pool, String id, List<String> roles) {}
 
-    /** The settings in which a process differs from the node that starts it. */
+    /** The settings in which a process differs from the node that starts it. Without a size, it offers the same CPU as that node. */
     static Config differences(Config parent, Identity process, ResourceAmounts size, List<String> seeds) {
         List<String> roles = new ArrayList<>(List.of("replica", "handle", rolePrefix(process.pool()) + process.id()));
         roles.addAll(process.roles());
@@ -58,7 +59,8 @@ record ProcessConfig(String system, String mainClass, List<String> arguments, Co
         own.put("swell.replica-host.serves-callers", false);
         own.put("swell.replica-host.pool", process.pool());
         own.put("swell.replica-host.node-id", process.id());
-        Map<String, Object> resources = new HashMap<>(Map.of("cpu", "auto", "memory", "auto"));
+        Object cpu = size.amounts().isEmpty() && parent.hasPath(CPU) ? parent.getAnyRef(CPU) : "auto";
+        Map<String, Object> resources = new HashMap<>(Map.of("cpu", cpu, "memory", "auto"));
         size.amounts()
                 .forEach((name, amount) ->
                         resources.put(name, name.equals("memory") ? (Object) amount.longValue() : amount));

@@ -68,6 +68,23 @@ class ProcessStartTest {
     }
 
     @Test
+    void offersTheParentsCpuIfItsPoolHasNoSize() {
+        Config parent = Pools.root("resources.cpu = null", "swell.replica-host.resources { cpu = 0.75, gpu = 1 }");
+        Config own = ProcessConfig.differences(
+                parent,
+                new ProcessConfig.Identity("general", "general-1", List.of()),
+                SwellSettings.fromConfig(parent).nodePools().get(0).resources(),
+                List.of("seed"));
+
+        assertThat(SwellSettings.fromConfig(ProcessConfig.merge(parent, own))
+                        .replicaHost()
+                        .resources()
+                        .amounts())
+                .containsOnlyKeys("cpu", "memory")
+                .containsEntry("cpu", 0.75);
+    }
+
+    @Test
     void hasTheParentsOptionsExceptThoseThatOnlyOneProcessCanHave() {
         assertThat(JavaCommand.inherited(List.of(
                         "-Xmx1g",

@@ -77,6 +77,14 @@ public final class ClusterPlay {
 
     /** @param flag that names the files, for messages */
     ClusterPlay(SwellSettings settings, String flag, Consumer<String> warnings) {
+        for (NodePoolConfig pool : settings.nodePools()) {
+            if (pool.resources().amounts().isEmpty()) {
+                throw BadInput.of(
+                        pool.path() + ".resources",
+                        "must say what a node offers, such as cpu = 4, since a simulation has no node to learn it from",
+                        "{}");
+            }
+        }
         this.settings = settings;
         this.deployments =
                 settings.deployments().stream().filter(DeploymentConfig::hosted).toList();

@@ -290,6 +290,13 @@ class SimulateNodesTest {
     }
 
     @Test
+    void asksForTheSizeOfAPoolThatWouldLearnIt() throws IOException {
+        assertThat(simulate("--node-start 5s --set swell.node-pools.other.max-nodes=1", "web=" + load("web", 10, 1))
+                        .refusal())
+                .contains("swell.node-pools.other.resources must say what a node offers, such as cpu = 4");
+    }
+
+    @Test
     void refusesAMisspelledPolicy() throws IOException {
         assertThat(simulate("--node-start 5s --set autoscaling.policy=adaptiv", "web=" + load("web", 10, 1))
                         .refusal())

@@ -31,10 +31,10 @@ public final class NodeShare {
         this.largest = Arrays.stream(shares).max().orElse(0);
     }
 
-    /** Like the planner, it leaves scarce resources to the replicas that need them, and then takes the cheapest pool. Empty if none fits. */
+    /** Like the planner, it leaves scarce resources to the replicas that need them, and then takes the cheapest pool. Empty if none declares a size that fits. */
     public static Optional<NodeShare> of(ResourceAmounts need, List<NodePoolConfig> pools) {
         return pools.stream()
-                .filter(pool -> hasAllKinds(pool, need))
+                .filter(pool -> !pool.resources().amounts().isEmpty() && hasAllKinds(pool, need))
                 .map(pool -> new NodeShare(need, pool))
                 .filter(each -> each.largest <= 1 + TOLERANCE)
                 .min(Comparator.<NodeShare>comparingInt(each -> Packing.scarceKinds(each.pool.resources()))
