@@ -40,6 +40,7 @@ import io.swell.shared.protocol.history.DeploymentHistory;
 import io.swell.shared.protocol.history.ReplayHistory;
 import io.swell.shared.protocol.hosts.AbruptEnd;
 import io.swell.shared.protocol.hosts.ActorUse;
+import io.swell.shared.protocol.hosts.GateState;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
@@ -225,7 +226,8 @@ final class WireSamples {
                                 100,
                                 400,
                                 List.of(new HostUse.Share(ECHO, 2, 1.3, true, 8, 7.5, 4, 20)
-                                        .withActor(new ActorUse(ActorUse.Kind.INNER_QUEUE, 1, 0.2))),
+                                        .withActor(new ActorUse(ActorUse.Kind.INNER_QUEUE, 1, 0.2))
+                                        .withGate(new GateState(1, true, 5))),
                                 0.25))),
                 new ControllerCommand.GetStatus(asker, new StatusPage.Cursor("echo", 3), 5),
                 new ControllerCommand.GetDeployment(ECHO, questioner),

@@ -2,6 +2,7 @@ package io.swell.controller.load.slots;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.ActorUse;
+import io.swell.shared.protocol.hosts.GateState;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,6 +18,8 @@ import java.util.Map;
  * @param measuredSlots most that a host gives a replica with {@code max-ongoing-requests = auto}; 0 for none
  * @param poolSlots the calls of a replica that a full connection pool lets run; 0 unless calls wait for one
  * @param actor what limits the handler, if that is an actor
+ * @param longJobs calls that have been computing for long
+ * @param heapLimit the most calls that the fullest host lets run at a time because of its heap; 0 while no heap holds calls back
  */
 public record CallUse(
         double cpu,
@@ -25,7 +28,9 @@ public record CallUse(
         CallHeap.Reading heap,
         int measuredSlots,
         int poolSlots,
-        ActorUse actor) {
+        ActorUse actor,
+        int longJobs,
+        int heapLimit) {
 
     public static final CallUse NONE = new CallUse(0, 0, 0, 0, 0);
 
@@ -38,6 +43,18 @@ public record CallUse(
     /** A pool limits the calls if this share of them waits for it, and at least one. */
     private static final double CROWDED_POOL = 0.1;
 
+    /** Of hosts that hold no calls back. */
+    public CallUse(
+            double cpu,
+            double calls,
+            double waitingForCpu,
+            CallHeap.Reading heap,
+            int measuredSlots,
+            int poolSlots,
+            ActorUse actor) {
+        this(cpu, calls, waitingForCpu, heap, measuredSlots, poolSlots, actor, 0, 0);
+    }
+
     /** Of one host with one replica, whose calls wait for no pool. */
     public CallUse(double cpu, double calls, double waitingForCpu, double heapFill, int measuredSlots) {
         this(cpu, calls, waitingForCpu, new CallHeap.Reading(heapFill, calls, 1), measuredSlots, 0, ActorUse.NONE);
@@ -46,7 +63,15 @@ public record CallUse(
     /** For replicas that each have a heap of their own. */
     public CallUse withHeapOfReplica(double fill, double itsCalls) {
         return new CallUse(
-                cpu, calls, waitingForCpu, new CallHeap.Reading(fill, itsCalls, 1), measuredSlots, poolSlots, actor);
+                cpu,
+                calls,
+                waitingForCpu,
+                new CallHeap.Reading(fill, itsCalls, 1),
+                measuredSlots,
+                poolSlots,
+                actor,
+                longJobs,
+                heapLimit);
     }
 
     /** The share of a processor that a running call uses while it need not wait for one. */
@@ -55,10 +80,11 @@ public record CallUse(
     }
 
     public CallUse withActor(ActorUse its) {
-        return new CallUse(cpu, calls, waitingForCpu, heap, measuredSlots, poolSlots, its);
+        return new CallUse(cpu, calls, waitingForCpu, heap, measuredSlots, poolSlots, its, longJobs, heapLimit);
     }
 
     private static CallUse of(HostUse host, HostUse.Share share) {
+        GateState gate = share.gate().orElse(GateState.OPEN);
         boolean isPoolFull = share.waitingForPool() >= Math.max(1, CROWDED_POOL * share.calls());
         return new CallUse(
                 share.cpu(),
@@ -69,7 +95,9 @@ public record CallUse(
                 isPoolFull
                         ? (int) Math.max(1, Math.ceil((share.calls() - share.waitingForPool()) / share.replicas()))
                         : 0,
-                share.actor().orElse(ActorUse.NONE));
+                share.actor().orElse(ActorUse.NONE),
+                gate.longJobs(),
+                gate.heapLimit());
     }
 
     /** Of one deployment on these hosts. */
@@ -101,6 +129,10 @@ public record CallUse(
                 heap.fill() >= other.heap.fill() ? heap : other.heap,
                 Math.max(measuredSlots, other.measuredSlots),
                 Math.max(poolSlots, other.poolSlots),
-                actor.with(calls, other.actor, other.calls));
+                actor.with(calls, other.actor, other.calls),
+                longJobs + other.longJobs,
+                heapLimit == 0 || other.heapLimit == 0
+                        ? Math.max(heapLimit, other.heapLimit)
+                        : Math.min(heapLimit, other.heapLimit));
     }
 }

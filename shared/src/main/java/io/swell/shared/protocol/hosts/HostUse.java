@@ -175,6 +175,7 @@ public record HostUse(
      * @param measuredSlots what each replica takes with {@code max-ongoing-requests = auto}; 0 with a fixed number
      * @param waitingForPool of the calls, those that wait for a connection
      * @param actor empty unless the handler is an actor
+     * @param gate empty from a host of 0.11
      */
     public record Share(
             DeploymentId deployment,
@@ -186,10 +187,37 @@ public record HostUse(
             double waitingForCpu,
             int measuredSlots,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) double waitingForPool,
-            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ActorUse> actor) {
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ActorUse> actor,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<GateState> gate) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Share {}
+
+        /** Without its gate. */
+        public Share(
+                DeploymentId deployment,
+                int replicas,
+                double cpu,
+                boolean starved,
+                int slotLimit,
+                double calls,
+                double waitingForCpu,
+                int measuredSlots,
+                double waitingForPool,
+                Optional<ActorUse> actor) {
+            this(
+                    deployment,
+                    replicas,
+                    cpu,
+                    starved,
+                    slotLimit,
+                    calls,
+                    waitingForCpu,
+                    measuredSlots,
+                    waitingForPool,
+                    actor,
+                    Optional.empty());
+        }
 
         /** Of a handler that is no actor. */
         public Share(
@@ -230,7 +258,17 @@ public record HostUse(
 
         public Share withWaitingForPool(double waiting) {
             return new Share(
-                    deployment, replicas, cpu, starved, slotLimit, calls, waitingForCpu, measuredSlots, waiting, actor);
+                    deployment,
+                    replicas,
+                    cpu,
+                    starved,
+                    slotLimit,
+                    calls,
+                    waitingForCpu,
+                    measuredSlots,
+                    waiting,
+                    actor,
+                    gate);
         }
 
         public Share withActor(ActorUse use) {
@@ -244,7 +282,23 @@ public record HostUse(
                     waitingForCpu,
                     measuredSlots,
                     waitingForPool,
-                    Optional.of(use).filter(it -> it.isKnown() || it.hasWindow()));
+                    Optional.of(use).filter(it -> it.isKnown() || it.hasWindow()),
+                    gate);
+        }
+
+        public Share withGate(GateState state) {
+            return new Share(
+                    deployment,
+                    replicas,
+                    cpu,
+                    starved,
+                    slotLimit,
+                    calls,
+                    waitingForCpu,
+                    measuredSlots,
+                    waitingForPool,
+                    actor,
+                    Optional.of(state));
         }
 
         /** Without calls. */
