@@ -142,6 +142,11 @@ public final class ControlLoop {
         }
 
         @Override
+        public void setJobsPerCore(ProcessId host, DeploymentId deployment, int most) {
+            send(new HostCommand.SetJobsPerCore(state.term(), deployment, most), host);
+        }
+
+        @Override
         public void node(NodeCommand command) {
             nodes.send(command);
         }
@@ -174,7 +179,8 @@ public final class ControlLoop {
                                     config.measuresSlots()
                                             ? autoscaler.of(config.id()).slots().atHosts()
                                             : 0,
-                                    cycle.usualCallMicros(config.id(), nowMicros)),
+                                    cycle.usualCallMicros(config.id(), nowMicros),
+                                    cycle.jobsPerCore(config.id())),
                             host);
                 }
             } else if (operation instanceof ReplicaOperation.Reconfigure order) {

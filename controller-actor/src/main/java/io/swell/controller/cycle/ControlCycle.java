@@ -147,6 +147,11 @@ public final class ControlCycle {
         return fleet.hasWorkers(deployment) ? 0 : autoscaler.usualCallMicros(deployment, nowMicros);
     }
 
+    /** How many of the deployment's long computing jobs may share a core; 0 for any number. */
+    public int jobsPerCore(DeploymentId deployment) {
+        return slots.jobsPerCore(deployment);
+    }
+
     /** The part that takes in the providers' answers. */
     public NodeScaler nodes() {
         return nodes;

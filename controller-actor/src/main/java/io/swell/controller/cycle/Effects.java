@@ -26,6 +26,9 @@ public interface Effects {
     /** A command for a host that still reports another number of slots. */
     default void setSlots(ProcessId host, DeploymentId deployment, int slots) {}
 
+    /** A command for a host that lets another number of long jobs share a core. */
+    default void setJobsPerCore(ProcessId host, DeploymentId deployment, int most) {}
+
     /** A command for a pool's provider or node. Each {@link NodeCommand.Call} must be answered. */
     void node(NodeCommand command);
 

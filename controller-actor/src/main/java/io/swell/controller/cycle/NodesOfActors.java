@@ -23,6 +23,11 @@ record NodesOfActors(ReplicaFleet fleet) implements Autoscaler.Nodes {
             }
 
             @Override
+            public int count() {
+                return fleet.sharing().hostsFor(deployment);
+            }
+
+            @Override
             public boolean areActorsLight() {
                 return fleet.isLight(deployment);
             }

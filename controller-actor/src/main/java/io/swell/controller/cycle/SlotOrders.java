@@ -4,15 +4,18 @@ import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.slots.CallUse;
+import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostUse;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Passes the hosts' measurements to the autoscaler, and the slots that it chooses to callers and hosts. */
+/** Passes the hosts' measurements to the autoscaler, the slots that it chooses to callers and hosts, and to hosts how many long jobs may share a core. */
 final class SlotOrders {
 
     private static final long INTERVAL_MICROS = 500_000;
@@ -44,9 +47,35 @@ final class SlotOrders {
         resized.forEach(id -> out.resized(id, autoscaler.of(id).slots().present()));
         if (hasRead) {
             fleet.uses().forEach((process, use) -> correct(process, use, any -> true, out));
+            correctJobsPerCore(out);
         } else if (!resized.isEmpty()) {
             correctOnly(new HashSet<>(resized), out);
         }
+    }
+
+    private void correctJobsPerCore(Effects out) {
+        Map<DeploymentId, Integer> wanted = new HashMap<>();
+        fleet.uses().forEach((process, use) -> {
+            for (HostUse.Share share : use.deployments()) {
+                share.gate().ifPresent(gate -> {
+                    int most = wanted.computeIfAbsent(share.deployment(), this::jobsPerCore);
+                    if (gate.jobsPerCore() != most) {
+                        out.setJobsPerCore(process, share.deployment(), most);
+                    }
+                });
+            }
+        });
+    }
+
+    int jobsPerCore(DeploymentId deployment) {
+        DeploymentConfig config = specs.config(deployment);
+        return config == null
+                ? 0
+                : fleet.sharing()
+                        .jobsPerCore(
+                                deployment,
+                                config.autoscaling().maxReplicas()
+                                        > config.autoscaling().minReplicas());
     }
 
     /** In a large cluster some deployment is resized in each cycle, so only its own hosts are looked at. */

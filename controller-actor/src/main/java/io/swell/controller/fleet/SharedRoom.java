@@ -5,12 +5,17 @@ import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.Hosts;
 import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.fleet.hosts.Replica;
+import io.swell.controller.load.slots.CallUse;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What a deployment can use of the present hosts, and what it takes from others there. */
 public final class SharedRoom {
@@ -31,15 +36,63 @@ public final class SharedRoom {
         DeploymentState deployment = deployments.get(id);
         double sum = 0;
         for (Host host : hosts.all()) {
-            if (deployment != null
-                    && deployment.isDeployed()
-                    && host.takesReplicas()
-                    && !host.rejects(deployment.code())) {
+            if (takes(host, deployment)) {
                 HostUse use = host.use();
                 sum += use == null ? Packing.cpu(host.resources()) : use.processors();
             }
         }
         return Math.max(1, sum);
+    }
+
+    /** The hosts that take its replicas; at least one. */
+    public int hostsFor(DeploymentId id) {
+        DeploymentState deployment = deployments.get(id);
+        return (int) Math.max(
+                1, hosts.all().stream().filter(host -> takes(host, deployment)).count());
+    }
+
+    private static boolean takes(Host host, @Nullable DeploymentState deployment) {
+        return deployment != null
+                && deployment.isDeployed()
+                && host.takesReplicas()
+                && !host.rejects(deployment.code());
+    }
+
+    /**
+     * How many of its long computing jobs may share a core: one while a node can be added, and otherwise one more than on the emptiest
+     * host. With a single host, waiting gains nothing, so that is 0, for any number.
+     *
+     * @param mayAddReplicas false if only the hosts of its present replicas count
+     */
+    public int jobsPerCore(DeploymentId id, boolean mayAddReplicas) {
+        DeploymentState deployment = deployments.get(id);
+        if (deployment == null || !deployment.isDeployed()) {
+            return 0;
+        }
+        if (mayAddReplicas && hosts.supply().mayGrowFor(deployment.template().resources(), deployment.code())) {
+            return 1;
+        }
+        Stream<Host> candidates = mayAddReplicas
+                ? hosts.all().stream()
+                : deployment.withIdle(Replica::isServing).stream()
+                        .map(Replica::host)
+                        .distinct();
+        int count = 0;
+        int fewest = Integer.MAX_VALUE;
+        for (Iterator<Host> each = candidates.iterator(); each.hasNext() && (count < 2 || fewest > 0); ) {
+            Host host = each.next();
+            if (takes(host, deployment)) {
+                count++;
+                fewest = Math.min(fewest, longJobsPerCore(id, host.use()));
+            }
+        }
+        return count < 2 ? 0 : fewest + 1;
+    }
+
+    private static int longJobsPerCore(DeploymentId id, @Nullable HostUse use) {
+        return use == null
+                ? 0
+                : CallUse.of(id, List.of(use)).longJobs() / (int) Math.max(1, Math.ceil(use.processors()));
     }
 
     public boolean lacksRoom(DeploymentId id) {

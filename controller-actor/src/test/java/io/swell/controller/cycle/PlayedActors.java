@@ -6,8 +6,10 @@ import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
 import io.swell.controller.fleet.deployments.ReplicaTemplate;
+import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.HostChanges;
 import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
+import io.swell.controller.fleet.hosts.NodeSupply;
 import io.swell.controller.load.account.LoadAccount;
 import io.swell.controller.load.pace.ReportPace;
 import io.swell.controller.nodes.AppliedPools;
@@ -31,6 +33,7 @@ import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
 import io.swell.shared.protocol.hosts.ActorUse;
+import io.swell.shared.protocol.hosts.GateState;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.hosts.MessageFindings;
@@ -47,6 +50,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Actors with windows on one host, and an even flow of messages to them, under a real cycle. Time is virtual, and in seconds. */
 final class PlayedActors implements Effects {
@@ -110,6 +114,19 @@ final class PlayedActors implements Effects {
     double otherCpu;
 
     double offeredCpu = 100;
+    double processors = 100;
+
+    /** Whether the actors use all of those. */
+    boolean computes;
+
+    GateState gate = GateState.OPEN;
+
+    /** Of a second host, which has no actor; null for none. */
+    @Nullable
+    GateState otherHost;
+
+    /** What the first host was told. */
+    final List<Integer> jobsPerCore = new ArrayList<>();
     /** The share of the messages that fail. */
     double failing;
 
@@ -157,6 +174,16 @@ final class PlayedActors implements Effects {
         autoscaler.load().admit(NODE, true, isNewNode);
         deploy("1");
         fleet.hostsExpected(Set.of(NODE));
+    }
+
+    PlayedActors withPoolThatMayGrow() {
+        fleet.setSupply(new NodeSupply() {
+            @Override
+            public boolean mayGrowFor(ResourceAmounts need, Code code) {
+                return true;
+            }
+        });
+        return this;
     }
 
     void deploy(String version) {
@@ -229,8 +256,36 @@ final class PlayedActors implements Effects {
                 .record(
                         new MetricsReport(NODE, second, 0, 0, 1, 0, Term.NONE, 0, false, 0, names, PackedLoad.of(load)),
                         micros());
-        HostUse.Share share = new HostUse.Share(ID, Math.max(1, takers), cpu, false, 0, open, 0, 0).withActor(use);
-        fleet.hostUsed(NODE, new HostUse(100, cpu + otherCpu, false, 0, 0, open == 0 ? List.of() : List.of(share)));
+        double used = computes ? processors : cpu;
+        HostUse.Share share = new HostUse.Share(
+                        ID, Math.max(1, takers), used, false, 0, open, computes ? Math.max(0, open - used) : 0, 0)
+                .withActor(use)
+                .withGate(gate);
+        fleet.hostUsed(
+                NODE, new HostUse(processors, used + otherCpu, false, 0, 0, open == 0 ? List.of() : List.of(share)));
+        if (otherHost != null) {
+            reportOtherHost(otherHost);
+        }
+    }
+
+    private void reportOtherHost(GateState its) {
+        ProcessId other = new ProcessId("b:2551", 1);
+        fleet.hostsExpected(Set.of(NODE, other));
+        fleet.hostReported(
+                new HostChanges(
+                        other,
+                        HostChanges.EVERYTHING,
+                        second + 1,
+                        new ResourceAmounts(Map.of()),
+                        false,
+                        List.of(),
+                        List.of(),
+                        Optional.of(new HostNode("", "", false, true, 0, "", false)),
+                        Optional.empty()),
+                micros());
+        fleet.hostUsed(
+                other,
+                new HostUse(processors, 0, false, 0, 0, List.of(new HostUse.Share(ID, 1, 0, false, 0).withGate(its))));
     }
 
     List<Actor> running() {
@@ -289,6 +344,13 @@ final class PlayedActors implements Effects {
     @Override
     public void resized(DeploymentId deployment, int slots) {
         resizes++;
+    }
+
+    @Override
+    public void setJobsPerCore(ProcessId host, DeploymentId deployment, int most) {
+        if (host.equals(NODE)) {
+            jobsPerCore.add(most);
+        }
     }
 
     @Override

@@ -153,13 +153,15 @@ public final class HeapGauge {
         return latest();
     }
 
-    private long collections() {
+    /** So far. */
+    public long collections() {
         return collectors.stream()
                 .mapToLong(GarbageCollectorMXBean::getCollectionCount)
                 .sum();
     }
 
-    private static long used() {
+    /** Garbage included. */
+    public static long used() {
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 }

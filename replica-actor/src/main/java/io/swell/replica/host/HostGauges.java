@@ -3,6 +3,8 @@ package io.swell.replica.host;
 import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.swell.replica.gate.JobGate;
+import io.swell.replica.gate.JvmProbe;
 import io.swell.replica.heap.HeapGauge;
 import io.swell.replica.processors.ProcessGauge;
 import io.swell.replica.processors.ServiceThreads;
@@ -19,6 +21,7 @@ import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.HostCommand.StartReplica;
+import io.swell.shared.protocol.hosts.GateState;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.report.FirstTurnsMeasured;
@@ -27,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Everything that a host measures: its heap, its CPU use, its pools, the warm-up of its code, and the metrics that its replicas record. It keeps
@@ -57,6 +61,8 @@ final class HostGauges {
     private final ActiveDeployments active = new ActiveDeployments();
     private Optional<HostProcessors> processors = Optional.empty();
     private Optional<HostMemory> memory = Optional.empty();
+    private Optional<JobGate.Node> node = Optional.empty();
+    private final Map<DeploymentId, JobGate> gates = new HashMap<>();
     private boolean isHurried;
     private long hurriedNanos = System.nanoTime() - HostProcessors.INTERVAL.toNanos();
 
@@ -79,7 +85,9 @@ final class HostGauges {
 
     /** From now on heap and CPU use are measured too. */
     void measure(ProcessGauge process) {
-        memory = HeapGauge.ofThisJvm().map(gauge -> new HostMemory(context, gauge, dispatchers));
+        Optional<HeapGauge> heap = HeapGauge.ofThisJvm();
+        node = Optional.of(new JobGate.Node(new JvmProbe(context.getSystem(), heap), settings.processorGuard()));
+        memory = heap.map(gauge -> new HostMemory(context, gauge, dispatchers));
         ServiceThreads services = ServiceThreads.get(context.getSystem());
         processors = Optional.of(new HostProcessors(process, active::used, dispatchers, services, settings));
         timers.startTimerWithFixedDelay(Tick.CHECK_USE, HostProcessors.INTERVAL);
@@ -96,13 +104,25 @@ final class HostGauges {
     }
 
     /** Measures the requests and threads of a new replica. Returns the dispatcher that it must run on. */
-    String follow(DeploymentId deployment, RequestGauge replica) {
+    String follow(StartReplica order, RequestGauge replica) {
+        DeploymentId deployment = order.replica().deployment();
+        node.ifPresent(shared -> {
+            JobGate gate = gates.computeIfAbsent(deployment, first -> new JobGate(shared));
+            gate.setLongestJob(order.spec().gracefulShutdownTimeout());
+            gate.setJobsPerCore(order.jobsPerCore());
+            replica.admitThrough(gate);
+        });
         replica.whenUsed(() -> active.used(deployment));
         return dispatchers.of(deployment, 1 + inventory.of(deployment).size());
     }
 
+    void setJobsPerCore(DeploymentId deployment, int most) {
+        Optional.ofNullable(gates.get(deployment)).ifPresent(gate -> gate.setJobsPerCore(most));
+    }
+
     /** The deployment's last replica here has ended. */
     void release(DeploymentId deployment) {
+        gates.remove(deployment);
         dispatchers.release(deployment);
         ServiceThreads.get(context.getSystem()).release(deployment);
     }
@@ -166,6 +186,7 @@ final class HostGauges {
                 .withCollectedHeap(memory.map(HostMemory::fill).orElse(0.0))
                 .withPauses(PauseWatch.share(), PauseWatch.longestMillis())
                 .withMemory(ProcessGauge.MEMORY_MIB);
+        use = withGates(use, hosted.keySet());
         context.getSystem().eventStream().tell(new EventStream.Publish<>(use)); // for a recording
         tell(metrics.used(use));
         if (isHurried) {
@@ -176,6 +197,18 @@ final class HostGauges {
         if (memory.filter(HostMemory::check).isPresent()) {
             reports.changed();
         }
+    }
+
+    private HostUse withGates(HostUse use, Set<DeploymentId> inUse) {
+        Map<DeploymentId, GateState> states = new HashMap<>();
+        for (DeploymentId deployment : inUse) {
+            Optional.ofNullable(gates.get(deployment)).ifPresent(gate -> states.put(deployment, gate.read()));
+        }
+        return use.withDeployments(use.deployments().stream()
+                .map(share -> Optional.ofNullable(states.get(share.deployment()))
+                        .map(share::withGate)
+                        .orElse(share))
+                .toList());
     }
 
     private void readPools(Map<DeploymentId, List<HostedEntry>> hosted, double cpu) {

@@ -207,6 +207,8 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(SealHost.class, order -> accepts(order.term(), order), this::onSeal)
                 .onMessage(CountRequests.class, order -> accepts(order.term(), order), this::onCount)
                 .onMessage(HostCommand.SetSlots.class, order -> accepts(order.term(), order), this::onSetSlots)
+                .onMessage(
+                        HostCommand.SetJobsPerCore.class, order -> accepts(order.term(), order), this::onSetJobsPerCore)
                 .onMessage(CheckHandlers.class, order -> accepts(order.term(), order), this::onCheck)
                 .onMessage(ReportReceived.class, order -> accepts(order.term(), order), this::onReportReceived)
                 .onMessage(ReplicaNews.Started.class, this::onStarted)
@@ -307,7 +309,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                         ReplicaActor.create(
                                 replica, order.spec(), factories, getContext().getSelf(), gauge, failedStarts),
                         LateRequests.nameOf(replica, ++spawned), // unique even if the first one is still ending
-                        ReplicaActor.props(gauges.follow(replica.deployment(), gauge)));
+                        ReplicaActor.props(gauges.follow(order, gauge)));
         getContext().watch(ref);
         return ref;
     }
@@ -449,6 +451,11 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     private Behavior<HostCommand> onSetSlots(HostCommand.SetSlots order) {
         inventory.setMeasuredSlots(order.deployment(), order.slots());
+        return this;
+    }
+
+    private Behavior<HostCommand> onSetJobsPerCore(HostCommand.SetJobsPerCore order) {
+        gauges.setJobsPerCore(order.deployment(), order.jobsPerCore());
         return this;
     }
 

@@ -2,6 +2,7 @@ package io.swell.replica.host;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.ActorUse;
+import io.swell.shared.protocol.hosts.GateState;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.HashMap;
 import java.util.List;
@@ -63,10 +64,18 @@ final class ReportedUse {
     private static boolean differs(HostUse.@Nullable Share before, HostUse.Share now) {
         return before == null
                 || before.measuredSlots() != now.measuredSlots()
+                || differs(before.gate().orElse(GateState.OPEN), now.gate().orElse(GateState.OPEN))
                 || differs(before.actor().orElse(ActorUse.NONE), now.actor().orElse(ActorUse.NONE))
                 || Math.abs(now.cpu() - before.cpu()) > NOTABLE * Math.max(0.5, before.cpu())
                 || Math.abs(now.waitingForPool() - before.waitingForPool()) > 1
                 || Math.abs(now.calls() - before.calls()) > Math.max(1, before.calls() / 4);
+    }
+
+    private static boolean differs(GateState before, GateState now) {
+        return now.longJobs() != before.longJobs()
+                || now.jobsPerCore() != before.jobsPerCore()
+                || now.heapLimit() != before.heapLimit()
+                || Math.abs(now.heapRoom() - before.heapRoom()) > before.heapRoom() / 4;
     }
 
     /** Actors that take less than a millisecond scatter widely, and without a window are limited by their CPU use. */

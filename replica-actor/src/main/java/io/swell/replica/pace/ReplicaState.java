@@ -88,6 +88,10 @@ public final class ReplicaState {
 
     private boolean isRestarting;
     private long progressNanos;
+
+    /** For how long the present turn had run when its thread was last seen to compute. */
+    private long computedNanos;
+
     private long childOvertimeNanos;
     private long unsuspectedNanos;
 
@@ -130,6 +134,7 @@ public final class ReplicaState {
     /** Whether a supervisor keeps messages from the actor. */
     public void setRestarting(boolean is, long nowNanos) {
         isRestarting = is;
+        computedNanos = 0;
         progressNanos = nowNanos;
     }
 
@@ -145,7 +150,13 @@ public final class ReplicaState {
         visit.until = until;
         visit.begunNanos = nowNanos;
         progressNanos = nowNanos;
+        computedNanos = 0;
         return until == Until.FOUND_REPLY ? habits.mayReplyLater(nowNanos) : until != Until.END_OF_TURN;
+    }
+
+    /** The thread of the present turn computes. However long that takes, it is load. */
+    public void computes(long nowNanos) {
+        computedNanos = Math.max(0, nowNanos - progressNanos);
     }
 
     /** Within its turn. Unless it is an ask, the end of the child's work counts as its reply, and all such messages as one class. */
@@ -255,6 +266,7 @@ public final class ReplicaState {
             hasBegunWork(visit, nowNanos);
             others = both(others, unstash(stashed.bypass(visit, nowNanos), nowNanos));
         }
+        computedNanos = 0;
         if (terms.isCapped() && !visit.until.isNamed()) {
             visit.becomes(Verdict.SET_ASIDE);
         }
@@ -306,7 +318,9 @@ public final class ReplicaState {
             boolean isForChild = isMute && pace.children.lanes() > 0;
             judgeTurn(isForChild ? pace.children.work(nowNanos) : habits, tookNanos, isMute, nowNanos);
         }
-        long nanos = ownTurn.samples() >= FEW_TURNS ? Math.min(tookNanos, overdueNanos() + LASTING_NANOS) : tookNanos;
+        long nanos = ownTurn.samples() >= FEW_TURNS
+                ? Math.min(tookNanos, computedNanos + overdueNanos() + LASTING_NANOS)
+                : tookNanos;
         afterRepliesNanos +=
                 visit.hasEnded && visit.until == Until.RESPONSE ? Math.max(0, nowNanos - visit.endedNanos) : 0;
         if (!hasCollapsed(nowNanos)) {
@@ -392,7 +406,7 @@ public final class ReplicaState {
     public ServingState state(long nowNanos) {
         long overtime = overtimeNanos(nowNanos);
         if (overtime >= 0) {
-            return overtime < LASTING_NANOS ? ServingState.FULL : ServingState.STUCK;
+            return overtime - computedNanos < LASTING_NANOS ? ServingState.FULL : ServingState.STUCK;
         }
         return suspicion(nowNanos).isEmpty() ? ServingState.SERVING : ServingState.SUSPECT;
     }
@@ -452,7 +466,9 @@ public final class ReplicaState {
     public long hangingNanos(long nowNanos) {
         return isRestarting
                 ? 0
-                : Math.max(overtimeNanos(nowNanos), Math.max(childOvertimeNanos, replies.silence.suspectNanos()));
+                : Math.max(
+                        overtimeNanos(nowNanos) - computedNanos,
+                        Math.max(childOvertimeNanos, replies.silence.suspectNanos()));
     }
 
     /** The messages that the actor may get now; of later replies at most {@code allowed} may be open. */

@@ -82,6 +82,18 @@ public final class CallWaits {
         }
     }
 
+    /** Is told which threads work on a call, on those threads. */
+    public interface Threads {
+
+        /** Another thread will enter. */
+        void handedOn();
+
+        void entered(long nowNanos);
+
+        void left(long nowNanos);
+    }
+
+    private volatile @Nullable Threads threads;
     private final WaitGauge gauge;
     private final long begunNanos;
     private final long queuedNanos;
@@ -201,6 +213,23 @@ public final class CallWaits {
         synchronized (this) {
             latest = span;
         }
+        Threads told = threads;
+        if (told != null) {
+            told.entered(nowNanos);
+        }
+    }
+
+    /** To be called before the first thread enters. */
+    public void tell(Threads listener) {
+        threads = listener;
+    }
+
+    /** To be called before the call is given to another thread, which will {@link #enter} it. */
+    public void handOn() {
+        Threads told = threads;
+        if (told != null) {
+            told.handedOn();
+        }
     }
 
     /**
@@ -209,6 +238,10 @@ public final class CallWaits {
      * @param isAll whether no other thread computes for the call
      */
     public boolean leave(boolean isAll, long nowNanos) {
+        Threads told = threads;
+        if (told != null) {
+            told.left(nowNanos);
+        }
         Span span = RUNNING.get(Thread.currentThread());
         if (span == null || span.call() != this) {
             return false;

@@ -1,6 +1,7 @@
 package io.swell.replica.running;
 
 import io.swell.replica.RequestInterceptor;
+import io.swell.replica.gate.GatedJob;
 import io.swell.replica.processors.CallWaits;
 import io.swell.replica.processors.WaitGauge;
 import io.swell.shared.id.DeploymentId;
@@ -27,6 +28,7 @@ final class ActiveRequest extends WorkContext {
     private final WaitGauge gauge;
     private @Nullable InterceptedRequest intercepted;
     private @Nullable Delivery delivery;
+    private @Nullable GatedJob job;
     private boolean hasStreamFailed;
     private boolean isForActor;
 
@@ -59,6 +61,22 @@ final class ActiveRequest extends WorkContext {
 
     Execute execute() {
         return execute;
+    }
+
+    /** To be called before it runs. */
+    void runAs(GatedJob its) {
+        job = its;
+        waits.tell(its);
+    }
+
+    /** Null if its host does not measure. */
+    @Nullable
+    GatedJob job() {
+        return job;
+    }
+
+    boolean computes() {
+        return job != null && job.computes();
     }
 
     /** Whether the call is neither cancelled nor past its timeout. A stream has no timeout, so that of its call counts. */

@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -114,6 +115,7 @@ final class ActorInbox {
         Delivery delivery = new Delivery(request, messages, letters, System.nanoTime());
         if (request != null) {
             request.deliveredAs(delivery);
+            request.waits().handOn();
         }
         synchronized (pace) {
             waiting.add(delivery);
@@ -322,6 +324,13 @@ final class ActorInbox {
 
     /** Carries out what has become due. */
     void review(long nowNanos) {
+        ActiveRequest inTurn =
+                read(any -> Optional.ofNullable(served).map(it -> it.request)).orElse(null);
+        if (inTurn != null && inTurn.computes()) {
+            synchronized (pace) {
+                state.computes(nowNanos);
+            }
+        }
         if (markers != null) {
             long nanos = markers.longestHoldUpNanos(nowNanos);
             synchronized (pace) {

@@ -1,5 +1,6 @@
 package io.swell.replica.running;
 
+import io.swell.replica.gate.JobGate;
 import io.swell.replica.pace.ActorPace;
 import io.swell.replica.pace.ReplicaState;
 import io.swell.replica.processors.BorrowedThreads;
@@ -44,6 +45,7 @@ public final class RequestGauge {
     private volatile @Nullable ActorInbox actor;
 
     private volatile @Nullable ChildActors children;
+    private volatile @Nullable JobGate gate;
     private volatile long expectedNanos;
     private volatile int ongoing;
     private volatile int setAside;
@@ -141,6 +143,17 @@ public final class RequestGauge {
     /** For the host, before the replica starts: how long the deployment's calls usually take; 0 if that is not known. */
     public void expect(long callNanos) {
         expectedNanos = callNanos;
+    }
+
+    /** For the host, before the replica starts: its requests pass this gate. */
+    public void admitThrough(JobGate ofDeployment) {
+        gate = ofDeployment;
+    }
+
+    /** Null if its host does not measure. */
+    @Nullable
+    JobGate gate() {
+        return gate;
     }
 
     long expectedNanos() {

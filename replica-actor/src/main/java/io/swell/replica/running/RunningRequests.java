@@ -1,6 +1,7 @@
 package io.swell.replica.running;
 
 import akka.actor.typed.ActorRef;
+import io.swell.replica.gate.GatedJob;
 import io.swell.replica.pace.Overdue;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand.Abandon;
@@ -154,6 +155,7 @@ final class RunningRequests {
     private void setHasSlot(ActiveRequest request, boolean hasSlot) {
         if (request.hasSlot() != hasSlot) {
             request.setHasSlot(hasSlot);
+            dropJob(request);
             setAside += hasSlot ? -1 : 1;
             gauge.hasSetAside(setAside);
             measure();
@@ -201,6 +203,10 @@ final class RunningRequests {
         }
         if (wasRunning) {
             abandoned.ended(request);
+            GatedJob job = request.job();
+            if (job != null) {
+                job.answered();
+            }
             if (request.hasSlot()) {
                 Delivery delivery = request.delivery();
                 gauge.ended(request.workBegunNanos(), delivery == null ? 1 : delivery.taken());
@@ -288,6 +294,7 @@ final class RunningRequests {
         synchronized (requests) {
             requests.clear();
         }
+        ended.forEach(RunningRequests::dropJob);
         streams.clear();
         unsentAnswers = 0;
         setAside = 0;
@@ -295,6 +302,13 @@ final class RunningRequests {
         abandoned.endedAll();
         measure();
         return ended;
+    }
+
+    private static void dropJob(ActiveRequest request) {
+        GatedJob job = request.job();
+        if (job != null) {
+            job.drop();
+        }
     }
 
     private void measure() {

@@ -7,6 +7,7 @@ import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.swell.replica.RequestInterceptor;
+import io.swell.replica.gate.GatedJob;
 import io.swell.replica.processors.BorrowedThreads;
 import io.swell.replica.running.GuardedHandler.Outcome;
 import io.swell.shared.id.ReplicaId;
@@ -116,6 +117,7 @@ final class ServedCalls implements Work {
     private final ReplicaMailbox.Link mailbox = new ReplicaMailbox.Link(this::onAbandonArrives);
 
     private final MessageDoor door;
+    private final GatePass gate;
 
     /** Null unless the handler is an actor, and has started. */
     private @Nullable ActorWatch actor;
@@ -161,6 +163,7 @@ final class ServedCalls implements Work {
         this.interceptors = Interceptors.get(site.system()).of(RequestInterceptor.class);
         this.streamThreads = handler.streamThreads();
         this.door = new MessageDoor(timers, answers, handler.isRoutee());
+        this.gate = new GatePass(site.gauge());
     }
 
     @Override
@@ -270,19 +273,31 @@ final class ServedCalls implements Work {
         }
         CallChain chain = graph.add(execute.chain(), replica.deployment().name(), nowNanos);
         if (execute.routed().filter(ReplicaCommand.Routed::forced).isPresent()) {
-            run(execute, nowNanos);
+            run(execute, gate.force(execute, nowNanos), nowNanos);
             return;
         }
         if (requests.hasUnsentAnswers() && answers.areTooMany()) {
             door.refuse(execute, false, false);
         } else if (chain.spareSlots() > 0) {
             admitInCycle(execute, chain, nowNanos);
-        } else if (line.admits(execute, requests.freeSlots(), nowNanos)) {
-            nowNanos = run(execute, nowNanos);
         } else {
-            door.refuse(execute, false, line.stands(execute));
+            nowNanos = admitInLine(execute, nowNanos);
         }
         offerSlots(nowNanos);
+    }
+
+    /** It needs a slot of the replica, and room on the node. Returns the time afterwards. */
+    private long admitInLine(Execute execute, long nowNanos) {
+        int free = requests.freeSlots();
+        GatedJob job = free > 0 ? gate.tryPass(execute, nowNanos) : null;
+        if (line.admits(execute, job == null && gate.isInUse() ? 0 : free, nowNanos)) {
+            return run(execute, job, nowNanos);
+        }
+        if (job != null) {
+            job.drop();
+        }
+        door.refuse(execute, false, line.stands(execute));
+        return nowNanos;
     }
 
     /** It does not wait in the line, since the requests that have the slots may wait for it. */
@@ -293,14 +308,14 @@ final class ServedCalls implements Work {
         }
         line.decline(execute.replyTo());
         if (requests.freeOwnSlots() > -chain.spareSlots()) {
-            run(execute, nowNanos);
+            run(execute, gate.force(execute, nowNanos), nowNanos);
         } else {
             door.refuse(execute, false, false);
         }
     }
 
     /** Returns the time when the handler returned. */
-    private long run(Execute execute, long nowNanos) {
+    private long run(Execute execute, @Nullable GatedJob job, long nowNanos) {
         ActiveRequest request = new ActiveRequest(
                 execute,
                 replica,
@@ -308,6 +323,9 @@ final class ServedCalls implements Work {
                 System::nanoTime,
                 mailbox.arrivedNanos(nowNanos),
                 site.gauge().waits());
+        if (job != null) {
+            request.runAs(job);
+        }
         if (!interceptors.isEmpty()) {
             request.interceptWith(interceptors);
         }
@@ -429,7 +447,7 @@ final class ServedCalls implements Work {
     }
 
     private void offerSlots(long nowNanos) {
-        for (SlotLine.Offer offer : line.offers(requests.freeSlots(), nowNanos)) {
+        for (SlotLine.Offer offer : line.offers(gate.isClosed() ? 0 : requests.freeSlots(), nowNanos)) {
             answers.offerSlot(offer.handle(), offer.othersWait());
         }
         if (line.holdsSlots() && !timers.isTimerActive(Signal.HOLD_IS_OVER)) {
@@ -440,6 +458,7 @@ final class ServedCalls implements Work {
     @Override
     public void drain() {
         isDraining = true;
+        gate.leave();
         door.drain(hasBegun);
         timers.cancel(Signal.HOLD_IS_OVER);
         useFreeSlots();
@@ -499,6 +518,7 @@ final class ServedCalls implements Work {
 
     private void failAll(String why, boolean crashed) {
         door.refuseEarly();
+        gate.leave();
         if (actor != null && handler.isRoutee()) {
             endMessages(actor, new Answers.Stopped("replica " + replica + " " + why));
         }

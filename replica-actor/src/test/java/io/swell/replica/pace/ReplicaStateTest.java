@@ -99,6 +99,18 @@ final class ReplicaStateTest {
     }
 
     @Test
+    void anActorIsStuckOnlyOnceItsThreadHasStoppedComputing() {
+        answerInTurn(3, 200 * MILLI);
+        begin();
+        now += 40_000 * MILLI;
+        state.computes(now);
+
+        assertThat(state.state(now + 1_500 * MILLI)).isEqualTo(ServingState.FULL);
+        assertThat(state.sickness(now + 1_500 * MILLI)).isEmpty();
+        assertThat(state.state(now + 1_600 * MILLI)).isEqualTo(ServingState.STUCK);
+    }
+
+    @Test
     void aForgottenCallGivesUpItsSlotOnceItIsOverdue() {
         answerInTurn(30, 20 * MILLI);
         Visit forgotten = begin();

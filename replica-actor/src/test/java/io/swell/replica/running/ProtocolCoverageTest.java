@@ -25,6 +25,7 @@ final class ProtocolCoverageTest {
                         HostCommand.StopReplica.class,
                         HostCommand.CountRequests.class,
                         HostCommand.SetSlots.class,
+                        HostCommand.SetJobsPerCore.class,
                         HostCommand.CheckHandlers.class,
                         HostCommand.ReportReceived.class,
                         HostCommand.Local.class);

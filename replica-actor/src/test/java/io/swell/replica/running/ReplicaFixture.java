@@ -9,6 +9,7 @@ import io.swell.replica.RequestHandler;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.replica.Routee;
 import io.swell.replica.TestSystems;
+import io.swell.replica.gate.JobGate;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand;
@@ -53,6 +54,11 @@ final class ReplicaFixture implements AutoCloseable {
     final ManualTime time;
     final TestProbe<HostCommand> host;
     final TestProbe<HandleCommand> handle;
+
+    /** Of the replicas for routers; null for none. */
+    @Nullable
+    JobGate gate;
+
     private long lastRun;
 
     ReplicaFixture() {
@@ -76,13 +82,17 @@ final class ReplicaFixture implements AutoCloseable {
 
     /** The same without the wait for its start. */
     ActorRef<ReplicaCommand> spawn(RequestHandlerFactory factory) {
+        RequestGauge gauge = TestSystems.gauge();
+        if (gate != null) {
+            gauge.admitThrough(gate);
+        }
         return kit.spawn(
                 ReplicaActor.create(
                         REPLICA,
                         new HostCommand.ReplicaSpec("v1", "", "", 5, TestSystems.GRACE, 1, 0, Optional.empty(), true),
                         TestSystems.factories(factory),
                         host.getRef(),
-                        TestSystems.gauge(),
+                        gauge,
                         new FailedStarts()),
                 ReplicaActor.props(TestSystems.DISPATCHER));
     }

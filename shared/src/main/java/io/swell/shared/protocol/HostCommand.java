@@ -30,12 +30,24 @@ public sealed interface HostCommand {
      *
      * @param measuredSlots the first of {@link SetSlots}; 0 for a fixed {@code max-ongoing-requests}
      * @param usualCallMicros how long the deployment's recent calls took at its replicas; 0 if it had none, and so needs no warm-up
+     * @param jobsPerCore the first of {@link SetJobsPerCore}
      */
-    record StartReplica(Term term, ReplicaId replica, ReplicaSpec spec, int measuredSlots, long usualCallMicros)
+    record StartReplica(
+            Term term,
+            ReplicaId replica,
+            ReplicaSpec spec,
+            int measuredSlots,
+            long usualCallMicros,
+            @JsonInclude(Include.NON_DEFAULT) int jobsPerCore)
             implements HostCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public StartReplica {}
+
+        /** Any number of long jobs may share a core. */
+        public StartReplica(Term term, ReplicaId replica, ReplicaSpec spec, int measuredSlots, long usualCallMicros) {
+            this(term, replica, spec, measuredSlots, usualCallMicros, 0);
+        }
     }
 
     /**
@@ -43,6 +55,12 @@ public sealed interface HostCommand {
      * another number.
      */
     record SetSlots(Term term, DeploymentId deployment, int slots) implements HostCommand, WireMessage {}
+
+    /**
+     * So many long computing jobs of the deployment may share a core from now on; 0 for any number. Only for a host that reports another
+     * number, which one of 0.11 does not.
+     */
+    record SetJobsPerCore(Term term, DeploymentId deployment, int jobsPerCore) implements HostCommand, WireMessage {}
 
     /**
      * Finish running requests, and accept no new ones.

@@ -213,13 +213,15 @@ class WireRoundTripTest {
                         prefix + "TransferMessage$PiecesTaken[lastId, endedId]",
                         prefix + "HandleCommand$RequestUnknown[requestId, streamFailed, setAside]",
                         prefix + "HostCommand$IntroduceController[term, controller]",
-                        prefix + "HostCommand$StartReplica[term, replica, spec, measuredSlots, usualCallMicros]",
+                        prefix
+                                + "HostCommand$StartReplica[term, replica, spec, measuredSlots, usualCallMicros, jobsPerCore]",
                         prefix + "HostCommand$DrainReplica[term, replica, withoutDeadline, awaitsCalls, reason]",
                         prefix + "HostCommand$SealHost[term, staysReady, reopens]",
                         prefix + "HostCommand$StopReplica[term, replica]",
                         prefix + "HostCommand$ReconfigureReplica[term, replica, version, handlerConfig]",
                         prefix + "HostCommand$CountRequests[term, deployment]",
                         prefix + "HostCommand$SetSlots[term, deployment, slots]",
+                        prefix + "HostCommand$SetJobsPerCore[term, deployment, jobsPerCore]",
                         prefix + "HostCommand$ReportReceived[term, sequence]",
                         prefix
                                 + "PusherCommand$ReportAcknowledged[term, sequence, nextInterval, takesNewNumbers, takesReadings, backlogs]",

@@ -227,7 +227,7 @@ final class WireSamples {
                                 400,
                                 List.of(new HostUse.Share(ECHO, 2, 1.3, true, 8, 7.5, 4, 20)
                                         .withActor(new ActorUse(ActorUse.Kind.INNER_QUEUE, 1, 0.2))
-                                        .withGate(new GateState(1, true, 5))),
+                                        .withGate(new GateState(1, 2, 5, 6))),
                                 0.25))),
                 new ControllerCommand.GetStatus(asker, new StatusPage.Cursor("echo", 3), 5),
                 new ControllerCommand.GetDeployment(ECHO, questioner),
@@ -303,13 +303,14 @@ final class WireSamples {
                 new TransferMessage.PiecesTaken(3, 2),
                 new HandleCommand.RequestUnknown(1, true, true),
                 new HostCommand.IntroduceController(TERM, controller),
-                new HostCommand.StartReplica(TERM, REPLICA, spec(), 0, 0),
+                new HostCommand.StartReplica(TERM, REPLICA, spec(), 0, 0, 1),
                 new HostCommand.DrainReplica(TERM, REPLICA, true, false, "its node leaves"),
                 new HostCommand.SealHost(TERM, false),
                 new HostCommand.StopReplica(TERM, REPLICA),
                 new HostCommand.ReconfigureReplica(TERM, REPLICA, "v2", "{}"),
                 new HostCommand.CountRequests(TERM, ECHO),
                 new HostCommand.SetSlots(TERM, ECHO, 40),
+                new HostCommand.SetJobsPerCore(TERM, ECHO, 1),
                 new HostCommand.ReportReceived(TERM, 9),
                 new PusherCommand.ReportAcknowledged(
                         TERM,

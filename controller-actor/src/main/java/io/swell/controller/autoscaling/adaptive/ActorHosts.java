@@ -11,6 +11,11 @@ public interface ActorHosts {
         return Double.POSITIVE_INFINITY;
     }
 
+    /** The number of those nodes. */
+    default int count() {
+        return 1;
+    }
+
     /** Whether an actor takes next to nothing of a node but the CPU that it uses. */
     default boolean areActorsLight() {
         return true;

@@ -3,6 +3,7 @@ package io.swell.controller.autoscaling.adaptive;
 import io.swell.controller.autoscaling.adaptive.ActorReason.Stop;
 import io.swell.controller.load.WholeReplicas;
 import io.swell.controller.load.account.LoadAccount;
+import io.swell.controller.load.slots.CallUse;
 import java.util.List;
 
 /** The ceilings on the number that the formula of {@link ActorSizing} gives; see {@link #lowest}. Times are in seconds. */
@@ -12,10 +13,18 @@ final class ActorLimits {
     final ProcessorLimit processors = new ProcessorLimit();
     final HarmLimit harm = new HarmLimit();
 
-    /** The actors that the processors and callees have use for, and until when that holds back messages. */
+    /** The actors that the processors, heaps and callees have use for, and until when that holds back messages. */
     private int useful = Integer.MAX_VALUE;
 
     private double holdsBackUntil = Double.NEGATIVE_INFINITY;
+
+    /** See {@link CallUse#heapRoom}. It outlasts a time without calls, in which hosts report nothing. */
+    private int heapRoom;
+
+    void observe(CallUse use) {
+        processors.observe(use);
+        heapRoom = use.calls() > 0 ? use.heapRoom() : heapRoom;
+    }
 
     /**
      * The lowest ceiling; of equal ones, the first.
@@ -27,6 +36,10 @@ final class ActorLimits {
         LoadAccount account = facts.account();
         int forProcessors =
                 WholeReplicas.up((double) processors.actors(facts.hosts().processors()) / slots);
+        // With one more on each node, its host sees whether the heap holds messages back.
+        int forHeap = heapRoom == 0
+                ? Integer.MAX_VALUE
+                : WholeReplicas.up((heapRoom + 1.0) * facts.hosts().count() / slots);
         int forCallees =
                 switch (account.chain().callee()) {
                     case FULL -> present;
@@ -38,6 +51,7 @@ final class ActorLimits {
         for (Bound<Stop> next : List.of(
                 Bound.ceiling(Math.max(present, throughput.actors(slots)), Stop.THROUGHPUT),
                 Bound.ceiling(forProcessors, processors.isMeasured() ? Stop.PROCESSORS : Stop.UNMEASURED),
+                Bound.ceiling(forHeap, Stop.HEAP),
                 // The one that stays pending shows when there is room again.
                 Bound.ceiling(lacksRoom ? account.replicas() + 1 : wanted, Stop.ROOM),
                 Bound.ceiling(forCallees, Stop.CALLEE),
@@ -48,10 +62,11 @@ final class ActorLimits {
                 lowest = next;
             }
         }
-        useful = Math.min(processors.isMeasured() ? forProcessors : Integer.MAX_VALUE, forCallees);
-        holdsBackUntil = lowest.reason() == Stop.PROCESSORS || lowest.reason() == Stop.CALLEE
-                ? now + ActorSizing.MEAN_SECONDS
-                : holdsBackUntil;
+        useful = Math.min(processors.isMeasured() ? forProcessors : Integer.MAX_VALUE, Math.min(forHeap, forCallees));
+        holdsBackUntil =
+                lowest.reason() == Stop.PROCESSORS || lowest.reason() == Stop.HEAP || lowest.reason() == Stop.CALLEE
+                        ? now + ActorSizing.MEAN_SECONDS
+                        : holdsBackUntil;
         return lowest;
     }
 

@@ -109,7 +109,7 @@ public final class ActorSizing {
         now += seconds;
         followStart(facts.replicaStartSeconds());
         patience = new Patience(config.slo().longestWait().orElseThrow().toNanos() / 1e9, quickestStart);
-        limits.processors.observe(account.calls().use());
+        limits.observe(account.calls().use());
         followActor(account, totals);
         running = totals.replicas();
         limits.harm.advance(now);

@@ -12,9 +12,11 @@ final class ProcessorLimit {
     private double share = -1;
 
     private double cpu;
+    private int longJobs;
 
     void observe(CallUse use) {
         cpu = use.cpu();
+        longJobs = use.longJobs();
         if (use.calls() >= CallUse.FEWEST_CALLS) {
             share = use.cpuOfCall();
         }
@@ -24,13 +26,19 @@ final class ProcessorLimit {
         return share >= 0;
     }
 
-    /** A small share limits only while much CPU is in use, since the start of many actors looks the same. */
+    /**
+     * A small share limits only while much CPU is in use, since the start of many actors looks the same. Each long job leaves room for
+     * another actor, up to the unmeasured number. Its host decides whether that one gets only quick messages, or shares the core.
+     */
     int actors(double processors) {
+        double unmeasured = UNMEASURED_PER_PROCESSOR * Math.ceil(processors);
         if (!isMeasured()) {
-            return (int) (UNMEASURED_PER_PROCESSOR * Math.ceil(processors));
+            return (int) unmeasured;
         }
-        return share >= CallUse.COMPUTING || cpu >= processors / 2
-                ? (int) Math.max(1, Math.rint(Math.ceil(processors) / share))
-                : Integer.MAX_VALUE;
+        if (share < CallUse.COMPUTING && cpu < processors / 2) {
+            return Integer.MAX_VALUE;
+        }
+        double filling = Math.max(1, Math.rint(Math.ceil(processors) / share));
+        return (int) Math.max(filling, Math.min(unmeasured, filling + longJobs));
     }
 }

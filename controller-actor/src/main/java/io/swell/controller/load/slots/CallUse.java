@@ -20,6 +20,7 @@ import java.util.Map;
  * @param actor what limits the handler, if that is an actor
  * @param longJobs calls that have been computing for long
  * @param heapLimit the most calls that the fullest host lets run at a time because of its heap; 0 while no heap holds calls back
+ * @param heapRoom the calls that the roomiest host's heap would hold; 0 for very many
  */
 public record CallUse(
         double cpu,
@@ -30,7 +31,8 @@ public record CallUse(
         int poolSlots,
         ActorUse actor,
         int longJobs,
-        int heapLimit) {
+        int heapLimit,
+        int heapRoom) {
 
     public static final CallUse NONE = new CallUse(0, 0, 0, 0, 0);
 
@@ -52,7 +54,7 @@ public record CallUse(
             int measuredSlots,
             int poolSlots,
             ActorUse actor) {
-        this(cpu, calls, waitingForCpu, heap, measuredSlots, poolSlots, actor, 0, 0);
+        this(cpu, calls, waitingForCpu, heap, measuredSlots, poolSlots, actor, 0, 0, 0);
     }
 
     /** Of one host with one replica, whose calls wait for no pool. */
@@ -71,7 +73,8 @@ public record CallUse(
                 poolSlots,
                 actor,
                 longJobs,
-                heapLimit);
+                heapLimit,
+                heapRoom);
     }
 
     /** The share of a processor that a running call uses while it need not wait for one. */
@@ -80,7 +83,8 @@ public record CallUse(
     }
 
     public CallUse withActor(ActorUse its) {
-        return new CallUse(cpu, calls, waitingForCpu, heap, measuredSlots, poolSlots, its, longJobs, heapLimit);
+        return new CallUse(
+                cpu, calls, waitingForCpu, heap, measuredSlots, poolSlots, its, longJobs, heapLimit, heapRoom);
     }
 
     private static CallUse of(HostUse host, HostUse.Share share) {
@@ -97,7 +101,8 @@ public record CallUse(
                         : 0,
                 share.actor().orElse(ActorUse.NONE),
                 gate.longJobs(),
-                gate.heapLimit());
+                gate.heapLimit(),
+                gate.heapRoom());
     }
 
     /** Of one deployment on these hosts. */
@@ -133,6 +138,7 @@ public record CallUse(
                 longJobs + other.longJobs,
                 heapLimit == 0 || other.heapLimit == 0
                         ? Math.max(heapLimit, other.heapLimit)
-                        : Math.min(heapLimit, other.heapLimit));
+                        : Math.min(heapLimit, other.heapLimit),
+                heapRoom == 0 || other.heapRoom == 0 ? 0 : Math.max(heapRoom, other.heapRoom));
     }
 }

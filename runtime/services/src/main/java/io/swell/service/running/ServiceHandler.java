@@ -157,6 +157,7 @@ final class ServiceHandler implements MethodHandler {
             MethodFormat method, @Nullable Object[] arguments, Responses responses, RequestContext context) {
         Invocation invocation = new Invocation(method, arguments, responses, context);
         if (method.method().kind() != ServiceMethod.Kind.ASYNC) {
+            invocation.awaitsThread();
             long handedNanos = System.nanoTime();
             threads.execute(() -> {
                 invocation.gotThreadAfter(System.nanoTime() - handedNanos);
@@ -187,13 +188,16 @@ final class ServiceHandler implements MethodHandler {
             this.responses = responses;
         }
 
+        void awaitsThread() {
+            waits = request instanceof WorkContext work ? work.waits() : null;
+            if (waits != null) {
+                waits.handOn();
+            }
+        }
+
         void gotThreadAfter(long nanos) {
-            if (request instanceof WorkContext work) {
-                CallWaits wait = work.waits();
-                if (wait != null) {
-                    wait.handedOver(nanos);
-                    waits = wait;
-                }
+            if (waits != null) {
+                waits.handedOver(nanos);
             }
         }
 

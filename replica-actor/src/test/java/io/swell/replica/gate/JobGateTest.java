@@ -1,0 +1,377 @@
+package io.swell.replica.gate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.swell.replica.gate.NodeProbe.Activity;
+import io.swell.replica.heap.HeapBook.Collected;
+import io.swell.shared.protocol.hosts.GateState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A node with a quarter of a processor and 250 MiB, of which 40 are in use. Time is virtual. */
+final class JobGateTest {
+
+    private static final long MILLI = 1_000_000;
+    private static final long MIB = 1 << 20;
+    private static final long START = -7_000 * MILLI;
+
+    /** A replica with a thread of its own, whose readings are played. */
+    private final class Replica implements Runnable {
+        final ExecutorService thread = Executors.newSingleThreadExecutor();
+        final JobGate own;
+
+        @Nullable
+        GatedJob job;
+
+        Activity activity = Activity.WAITS;
+        double cpuShare;
+        long cpuNanos;
+        long bytes;
+        int wakes;
+
+        Replica(JobGate own) {
+            this.own = own;
+            on(() -> replicas.put(Thread.currentThread(), this));
+        }
+
+        @Override
+        public void run() {
+            wakes++;
+        }
+
+        boolean begins(String kind, Activity what, long mib, long waitedMillis) {
+            GatedJob begun = own.tryBegin(kind, false, waitedMillis * MILLI, this, now);
+            if (begun != null) {
+                job = begun;
+                on(() -> begun.entered(now));
+                activity = what;
+                cpuShare = what == Activity.COMPUTES ? 0.25 : 0;
+                bytes += mib * MIB;
+                heap = new NodeProbe.Heap(heap.collections(), heap.latest(), heap.usedBytes() + mib * MIB);
+            }
+            return begun != null;
+        }
+
+        void ends() {
+            on(() -> job.left(now));
+        }
+
+        private void on(Runnable task) {
+            CompletableFuture.runAsync(task, thread).join();
+        }
+    }
+
+    private final class Probe implements NodeProbe {
+        @Override
+        public long nanoTime() {
+            return now;
+        }
+
+        @Override
+        public void schedule(long delayNanos, Runnable task) {
+            planned.add(Map.entry(now + delayNanos, task));
+        }
+
+        @Override
+        public int cores() {
+            return cores;
+        }
+
+        @Override
+        public Activity activity(Thread thread) {
+            return replicas.get(thread).activity;
+        }
+
+        @Override
+        public long cpuNanos(Thread thread) {
+            return replicas.get(thread).cpuNanos;
+        }
+
+        @Override
+        public long allocatedBytes(Thread thread) {
+            return replicas.get(thread).bytes;
+        }
+
+        @Override
+        public long maxHeapBytes() {
+            return 250 * MIB;
+        }
+
+        @Override
+        public Heap heap() {
+            return heap;
+        }
+    }
+
+    private final Map<Thread, Replica> replicas = new ConcurrentHashMap<>();
+    private final List<Map.Entry<Long, Runnable>> planned = new ArrayList<>();
+    private long now = START;
+    private int cores = 1;
+    private NodeProbe.Heap heap = new NodeProbe.Heap(1, new Collected(40 * MIB, false), 40 * MIB);
+    private final JobGate.Node node = new JobGate.Node(new Probe(), true);
+    private JobGate gate = new JobGate(node);
+
+    @AfterEach
+    void stopThreads() {
+        replicas.values().forEach(replica -> replica.thread.shutdown());
+    }
+
+    /** The host reads once a second. */
+    private void pass(long millis) {
+        for (long i = 0; i < millis; i += 10) {
+            now += 10 * MILLI;
+            replicas.values().forEach(it -> it.cpuNanos += (long) (it.cpuShare * 10 * MILLI));
+            List<Map.Entry<Long, Runnable>> due =
+                    planned.stream().filter(it -> it.getKey() <= now).toList();
+            planned.removeAll(due);
+            due.forEach(it -> it.getValue().run());
+            if (now % (1_000 * MILLI) == 0) {
+                gate.read();
+            }
+        }
+    }
+
+    /** Sends one request to each of so many idle replicas, as old as the test, and returns those that begin it. */
+    private List<Replica> batch(int requests, String kind, Activity activity, long mib) {
+        List<Replica> begun = new ArrayList<>();
+        for (int i = 0; i < requests; i++) {
+            Replica idle = new Replica(gate);
+            if (idle.begins(kind, activity, mib, (now - START) / MILLI)) {
+                begun.add(idle);
+            }
+        }
+        return begun;
+    }
+
+    private List<Replica> computing(int requests) {
+        return batch(requests, "job", Activity.COMPUTES, 0);
+    }
+
+    private void oneByOne(int requests, String kind, long millisApart, long mib) {
+        Replica replica = new Replica(gate);
+        for (int i = 0; i < requests; i++) {
+            assertThat(replica.begins(kind, Activity.COMPUTES, mib, 0)).isTrue();
+            replica.ends();
+            pass(millisApart);
+        }
+    }
+
+    private void collect(long mib, boolean isComplete) {
+        pass(10);
+        heap = new NodeProbe.Heap(heap.collections() + 1, new Collected(mib * MIB, isComplete), mib * MIB);
+        gate.read();
+    }
+
+    @Test
+    void eachCoreBeginsOneOfTheFirstJobs() {
+        cores = 2;
+        gate.setJobsPerCore(1);
+
+        assertThat(computing(8)).hasSize(2);
+        pass(30_000);
+
+        assertThat(computing(8)).isEmpty();
+        assertThat(gate.read()).isEqualTo(new GateState(2, 1, 0, 0));
+        assertThat(replicas.values()).allMatch(it -> it.wakes == 0);
+    }
+
+    @Test
+    void aFewQuickMessagesDoNotVouchForALaterBatch() {
+        gate.setJobsPerCore(1);
+        oneByOne(6, "job", 200, 0);
+
+        assertThat(computing(10)).hasSize(1);
+    }
+
+    @Test
+    void theEndOfALongJobLetsOneMoreBegin() {
+        gate.setJobsPerCore(1);
+        Replica first = computing(4).get(0);
+        pass(3_000);
+
+        first.ends();
+
+        assertThat(replicas.values()).filteredOn(it -> it.wakes > 0).hasSize(1);
+        assertThat(batch(4, "job", Activity.WAITS, 0)).hasSize(1);
+        pass(500);
+        assertThat(computing(4)).as("it may only load its input").isEmpty();
+    }
+
+    @Test
+    void jobsShareACoreIfNoOtherIsToBeHad() {
+        gate.setJobsPerCore(1);
+        computing(4);
+        pass(3_000);
+
+        gate.setJobsPerCore(2);
+        assertThat(computing(4)).hasSize(1);
+        pass(3_000);
+
+        gate.setJobsPerCore(0);
+        assertThat(computing(4)).hasSize(4);
+    }
+
+    @Test
+    void messagesThatAreKnownToBeQuickPassALongJob() {
+        gate.setJobsPerCore(1);
+        oneByOne(1, "ping", 0, 0);
+        computing(1);
+        pass(3_000);
+
+        oneByOne(3, "ping", 1_000, 0);
+        assertThat(computing(1)).isEmpty();
+    }
+
+    @Test
+    void aRareLongJobDoesNotHoldUpAStreamOfShortOnesOfItsClass() {
+        gate.setJobsPerCore(1);
+        oneByOne(50, "job", 100, 0);
+        computing(1);
+
+        oneByOne(50, "job", 100, 0);
+
+        assertThat(gate.read().longJobs()).isOne();
+    }
+
+    @Test
+    void jobsThatWaitLetOthersBegin() {
+        gate.setJobsPerCore(1);
+        List<Integer> begun = new ArrayList<>();
+
+        for (int round = 0; round < 3; round++) {
+            begun.add(batch(20, "job", Activity.WAITS, 0).size());
+            pass(20);
+        }
+
+        assertThat(begun).containsExactly(1, 4, 16);
+    }
+
+    @Test
+    void nativeCodeComputesOnlyIfItUsesCpuTime() {
+        gate.setJobsPerCore(1);
+        Replica reading = batch(1, "job", Activity.IN_NATIVE_CODE, 0).get(0);
+        Replica zipping = batch(1, "zip", Activity.IN_NATIVE_CODE, 0).get(0);
+        zipping.cpuShare = 0.12;
+
+        pass(3_000);
+
+        assertThat(reading.job.computes()).isFalse();
+        assertThat(zipping.job.computes()).isTrue();
+    }
+
+    @Test
+    void anEndlessLoopGivesUpItsCoreAfterTheLongestJob() {
+        gate.setJobsPerCore(1);
+        gate.setLongestJob(Duration.ofSeconds(100));
+        Replica looping = computing(1).get(0);
+
+        pass(390_000);
+        assertThat(looping.job.computes()).isTrue();
+        pass(20_000);
+
+        assertThat(looping.job.computes()).isFalse();
+        assertThat(computing(2)).hasSize(1);
+    }
+
+    @Test
+    void aMuchOlderRequestGetsTheFreeCore() {
+        gate.setJobsPerCore(1);
+        Replica first = computing(2).get(0);
+        Replica keeper = new Replica(gate);
+        pass(3_000);
+        keeper.begins("job", Activity.COMPUTES, 0, 2_900);
+
+        first.ends();
+
+        assertThat(first.begins("job", Activity.COMPUTES, 0, 0)).isFalse();
+        assertThat(keeper.wakes).isOne();
+        assertThat(keeper.begins("job", Activity.COMPUTES, 0, 2_900)).isTrue();
+    }
+
+    @Test
+    void jobsRunOnlyAsFarAsTheHeapHoldsThem() {
+        oneByOne(4, "job", 1_000, 30);
+        assertThat(gate.read()).isEqualTo(new GateState(0, 0, 0, 5));
+
+        List<Replica> running = batch(20, "job", Activity.WAITS, 30);
+        collect(190, false);
+
+        assertThat(running).hasSize(5);
+        assertThat(batch(5, "job", Activity.WAITS, 30)).isEmpty();
+        assertThat(gate.read().heapLimit()).isEqualTo(5);
+        running.get(0).ends();
+        assertThat(batch(5, "job", Activity.WAITS, 30)).hasSize(1);
+    }
+
+    @Test
+    void theFirstJobsShowWhatTheOthersNeed() {
+        assertThat(batch(20, "job", Activity.WAITS, 30)).hasSize(4);
+        pass(20);
+
+        assertThat(batch(20, "job", Activity.WAITS, 30)).hasSize(1);
+    }
+
+    @Test
+    void jobsThatTakeThePlaceOfOldGarbageStillCount() {
+        collect(160, false);
+        pass(40_000);
+        collect(160, false);
+        oneByOne(2, "job", 0, 10);
+        assertThat(batch(20, "job", Activity.WAITS, 10)).hasSize(4);
+
+        collect(80, true);
+
+        assertThat(batch(20, "job", Activity.WAITS, 10)).hasSize(12);
+    }
+
+    @Test
+    void jobsThatOnlyMakeGarbageDoubleWithEachCollection() {
+        oneByOne(4, "job", 1_000, 30);
+        List<Integer> begun = new ArrayList<>();
+
+        for (int round = 0; round < 3; round++) {
+            begun.add(batch(20, "job", Activity.WAITS, 30).size());
+            collect(40, false);
+        }
+
+        assertThat(begun).containsExactly(5, 5, 11);
+    }
+
+    @Test
+    void smallJobsRunEvenInAFullHeap() {
+        collect(240, true);
+        oneByOne(1, "job", 0, 20); // it loads classes
+        oneByOne(1, "job", 0, 0);
+
+        assertThat(batch(50, "job", Activity.WAITS, 0)).hasSize(50);
+        assertThat(gate.read().heapLimit()).isZero();
+    }
+
+    @Test
+    void deploymentsShareTheHeapAndEachRunsOneJob() {
+        oneByOne(2, "job", 0, 30);
+        batch(10, "job", Activity.WAITS, 30);
+
+        gate = new JobGate(node);
+        oneByOne(2, "job", 0, 30);
+
+        assertThat(batch(10, "job", Activity.WAITS, 30)).hasSize(1);
+    }
+
+    @Test
+    void withoutTheGuardItOnlyMeasures() {
+        gate = new JobGate(new JobGate.Node(new Probe(), false));
+        gate.setJobsPerCore(1);
+
+        assertThat(batch(10, "job", Activity.COMPUTES, 30)).hasSize(10);
+    }
+}
