@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.swell.bench.Rig;
 import io.swell.bench.jvm.BenchFailure;
+import io.swell.bench.jvm.CpuLimit;
 import io.swell.testsupport.FreePorts;
 import io.swell.testsupport.RabbitBroker;
 import java.io.IOException;

@@ -1,6 +1,5 @@
-package io.swell.bench.truth;
+package io.swell.bench.jvm;
 
-import io.swell.bench.jvm.BenchFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,11 +9,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A control group below that of this process, as a container has. It needs root, or a delegated group. */
-record CpuLimit(Path group) implements AutoCloseable {
+public record CpuLimit(Path group) implements AutoCloseable {
 
     private static final int PERIOD_MICROS = 100_000;
 
-    static CpuLimit create(String name) {
+    public static CpuLimit create(String name) {
         try {
             String own = Files.readString(Path.of("/proc/self/cgroup"));
             Matcher first =
@@ -31,7 +30,7 @@ record CpuLimit(Path group) implements AutoCloseable {
     }
 
     /** A command that runs the given one in the group. */
-    List<String> around(List<String> command) {
+    public List<String> around(List<String> command) {
         return Stream.concat(
                         Stream.of("sh", "-ec", "echo $$ >\"$0\"/cgroup.procs; exec \"$@\"", group.toString()),
                         command.stream())
@@ -39,7 +38,7 @@ record CpuLimit(Path group) implements AutoCloseable {
     }
 
     /** The group also gets a high weight, so that other work on the machine leaves it that much. */
-    void set(double cpus) throws IOException {
+    public void set(double cpus) throws IOException {
         long quota = Math.round(cpus * PERIOD_MICROS);
         if (Files.exists(group.resolve("cpu.max"))) {
             Files.writeString(group.resolve("cpu.max"), quota + " " + PERIOD_MICROS);
