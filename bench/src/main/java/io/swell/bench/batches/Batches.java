@@ -25,20 +25,30 @@ public final class Batches implements Bench {
     public BenchReport run(Call call) {
         int seed = call.number("--seed", 1);
         List<Batch> batches = chosen(call, seed);
-        BenchFailure.unless(call.has("--simulated"), "batches needs --simulated");
         System.out.println("seed " + seed);
         BenchReport report = new BenchReport("batches");
+        if (call.has("--simulated")) {
+            List<Verdict> verdicts = simulate(batches, call.has("--verbose"));
+            BatchTables.besideIdeal(verdicts, report);
+            BatchTables.besidePeers(verdicts, report);
+        } else {
+            int parallel = call.number("--parallel", Runtime.getRuntime().availableProcessors());
+            BenchFailure.unless(parallel >= 1, "--parallel must be at least 1, was: " + parallel);
+            BatchTables.besideIdeal(RealBatches.play(batches, parallel, call.has("--verbose")), report);
+        }
+        return report;
+    }
+
+    private static List<Verdict> simulate(List<Batch> batches, boolean isVerbose) {
         List<Verdict> verdicts = new ArrayList<>();
         for (Batch batch : batches) {
             Timeline timeline = new Timeline(batch);
             verdicts.add(SimulatedBatch.play(batch, timeline));
-            if (call.has("--verbose")) {
+            if (isVerbose) {
                 System.out.println(timeline.text());
             }
         }
-        BatchTables.besideIdeal(verdicts, report);
-        BatchTables.besidePeers(verdicts, report);
-        return report;
+        return verdicts;
     }
 
     /** The named rows take longest, so they come first. They are left out if only some numbers are asked for. */

@@ -73,6 +73,11 @@ public final class ChildJvm implements AutoCloseable {
         line.addAll(options);
         line.add(main.getName());
         line.addAll(List.of(arguments));
+        return start(name, line);
+    }
+
+    /** The same for a whole command line, which must end in the JVM's own process. */
+    public static ChildJvm start(String name, List<String> line) {
         try {
             Path log = Files.createTempFile("swell-bench-" + name + "-", ".log");
             Process process =

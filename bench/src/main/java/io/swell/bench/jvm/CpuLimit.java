@@ -49,6 +49,18 @@ public record CpuLimit(Path group) implements AutoCloseable {
         }
     }
 
+    /** The ids of the processes in the group. */
+    public List<Long> processes() throws IOException {
+        return Files.readAllLines(group.resolve("cgroup.procs")).stream()
+                .map(Long::valueOf)
+                .toList();
+    }
+
+    /** Moves a running process into the group. */
+    public void take(long process) throws IOException {
+        Files.writeString(group.resolve("cgroup.procs"), Long.toString(process));
+    }
+
     @Override
     public void close() throws IOException {
         Files.deleteIfExists(group);

@@ -1,0 +1,34 @@
+package io.swell.bench.batches;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import org.junit.jupiter.api.Test;
+
+class SimulatedBatchTest {
+
+    @Test
+    void eachJobEndsAfterItsOwnTimeOnTheFirstNode() {
+        Batch batch = Rounds.of(1, Batch.computing(0.4, false), 5.0, 30.0);
+        Timeline timeline = new Timeline(batch);
+
+        Run run = SimulatedBatch.play(batch, timeline).run();
+
+        double seconds = batch.job().seconds(SimulatedBatch.PLATFORM.usableCpu());
+        assertThat(run.ends().get(0)).isCloseTo(5 + seconds, within(1e-6));
+        assertThat(run.ends().get(1)).isCloseTo(30 + seconds, within(1e-6));
+        assertThat(run.nodes()).isEmpty();
+        assertThat(timeline.text()).contains("open 0 [first 0/1 0%]");
+    }
+
+    @Test
+    void nodesOfThePoolShareALargeBatchAfterTheirStart() {
+        Batch batch = Rounds.of(400, Batch.computing(0.4, false), 0.0);
+        batch = new Batch("1", "", Way.SERVICE, batch.sloWait(), batch.jobs(), batch.rounds(), 0);
+
+        Verdict verdict = SimulatedBatch.play(batch, new Timeline(batch));
+
+        assertThat(verdict.run().nodes()).hasSize(Platform.MOST_NODES);
+        assertThat(verdict.seconds()).isBetween(verdict.idealSeconds() - 1, 2 * verdict.idealSeconds());
+    }
+}
