@@ -3,6 +3,9 @@ package io.swell.bench.batches;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SimulatedBatchTest {
@@ -23,8 +26,9 @@ class SimulatedBatchTest {
 
     @Test
     void nodesOfThePoolShareALargeBatchAfterTheirStart() {
-        Batch batch = Rounds.of(400, Batch.computing(0.4, false), 0.0);
-        batch = new Batch("1", "", Way.SERVICE, batch.sloWait(), batch.jobs(), batch.rounds(), 0);
+        List<Job> jobs = new ArrayList<>(Batch.paced(Batch.computing(0.4, true), 0, 12, 4));
+        jobs.addAll(Collections.nCopies(200, Batch.computing(0.4, false).sentAt(12)));
+        Batch batch = new Batch("1", "", Way.ROUTER, Batch.USUAL_WAIT, jobs, List.of(12.0), 0);
 
         Verdict verdict = SimulatedBatch.play(batch, new Timeline(batch));
 
