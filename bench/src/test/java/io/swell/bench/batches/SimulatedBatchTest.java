@@ -35,4 +35,24 @@ class SimulatedBatchTest {
         assertThat(verdict.run().nodes()).hasSize(Platform.MOST_NODES);
         assertThat(verdict.seconds()).isBetween(verdict.idealSeconds() - 1, 2 * verdict.idealSeconds());
     }
+
+    @Test
+    void aNodeRunsOneLongJobWhileAnotherNodeCanBeOrdered() {
+        Batch batch = Rounds.of(2, Batch.computing(20, false), 5.0);
+
+        Run run = SimulatedBatch.play(batch, new Timeline(batch)).run();
+
+        double alone = batch.job().seconds(SimulatedBatch.PLATFORM.usableCpu());
+        assertThat(run.ends().get(0)).isCloseTo(5 + alone, within(1e-6));
+    }
+
+    @Test
+    void aNodeRunsNoMoreJobsThanItsHeapHolds() {
+        Batch batch = Rounds.of(12, new Job(0, 0, 1, 80, false), 5.0);
+
+        Run run = SimulatedBatch.play(batch, new Timeline(batch)).run();
+
+        assertThat(run.ends().get(1)).isLessThan(7);
+        assertThat(run.ends().get(11)).isGreaterThanOrEqualTo(5 + 12 / 2.0);
+    }
 }

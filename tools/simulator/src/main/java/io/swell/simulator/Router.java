@@ -49,7 +49,11 @@ final class Router {
     /** Begins a request at one of the replicas, of which one at least has a free slot. */
     void send(int request, int slots, double now) {
         int caller = callers == 1 ? 0 : random.nextInt(callers);
-        int replica = choose(request, slots, caller, now);
+        send(request, choose(request, slots, caller, now), caller, now);
+    }
+
+    /** Begins a request of that caller at that replica. */
+    void send(int request, int replica, int caller, double now) {
         if (ofCaller.length < (replica + 1) * callers) {
             ofCaller = Arrays.copyOf(ofCaller, 2 * (replica + 1) * callers);
         }

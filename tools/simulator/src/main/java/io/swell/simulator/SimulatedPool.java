@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicas of one deployment and the requests they work on. A replica starts for some time after it was requested, then
@@ -51,6 +52,9 @@ public final class SimulatedPool {
             expire();
         }
     };
+
+    /** Null unless the nodes decide which requests begin. */
+    private @Nullable GatedReplicas gates;
 
     private boolean awaitsExpiry;
     private Function<ServingNode, ServingNode.Filter> filters = node -> node.filter;
@@ -224,6 +228,9 @@ public final class SimulatedPool {
         ServingNode node = isServer ? nodes.get(replica) : null;
         if (node == null) {
             router.ended(call, now);
+            if (gates != null) {
+                gates.of(replica).end(call.request);
+            }
         } else {
             running.release(replica);
             node.running--;
@@ -308,8 +315,12 @@ public final class SimulatedPool {
     }
 
     /** Adds a replica that was started elsewhere, and returns its number. */
-    int addRunning(Cores.Tenant node, double warmAt) {
+    int addRunning(Cores.Tenant node, @Nullable Gate gate, double warmAt) {
         int replica = nextReplica++;
+        if (gate != null) {
+            gates = gates == null ? new GatedReplicas(running) : gates;
+            gates.add(replica, gate);
+        }
         run(replica, node, warmAt);
         noteProvisioned();
         return replica;
@@ -382,6 +393,10 @@ public final class SimulatedPool {
 
     /** Assigns the requests of the common queue to free slots, or to a server's nodes. */
     private void assign() {
+        if (gates != null) {
+            assignThrough(gates);
+            return;
+        }
         while (head < arrived && running.size() > 0 && (isServer || running.busy(running.leastBusy()) < slots)) {
             int request = head++;
             if (isServer) {
@@ -392,6 +407,27 @@ public final class SimulatedPool {
                 start(request);
                 router.send(request, slots, now);
             }
+        }
+    }
+
+    private void assignThrough(GatedReplicas gated) {
+        while (head < arrived) {
+            int replica = gated.choose(trace.cpu(head), slots);
+            if (replica == GatedReplicas.NONE) {
+                return;
+            }
+            int request = head++;
+            gated.of(replica).begin(request, trace.cpu(request), now);
+            start(request);
+            router.send(request, replica, 0, now);
+        }
+    }
+
+    /** Behind gates, only so many replicas may have requests from now on; 0 for all. Begins what that and the gates now allow. */
+    public void setMostBusy(int replicas) {
+        if (gates != null) {
+            gates.setMostBusy(replicas);
+            assign();
         }
     }
 

@@ -35,7 +35,12 @@ public final class SteeredPool {
 
     /** A replica begins to take requests, at full speed from {@code warmAt} on. Returns its number. */
     public int add(Cores.Tenant node, double warmAt) {
-        return state().addRunning(node, warmAt);
+        return state().addRunning(node, null, warmAt);
+    }
+
+    /** The same behind the gate of its node. Either all replicas have one, or none. */
+    public int add(Cores.Tenant node, Gate gate, double warmAt) {
+        return state().addRunning(node, gate, warmAt);
     }
 
     /** A replica takes no more requests, and finishes those that it has. */

@@ -80,12 +80,19 @@ public final class ClusterSimulation {
     private long cycles;
 
     ClusterSimulation(SwellSettings settings, List<Load> loads, double phase) {
-        this(settings, loads, phase, platform -> {});
+        this(settings, loads, phase, false, platform -> {});
     }
 
-    /** @param preparation may change the platform before any controller sees it */
+    /**
+     * @param hasGates whether nodes hold requests back for their cores and heaps; it makes each request slower to simulate
+     * @param preparation may change the platform before any controller sees it
+     */
     ClusterSimulation(
-            SwellSettings settings, List<Load> loads, double phase, Consumer<PlayedController.Platform> preparation) {
+            SwellSettings settings,
+            List<Load> loads,
+            double phase,
+            boolean hasGates,
+            Consumer<PlayedController.Platform> preparation) {
         this.settings = settings;
         this.loads = loads;
         Map<DeploymentId, LoadMeter> meters = new LinkedHashMap<>();
@@ -97,7 +104,7 @@ public final class ClusterSimulation {
         this.pusher = new SimulatedPusher(meters, callers, settings.metricsPusher(), phase);
         for (Load load : loads) {
             DeploymentId id = load.deployment().id();
-            deployments.put(id, new PlayedDeployment(load, pusher, agenda));
+            deployments.put(id, new PlayedDeployment(load, pusher, agenda, hasGates));
         }
         this.withActors = deployments.values().stream()
                 .filter(each -> each.actor.hasWindow())

@@ -71,6 +71,7 @@ final class PlayedController implements Effects {
     private final Map<String, NodeListing> listings = new HashMap<>();
     private final Platform platform;
     private final boolean startsAtOnce;
+    private final List<PlayedDeployment> gated;
     private final DeployedSpecs specs;
     private final ReplicaFleet fleet;
     final ControlCycle cycle;
@@ -96,6 +97,7 @@ final class PlayedController implements Effects {
             Platform platform,
             boolean startsAtOnce) {
         this.deployments = deployments;
+        this.gated = deployments.values().stream().filter(each -> each.hasGates).toList();
         this.platform = platform;
         this.maxWarmUp = settings.replicaHost().maxWarmUp();
         this.earlierNodes = platform.nodesOrdered;
@@ -143,6 +145,9 @@ final class PlayedController implements Effects {
         if (hasLoadReport || hasHostReport || cycle.dueMicros() <= now) {
             cycle.settle(now, this);
             fleet.takeColdStarts(); // a simulation keeps no history
+            gated.forEach(each -> each.requests
+                    .state()
+                    .setMostBusy(autoscaler.of(each.config.id()).outlook().mostBusyActors()));
         }
     }
 
@@ -230,6 +235,14 @@ final class PlayedController implements Effects {
         host(order.host())
                 .ifPresent(
                         node -> node.obey(order, deployment, after(now, deployment.conditions.coldStart()), usualCall));
+        if (deployment.hasGates && order instanceof ReplicaOperation.Start) {
+            setJobsPerCore(order.host(), deployment.config.id(), cycle.jobsPerCore(deployment.config.id()));
+        }
+    }
+
+    @Override
+    public void setJobsPerCore(ProcessId host, DeploymentId deployment, int most) {
+        host(host).ifPresent(node -> node.setJobsPerCore(requireNonNull(deployments.get(deployment)), most));
     }
 
     @Override

@@ -23,16 +23,20 @@ final class PlayedDeployment extends MeteredCalls {
 
     final ServerReports servers;
 
+    /** Whether its nodes hold requests back for their cores and heaps. */
+    final boolean hasGates;
+
     /** The numbers of a server's nodes on which its replica runs. */
     final Set<Integer> reservedNodes = new HashSet<>();
 
     /** By the number of the replica, the warm-ups that are under way. */
     final Map<Integer, WarmUp> warmUps = new HashMap<>();
 
-    PlayedDeployment(ClusterSimulation.Load load, SimulatedPusher pusher, Agenda agenda) {
+    PlayedDeployment(ClusterSimulation.Load load, SimulatedPusher pusher, Agenda agenda, boolean hasGates) {
         super(load.deployment(), load.trace(), pusher);
         this.conditions = load.conditions();
         this.isBehindHandle = load.isBehindHandle();
+        this.hasGates = hasGates;
         this.hasCpu = load.trace().hasCpu();
 
         this.requests = new SteeredPool(load.trace(), conditions, Routing.BY_NODE, agenda, this);

@@ -169,6 +169,10 @@ final class PlayedNode {
         reportSoon();
     }
 
+    void setJobsPerCore(PlayedDeployment deployment, int most) {
+        processors.setJobsPerCore(deployment, most);
+    }
+
     /** To be called once a second. */
     HostUse measure() {
         return processors.measure(servers.entrySet().stream()
@@ -267,7 +271,10 @@ final class PlayedNode {
         boolean isReady = deployment.conditions.isServer() ? server != null : now >= replica.readyMicros;
         if (replica.phase == ReplicaPhase.STARTING && isReady) {
             if (server == null) {
-                replica.number = deployment.requests.add(processors.of(deployment), warmAt(deployment));
+                Cores.Tenant cores = processors.of(deployment);
+                replica.number = deployment.hasGates
+                        ? deployment.requests.add(cores, processors.gate(deployment), warmAt(deployment))
+                        : deployment.requests.add(cores, warmAt(deployment));
             } else {
                 replica.number = server;
                 deployment.reservedNodes.add(server);

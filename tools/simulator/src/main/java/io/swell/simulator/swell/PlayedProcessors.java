@@ -3,6 +3,7 @@ package io.swell.simulator.swell;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.simulator.Agenda;
 import io.swell.simulator.Cores;
+import io.swell.simulator.Gate;
 import io.swell.simulator.Heap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,10 +21,12 @@ final class PlayedProcessors {
 
     private static final class Tenant {
         final Cores.Tenant cores;
+        final Gate gate;
         final SmoothedUse smoothed = new SmoothedUse();
         int replicas;
 
-        Tenant(Cores.Tenant cores) {
+        Tenant(Cores.Tenant cores, Gate gate) {
+            this.gate = gate;
             this.cores = cores;
         }
     }
@@ -63,13 +66,25 @@ final class PlayedProcessors {
         return tenant(deployment).cores;
     }
 
+    Gate gate(PlayedDeployment deployment) {
+        return tenant(deployment).gate;
+    }
+
+    /** Changes nothing unless the deployment has a replica here. */
+    void setJobsPerCore(PlayedDeployment deployment, int most) {
+        if (tenants.containsKey(deployment)) {
+            gate(deployment).setJobsPerCore(most);
+        }
+    }
+
     /** For the requests of a server, which measures them itself. */
     Cores.Tenant ofServer() {
         return cores.newTenant();
     }
 
     private Tenant tenant(PlayedDeployment deployment) {
-        return tenants.computeIfAbsent(deployment, first -> new Tenant(cores.newTenant()));
+        return tenants.computeIfAbsent(
+                deployment, first -> new Tenant(cores.newTenant(), new Gate(count, deployment.conditions.heap())));
     }
 
     /** @param cpuOfServers which belongs to no replica */
@@ -83,6 +98,10 @@ final class PlayedProcessors {
             Tenant tenant = each.getValue();
             Cores.Use use = tenant.cores.take(agenda.now());
             HostUse.Share share = tenant.smoothed.add(use, each.getKey().config.id(), tenant.replicas, count);
+            if (each.getKey().hasGates) {
+                share = share.withGate(
+                        tenant.gate.state(agenda.now(), each.getKey().requests.queued() > 0));
+            }
             shares.add(share.withActor(each.getKey().actor.use()));
             cpu += use.cpu();
             isUsedUp |= share.starved();

@@ -20,16 +20,16 @@ import java.util.stream.IntStream;
  */
 public final class PoolSimulation {
 
-    /** @param ended infinite if the node still ran when the load's time was over */
+    /** A node of the pool. {@code ended} is infinite if it still ran when the simulation was over. */
     public record Node(String id, double ordered, double joined, double ended) {}
 
-    /** @param cpu the share of the processors that requests can get, from 0 to 1 */
+    /** What a node does. {@code cpu} is the share in use of what requests can get, from 0 to 1. */
     public record NodeUse(String id, int replicas, int requests, double cpu) {}
 
-    /** @param nodes those that have joined and stay */
+    /** One second, with the nodes that have joined and stay. */
     public record Moment(long second, int waiting, List<NodeUse> nodes, DeploymentStatus status) {}
 
-    /** @param ends of each request */
+    /** When each request has ended, and the nodes that were ordered. */
     public record Result(List<Double> ends, List<Node> nodes) {}
 
     private static final double REPORT_PHASE = 0.3;
@@ -41,13 +41,15 @@ public final class PoolSimulation {
     private final Set<PlayedNode> ordered = new LinkedHashSet<>();
 
     /**
+     * Prepares it.
+     *
      * @param cpu of the program's node
      * @param nodeStart from the order of a node until it has joined
      */
     public PoolSimulation(SwellSettings settings, ClusterSimulation.Load load, double cpu, Duration nodeStart) {
         this.load = load;
         this.startSeconds = nodeStart.toNanos() / 1e9;
-        this.cluster = new ClusterSimulation(settings, List.of(load), REPORT_PHASE, platform -> {
+        this.cluster = new ClusterSimulation(settings, List.of(load), REPORT_PHASE, true, platform -> {
             PlayedNode first = new PlayedNode(
                     new ResourceAmounts(Map.of("cpu", cpu)),
                     settings.replicaHost().maxWarmUp(),
@@ -83,7 +85,7 @@ public final class PoolSimulation {
                 second,
                 requests.queued(),
                 cluster.platform.nodes.values().stream()
-                        .filter(node -> node.joinsMicros / 1e6 <= second && !node.isEnding())
+                        .filter(node -> node.joinsMicros <= second * 1_000_000 && !node.isEnding())
                         .map(PlayedNode::use)
                         .toList(),
                 cluster.controller.deploymentStatuses().get(0));
