@@ -5,6 +5,7 @@ import static io.swell.controller.autoscaling.BacklogPolicy.time;
 
 import io.swell.controller.autoscaling.adaptive.Facts;
 import io.swell.controller.autoscaling.adaptive.Hold;
+import io.swell.controller.load.JobDeadlines;
 import io.swell.controller.load.WholeReplicas;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.BacklogConfig;

@@ -1,4 +1,4 @@
-package io.swell.controller.autoscaling;
+package io.swell.controller.load;
 
 /**
  * Computes the slots that let waiting jobs begin in time. Times are in seconds.
@@ -7,21 +7,21 @@ package io.swell.controller.autoscaling;
  * @param start from a job's arrival until a slot that is added for it works
  * @param serviceTime of a job
  */
-record JobDeadlines(double goal, double start, double serviceTime) {
+public record JobDeadlines(double goal, double start, double serviceTime) {
 
     /** The share of the goal that is kept for jobs that take longer than measured. */
     private static final double MARGIN = 0.2;
 
     /** The slots that work, and those that will after {@code comingIn}. */
-    record Slots(double working, double coming, double comingIn) {}
+    public record Slots(double working, double coming, double comingIn) {}
 
     /** Whether a job can wait for a new slot, and leaves that slot time to work. */
-    boolean allowStart() {
+    public boolean allowStart() {
         return goal >= 2 * start;
     }
 
     /** The time in which new slots are planned to work off a new burst. */
-    double horizon() {
+    public double horizon() {
         return Math.max(MARGIN * goal, planned() - start);
     }
 
@@ -35,7 +35,7 @@ record JobDeadlines(double goal, double start, double serviceTime) {
      *
      * @param jobs this one, those before it, and those that run
      */
-    double slotsFor(double jobs, double age, Slots present) {
+    public double slotsFor(double jobs, double age, Slots present) {
         boolean isUrgent = age >= horizon();
         double left = isUrgent ? goal - age : planned() - age;
         if (left < start) {
@@ -50,7 +50,7 @@ record JobDeadlines(double goal, double start, double serviceTime) {
     }
 
     /** The slots that empty a queue before a job of this age is late. If it is late already, it is planned like a new job. */
-    double slotsToEmpty(double jobs, double arrivalRate, double age) {
+    public double slotsToEmpty(double jobs, double arrivalRate, double age) {
         double left = age > goal ? horizon() : Math.max(MARGIN * goal / 2, horizon() - age);
         return serviceTime * (arrivalRate + jobs / left);
     }
