@@ -2,6 +2,7 @@ package io.swell.controller.autoscaling;
 
 import io.swell.controller.autoscaling.adaptive.ActorSizing;
 import io.swell.controller.autoscaling.adaptive.AdaptiveSizing;
+import io.swell.controller.autoscaling.adaptive.BatchSizing;
 import io.swell.controller.autoscaling.adaptive.Facts;
 import io.swell.controller.autoscaling.adaptive.Hold;
 import io.swell.controller.autoscaling.adaptive.Interval;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Actors with windows follow {@link ActorSizing} instead, at each report. The forecast then only says how many of them get nodes, and how
  * many must run ahead of the load since they compute, start slowly or reserve much. Other replicas that start quickly keep the forecast,
- * and get those of {@link ActorSizing} for a queue, but no nodes for them.
+ * and get those of {@link ActorSizing} for a queue, but no nodes for them. The nodes for a batch follow {@link BatchSizing}.
  */
 final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyOutlook {
 
@@ -53,6 +54,9 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     private @Nullable AdaptiveSizing sizing;
     /** Null unless the replicas have windows, or start quickly and have had a queue. */
     private @Nullable ActorSizing actors;
+
+    /** Null unless a batch is under way, or has just ended. */
+    private @Nullable BatchSizing batch;
 
     private boolean hasWindows;
     private IdleTerms idleTerms = IdleTerms.NONE;
@@ -104,13 +108,19 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
             actors = new ActorSizing(1, context.nowMicros());
         }
         if (actors != null) {
-            actors.observe(context.config(), facts);
-            boolean isCheap = actors.startsQuickly() && facts.hosts().areActorsLight();
-            aheadOfLoad = isCheap && account().capacity() instanceof ActorWindows windows
+            actors.observe(context.config(), facts, batch != null && batch.isReleasing());
+            aheadOfLoad = areActorsLight() && account().capacity() instanceof ActorWindows windows
                     ? WholeReplicas.up(windows.cpuPart() * sized - NEGLIGIBLE_REPLICAS)
                     : wanted;
             isBridging |= !hasWindows && actors.actors() > Math.max(1, sized);
         }
+    }
+
+    private boolean areActorsLight() {
+        return hasWindows
+                && actors != null
+                && actors.startsQuickly()
+                && facts.hosts().areActorsLight();
     }
 
     private boolean mayStartReplicasForQueue(AutoscalingConfig config) {
@@ -152,6 +162,9 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
 
     @Override
     public int lastingReplicas() {
+        if (batch != null && hasBatch()) {
+            return Math.max(sized, batch.withNodes());
+        }
         return isBridging || hasWindows ? sized : Integer.MAX_VALUE;
     }
 
@@ -167,14 +180,30 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
 
     @Override
     public int mostBusyActors() {
-        return actors != null && account().calls().areOfRouters() ? actors.mostBusy(aheadOfLoad) : 0;
+        return actors != null && account().calls().areOfRouters()
+                ? actors.mostBusy(Math.max(aheadOfLoad, forBatch()))
+                : 0;
     }
 
     @Override
     public double replicasOfCpu() {
         return account().capacity() instanceof ActorWindows windows
-                ? windows.cpuPart() * sized
+                ? Math.max(windows.cpuPart() * sized, batch == null ? 0 : batch.units())
                 : Double.POSITIVE_INFINITY;
+    }
+
+    @Override
+    public boolean hasBatch() {
+        return batch != null && sizing != null && sizing.leavesOutBatches();
+    }
+
+    @Override
+    public double shareForBatch() {
+        return batch == null ? 0 : batch.share();
+    }
+
+    private int forBatch() {
+        return batch != null && hasBatch() ? batch.replicas() : 0;
     }
 
     @Override
@@ -255,7 +284,9 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
             seconds = NEWS_SECONDS;
         }
         if (!account().isCatchingUp()) {
-            observe(its, interval(context, seconds), allowed);
+            Interval interval = interval(context, seconds);
+            observe(its, interval, allowed);
+            sizeBatch(its, interval, context);
         }
         wanted = Math.max(sized, forUnprovenSlots(its, context));
         isBridging = wanted > sized || (isBridging && context.target() > sized);
@@ -273,6 +304,24 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         double ofCpu = forCpu > 0 ? forCpu / (forCpu + queued) : 0;
         double late = its.isLatenessIncurable() ? 0 : interval.late();
         account().headroom().observe(interval.seconds(), interval.ended(), late, ofCpu, allowed);
+    }
+
+    private void sizeBatch(AdaptiveSizing its, Interval interval, AutoscalingContext context) {
+        if (!its.hasBatch()) {
+            batch = null;
+            return;
+        }
+        double part = areActorsLight() && account().capacity() instanceof ActorWindows windows ? windows.cpuPart() : 1;
+        BatchSizing.Situation situation = new BatchSizing.Situation(
+                waitSeconds(context.config()),
+                maxReplicas,
+                part * its.load(),
+                part * sized,
+                areActorsLight(),
+                actors != null && actors.startsQuickly(),
+                account().queueAge().oldestSeconds(context.nowMicros()));
+        batch = batch == null ? new BatchSizing(situation) : batch;
+        batch.observe(interval, facts, its, situation);
     }
 
     private Interval interval(AutoscalingContext context, double seconds) {
@@ -365,6 +414,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         seenOngoing = context.liveOngoing();
         isIdle = wanted <= Math.max(1, context.config().minReplicas())
                 && seenOngoing == 0
+                && batch == null
                 && !hasBackgroundWork()
                 && !account().chain().isAwaited();
         boolean awaitsZero = hadArrivals && minReplicas == 0;
@@ -374,7 +424,9 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     /** Without requests, the last replica is removed after the delay for the step to zero. */
     @Override
     public double desiredReplicas(AutoscalingContext context) {
-        int replicas = actors == null ? wanted : Math.max(actors.actors(), aheadOfLoad);
+        // Actors beyond those that fill the nodes of a batch would find no room.
+        int forOpen = actors == null || shareForBatch() > 0 ? 0 : actors.actors();
+        int replicas = Math.max(forBatch(), actors == null ? wanted : Math.max(forOpen, aheadOfLoad));
         boolean toZero = replicas <= 1
                 && context.liveOngoing() == 0
                 && !hadArrivals
@@ -433,13 +485,18 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         if (its == null) {
             return "";
         }
+        if (batch != null && !batch.words().isEmpty()) {
+            return Nouns.of(account()).in(batch.words())
+                    + SUM
+                    + (hasBatch() ? "beside them, " + its.sum(unit()) : "replicas are kept for the next batch");
+        }
         if (actors != null && followsOpenMessages()) {
             return Nouns.of(account())
                     .in(actors.result(maxReplicas, idleTerms.keepsAll(counts())) + staying() + SUM + actors.sum());
         }
         int proven = account().capacity().proven();
         boolean hasActors = account().calls().areOfRouters();
-        String unit = hasActors ? "message" : account().hasBacklog() ? "job" : "request";
+        String unit = unit();
         String result = hasActors || (hasWindows && aheadOfLoad < wanted)
                 ? resultForActors(its)
                 : its.result("the load", account().config().kind() == SlotConfig.Kind.SERVER ? "node" : "replica");
@@ -454,13 +511,18 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
                 + (isIdle && seenArrivals > 0 ? ", as of the last " + unit : "");
     }
 
+    private String unit() {
+        return account().calls().areOfRouters() ? "message" : account().hasBacklog() ? "job" : "request";
+    }
+
     private ActorCounts counts() {
         return account().calls().states().counts();
     }
 
     /** Empty unless there are actors that only stay since their stop would free nothing. */
     private String staying() {
-        int needed = Math.max(Math.max(minReplicas, aheadOfLoad), actors == null ? wanted : actors.needed());
+        int needed = Math.max(
+                Math.max(minReplicas, Math.max(aheadOfLoad, forBatch())), actors == null ? wanted : actors.needed());
         return idleTerms.keepsAll(counts()) && counts().all() > Math.max(needed, idleTerms.floor(counts()))
                 ? "; idle actors stay, unless keep-after-peak is set"
                 : "";

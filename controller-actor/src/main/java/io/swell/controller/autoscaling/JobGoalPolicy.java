@@ -5,6 +5,7 @@ import static io.swell.controller.autoscaling.BacklogPolicy.time;
 
 import io.swell.controller.autoscaling.adaptive.Facts;
 import io.swell.controller.autoscaling.adaptive.Hold;
+import io.swell.controller.load.ComingSlots;
 import io.swell.controller.load.JobDeadlines;
 import io.swell.controller.load.WholeReplicas;
 import io.swell.shared.config.AutoscalingConfig;
@@ -49,6 +50,7 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
     private final RecentArrivals lately = new RecentArrivals();
     private final RecentArrivals latest = new RecentArrivals();
     private final LevelQueue level = new LevelQueue();
+    private final ComingSlots coming = new ComingSlots();
     private final Hold hold = new Hold(HOLD_SECONDS);
 
     private QueueFacts queue = QueueFacts.OF_CALLS;
@@ -58,12 +60,8 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
     private @Nullable WaitingJobs line;
 
     private long seenArrivals;
-    private int seenTarget;
     private int seenRunning;
     private long settledMicros;
-
-    /** The mean time at which the replicas that do not run yet are expected. */
-    private double comingAt;
 
     private double goal;
     private double waiting;
@@ -77,8 +75,7 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
         this.reserve = configured instanceof AdaptivePolicy adaptive ? adaptive : new AdaptivePolicy();
         this.rates = new JobRates(first);
         this.deadlines = deadlines(first);
-        this.comingAt = first.nowMicros() / 1e6;
-        hold.add(first.target(), comingAt); // a new controller has timed no job yet
+        hold.add(first.target(), first.nowMicros() / 1e6); // a new controller has timed no job yet
     }
 
     /** Whether it decides in place of the configured policy. A configuration does not say whether its deployment is a worker. */
@@ -170,9 +167,10 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
         double service = deadlines.serviceTime();
         long fresh = rates.areFailing() ? 0 : arrived;
         double average = service * recent.add(fresh, now, deadlines.horizon() + service);
+        JobDeadlines.Slots present =
+                coming.of(context.running(), context.target(), context.slots(), deadlines.start(), now);
         double slots = Math.max(
-                queue.slotsForEvenLoad(average),
-                queue.slotsForBacklog(forDeadlines(jobs, running, presentSlots(context, now), now)));
+                queue.slotsForEvenLoad(average), queue.slotsForBacklog(forDeadlines(jobs, running, present, now)));
         slots = Math.max(slots, forOvertaken(fresh, now));
         if (waiting == 0) {
             slots = Math.max(slots, Math.min(running, rates.busySlots()));
@@ -202,18 +200,6 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
             line.read(now, (long) waiting, arrived, deadlines.goal());
         }
         return line;
-    }
-
-    private JobDeadlines.Slots presentSlots(AutoscalingContext context, double now) {
-        int coming = Math.max(0, context.target() - context.running());
-        int added = Math.min(coming, context.target() - seenTarget);
-        seenTarget = context.target();
-        comingAt = Math.max(now, comingAt);
-        if (added > 0) {
-            comingAt += (now + deadlines.start() - comingAt) * added / coming;
-        }
-        double each = context.slots();
-        return new JobDeadlines.Slots((context.target() - coming) * each, coming * each, comingAt - now);
     }
 
     /** Counts mislead where jobs overtake each other, so their ages are scaled to that of the oldest job. */
@@ -278,6 +264,11 @@ final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
     @Override
     public int lastingReplicas() {
         return deadlines.allowStart() ? Integer.MAX_VALUE : reserve.lastingReplicas();
+    }
+
+    @Override
+    public boolean hasBatch() {
+        return !deadlines.allowStart() && reserve.hasBatch();
     }
 
     @Override

@@ -37,6 +37,16 @@ public interface PolicyOutlook {
         return Double.POSITIVE_INFINITY;
     }
 
+    /** Whether a batch is under way, or hosts still report its use. The policy has then sized the nodes for the queue, and none is held for it. */
+    default boolean hasBatch() {
+        return false;
+    }
+
+    /** The share of their declared CPU that replicas reserve while nodes are added for a batch; 0 if their use tells that. */
+    default double shareForBatch() {
+        return 0;
+    }
+
     /** The replicas that it would want if it did not keep to {@code max-replicas}; 0 unless they are more. */
     default int beyondMaximum() {
         return 0;

@@ -1,6 +1,7 @@
 package io.swell.controller.cycle;
 
 import io.swell.controller.autoscaling.adaptive.ActorHosts;
+import io.swell.controller.autoscaling.adaptive.NodeRoom;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.slots.CallUse;
@@ -25,6 +26,11 @@ record NodesOfActors(ReplicaFleet fleet) implements Autoscaler.Nodes {
             @Override
             public int count() {
                 return fleet.sharing().hostsFor(deployment);
+            }
+
+            @Override
+            public NodeRoom room() {
+                return fleet.sharing().roomFor(deployment);
             }
 
             @Override

@@ -412,9 +412,11 @@ public final class Autoscaler {
             next.state
                     .account()
                     .setCatchingUp(isCatchingUp || (load.isTakingOver(nowMicros) && next.load.queued() == 0));
-            if (nodes != null && next.load.queued() > 0 && next.state.followsOpenMessages()) {
+            if (nodes != null && next.load.queued() > 0) {
                 next.state.setHosts(nodes.hostsOf(next.state.id()));
-                next.state.account().take(nodes.useOf(next.state.id()));
+                if (next.state.followsOpenMessages()) {
+                    next.state.account().take(nodes.useOf(next.state.id()));
+                }
             }
             next.state.watchCalls(next.load, next.running, nowMicros);
             noteSlots(next);

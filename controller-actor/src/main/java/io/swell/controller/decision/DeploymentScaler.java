@@ -533,7 +533,9 @@ public final class DeploymentScaler {
         }
         return account.maySlotsClearQueue()
                 ? 1
-                : Math.max(outlook().lastingReplicas(), account.hasLastingQueue() ? account.replicas() + 1 : 0);
+                : Math.max(
+                        outlook().lastingReplicas(),
+                        account.hasLastingQueue() && !outlook().hasBatch() ? account.replicas() + 1 : 0);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.swell.controller.fleet;
 
+import io.swell.controller.autoscaling.adaptive.NodeRoom;
 import io.swell.controller.fleet.deployments.DeploymentState;
 import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.Hosts;
@@ -93,6 +94,28 @@ public final class SharedRoom {
         return use == null
                 ? 0
                 : CallUse.of(id, List.of(use)).longJobs() / (int) Math.max(1, Math.ceil(use.processors()));
+    }
+
+    /** In the processors that hosts offer, as replicas are placed by those. */
+    public NodeRoom roomFor(DeploymentId id) {
+        DeploymentState deployment = deployments.get(id);
+        if (deployment == null || !deployment.isDeployed()) {
+            return new NodeRoom(0, 0, 0);
+        }
+        double present = 0;
+        for (Host host : hosts.all()) {
+            HostUse use = host.use();
+            if (takes(host, deployment)) {
+                double ofOthers = use == null
+                        ? 0
+                        : use.deployments().stream()
+                                .filter(share -> !share.deployment().equals(id))
+                                .mapToDouble(HostUse.Share::cpu)
+                                .sum();
+                present += Math.max(0, Packing.cpu(host.resources()) - ofOthers);
+            }
+        }
+        return hosts.supply().roomFor(deployment.template().resources(), present);
     }
 
     public boolean lacksRoom(DeploymentId id) {

@@ -1,7 +1,9 @@
 package io.swell.controller.load;
 
 /**
- * Computes the slots that let waiting jobs begin in time. Times are in seconds.
+ * Computes the slots that let waiting jobs begin in time: those of a worker, of a batch of messages, or of any queue that asks for nodes.
+ * If the goal is too short for a new slot, the jobs are to begin soon after its start. So none is added for work that is done before it
+ * would come, or would leave it next to nothing to do. Times are in seconds.
  *
  * @param goal {@code slo.wait}, or less if the queue drops jobs sooner
  * @param start from a job's arrival until a slot that is added for it works
@@ -11,6 +13,9 @@ public record JobDeadlines(double goal, double start, double serviceTime) {
 
     /** The share of the goal that is kept for jobs that take longer than measured. */
     private static final double MARGIN = 0.2;
+
+    /** A slot that comes too late for the goal is worth its start if it then works for half as long, and at least for this time. */
+    private static final double LEAST_WORK_SECONDS = 10;
 
     /** The slots that work, and those that will after {@code comingIn}. */
     public record Slots(double working, double coming, double comingIn) {}
@@ -36,9 +41,11 @@ public record JobDeadlines(double goal, double start, double serviceTime) {
      * @param jobs this one, those before it, and those that run
      */
     public double slotsFor(double jobs, double age, Slots present) {
-        boolean isUrgent = age >= horizon();
+        boolean isUrgent = !allowStart() || age >= horizon();
         double left = isUrgent ? goal - age : planned() - age;
-        if (left < start) {
+        if (!allowStart()) {
+            left = start + Math.max(start / 2, LEAST_WORK_SECONDS);
+        } else if (left < start) {
             left = planned();
         }
         double slots = present.working() + present.coming();

@@ -1,6 +1,7 @@
 package io.swell.controller.nodes;
 
 import io.swell.controller.decision.ReplicaNeed;
+import io.swell.controller.load.JobDeadlines;
 import io.swell.controller.load.WholeReplicas;
 import io.swell.controller.nodes.accounting.ServiceTime;
 import io.swell.controller.nodes.machines.Times;
@@ -12,12 +13,8 @@ import java.util.Arrays;
  * Predicts how many replicas a deployment with waiting requests will still need by the time a new node has started. A policy counts
  * waiting requests like running ones, and for a look-back period after they are gone; nodes bought for those would come to nothing.
  *
- * <pre>
- * steady = arrival rate × service time                   requests in service once the backlog is gone
- * left   = waiting + (arrival rate − present rate) × D   the backlog when the node comes, D seconds from now
- * </pre>
- *
- * Nodes are bought for the steady load, and for enough slots to do what is left within another D. Without this limit, {@code
+ * <p>Nodes are bought for the steady load, which is the arrival rate times the service time, and for the slots that {@link JobDeadlines} gives
+ * the backlog. Without this limit, {@code
  * ongoing-requests} pays 18 % more for a load with steps. The arrival rate is that of the last seconds, not of a look-back period as the
  * policies have it: nodes are ordered while {@code upscale-delay} still runs.
  */
@@ -101,11 +98,13 @@ final class BacklogOutlook {
             boolean areLastOfBacklog = now.micros() - waitedMicros < (2 + 2 * service) * Times.SECOND;
             return WholeReplicas.up(Math.max(steady, areLastOfBacklog ? 0 : now.running()) / perReplica);
         }
-        double left = now.waiting() + (rate - now.running() / service) * start;
-        if (left <= 0) {
+        double spare = Math.max(0, now.running() - steady);
+        double forBacklog = new JobDeadlines(0, start, service)
+                .slotsFor(now.waiting() + spare, 0, new JobDeadlines.Slots(spare, 0, 0));
+        if (forBacklog <= spare) {
             return WholeReplicas.up(steady / perReplica);
         }
-        double slots = Math.max(steady, now.running()) + left * Math.min(1, service / start);
+        double slots = steady + forBacklog;
         // The policy of a worker has weighed its backlog by drain-within.
         return isWorker ? NO_LIMIT : WholeReplicas.up(Math.max(steady / perReplica, slots / slotsEach));
     }

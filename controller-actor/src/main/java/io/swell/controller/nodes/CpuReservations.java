@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Works out which share of their declared CPU the replicas of each deployment reserve.
  *
  * <pre>
- * use        what the hosts have measured in about the last minute
+ * use        what the hosts have measured in about the last minute, except during a batch
  * demand     CPU of a call × the calls that run or wait now, as far as the target has slots for them
  * bursts     CPU of a call × the rate of the bursts that the policy expects again, less the unused parts of all other deployments
  * reserved   1.5 × use × its {@code CpuHeadroom}, and at least the demand and the bursts; at most what the replicas declare
@@ -318,7 +318,9 @@ final class CpuReservations {
                 ? Math.min(calls.cpu() + latest.unassignedCpu(), running * cpuOfSlot(config))
                 : latest.isUnlisted() || !awaitsMeasurement(config, use) ? running * cpuOfCall(config, use) : 0;
         use.latestCpu = Math.max(calls.cpu(), assumed);
-        use.meanCpu += weight * (use.latestCpu - use.meanCpu);
+        if (!autoscaler.of(config.id()).outlook().hasBatch()) {
+            use.meanCpu += weight * (use.latestCpu - use.meanCpu);
+        }
         use.dailyCpuSeconds =
                 Math.exp(-latest.seconds() / DAY_SECONDS) * use.dailyCpuSeconds + use.latestCpu * latest.seconds();
         double unhindered = calls.calls() > 0 ? Math.max(0, 1 - calls.waitingForCpu() / calls.calls()) : 1;
@@ -439,9 +441,11 @@ final class CpuReservations {
         if (wanted == 0 || wanted == leastStep || Math.abs(wanted - use.step) >= stride) {
             use.step = stride * Math.rint(wanted / stride);
         }
-        use.restsAtStep = use.step == leastStep ? idleStep : Double.NaN;
         int least = expectsLoad ? replicas : config.autoscaling().minReplicas();
-        return new Reservation(true, Math.pow(2, use.step / STEPS), waits, least > 1 ? least : 0);
+        double forBatch = autoscaler.of(config.id()).outlook().shareForBatch();
+        use.restsAtStep = use.step == leastStep && forBatch == 0 ? idleStep : Double.NaN;
+        double share = forBatch > 0 ? forBatch : Math.pow(2, use.step / STEPS);
+        return new Reservation(true, share, waits && forBatch == 0, least > 1 ? least : 0);
     }
 
     /** Replicas that are kept for the next burst are of no use without their nodes. */

@@ -2,6 +2,7 @@ package io.swell.controller.nodes;
 
 import static java.util.Objects.requireNonNull;
 
+import io.swell.controller.autoscaling.adaptive.NodeRoom;
 import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Code;
@@ -354,6 +355,22 @@ public final class NodePlanner implements NodeSupply {
             return !isEnding && fits(need);
         }
         return plan.layout().mayGrowFor(need, code);
+    }
+
+    @Override
+    public NodeRoom roomFor(ResourceAmounts need, double present) {
+        double further = 0;
+        double ofNode = 0;
+        for (Pool pool : pools.values()) {
+            if (pool.fits(need)) {
+                long open = pool.hosts().stream()
+                        .filter(host -> host.phase() == Phase.OPEN)
+                        .count();
+                further += Math.max(0, pool.mostNodes() - open) * Packing.cpu(pool.size());
+                ofNode = Math.max(ofNode, Packing.cpu(pool.size()));
+            }
+        }
+        return new NodeRoom(present, further, ofNode);
     }
 
     @Override

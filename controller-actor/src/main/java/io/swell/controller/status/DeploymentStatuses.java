@@ -91,8 +91,11 @@ final class DeploymentStatuses {
                         && server.filter(it -> it.wanted() > it.nodes()).isPresent()
                 ? "further nodes would only test whether the database is the limit"
                 : "";
-        String overload =
-                scaler.slots() instanceof ActorWindows windows && windows.hasLastingOverload() ? OVERLOAD : "";
+        String overload = scaler.slots() instanceof ActorWindows windows
+                        && windows.hasLastingOverload()
+                        && !scaler.outlook().hasBatch()
+                ? OVERLOAD
+                : "";
         String draining = SicknessText.ofDraining(diagnosis.evidence().sick());
         MessageFindings findings = fleet.findings(config.id());
         Explanation why = withAdvisedNumber(

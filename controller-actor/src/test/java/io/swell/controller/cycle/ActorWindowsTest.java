@@ -75,6 +75,7 @@ final class ActorWindowsTest {
         tax.cpu = 0.3;
         tax.play(10).rate = 30;
         tax.cpu = 2;
+        tax.mostRate = 28;
 
         assertThat(tax.play(20).running()).hasSizeLessThan(tax.target());
         assertThat(tax.status().pending()).isPositive();

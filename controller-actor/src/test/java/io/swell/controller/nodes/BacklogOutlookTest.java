@@ -99,8 +99,8 @@ class BacklogOutlookTest {
         play(3, 4);
 
         assertThat(most(""))
-                .as("5,000 are left, and take 83 slots for a minute")
-                .isBetween(20, 21);
+                .as("20 slots do 1,800 in 90 s, 4 of them for the arrivals; the others take 145 more slots for 30 s")
+                .isBetween(32, 33);
         assertThat(most("backlog.drain-within = 1m")).isEqualTo(NO_LIMIT);
     }
 

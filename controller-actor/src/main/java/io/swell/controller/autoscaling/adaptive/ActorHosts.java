@@ -16,6 +16,10 @@ public interface ActorHosts {
         return 1;
     }
 
+    default NodeRoom room() {
+        return NodeRoom.UNLIMITED;
+    }
+
     /** Whether an actor takes next to nothing of a node but the CPU that it uses. */
     default boolean areActorsLight() {
         return true;

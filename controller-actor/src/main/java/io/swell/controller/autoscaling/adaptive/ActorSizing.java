@@ -44,7 +44,7 @@ public final class ActorSizing {
     private static final double IDLE_SHARE = 0.4;
 
     /** So much of a turn may be cold code, or Swell's own work. The forecast sizes actors with shorter turns by their CPU use. */
-    private static final double OVERHEAD_SECONDS = 100e-6;
+    static final double OVERHEAD_SECONDS = 100e-6;
 
     /** The share of the tolerated wait after which a message behind long ones is overdue. It is below the half at which a handle reports it. */
     private static final double OVERDUE_SHARE = 0.4;
@@ -101,8 +101,12 @@ public final class ActorSizing {
         held.add(this.actors, now);
     }
 
-    /** Takes in the load before a decision. */
-    public void observe(AutoscalingConfig config, Facts facts) {
+    /**
+     * Takes in the load before a decision.
+     *
+     * @param isBatchOver whether a batch has just ended that had further nodes, which held actors would keep
+     */
+    public void observe(AutoscalingConfig config, Facts facts, boolean isBatchOver) {
         LoadAccount account = facts.account();
         Totals totals = account.latestOfActors();
         double seconds = totals.atMicros() / 1e6 - now;
@@ -121,7 +125,7 @@ public final class ActorSizing {
         meanBusy += Math.min(1, seconds / MEAN_SECONDS) * (busy - meanBusy);
 
         size(config, facts, totals, busy);
-        hold(config, facts);
+        hold(config, facts, isBatchOver);
     }
 
     private void followActor(LoadAccount account, Totals totals) {
@@ -279,11 +283,11 @@ public final class ActorSizing {
     }
 
     /** Keeps the highest need for a while, unless those actors are in the way or fit nowhere. */
-    private void hold(AutoscalingConfig config, Facts facts) {
+    private void hold(AutoscalingConfig config, Facts facts, boolean isBatchOver) {
         boolean isWritten = config.more().hasWrittenKeepAfterPeak();
         held.setSeconds(isWritten ? (double) config.more().keepAfterPeak().toSeconds() : HOLD_SECONDS);
-        boolean givesWay =
-                isAtCeiling(facts.account()) || (!isWritten && facts.hosts().keepNeighbourOut());
+        boolean givesWay = isAtCeiling(facts.account())
+                || (!isWritten && (isBatchOver || facts.hosts().keepNeighbourOut()));
         int most = givesWay ? needed : lacksRoom() ? Math.max(needed, running) : actors;
         if (actors > most) {
             held.clear();

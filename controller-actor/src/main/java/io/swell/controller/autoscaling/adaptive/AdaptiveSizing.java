@@ -2,6 +2,8 @@ package io.swell.controller.autoscaling.adaptive;
 
 import io.swell.controller.load.WholeReplicas;
 import io.swell.controller.load.account.ChainLoad;
+import io.swell.controller.load.account.LoadAccount;
+import io.swell.controller.load.slots.SlotConfig;
 import io.swell.shared.config.AutoscalingConfig;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -30,7 +32,7 @@ import java.util.OptionalInt;
  * </pre>
  *
  * The load is taken from arrivals, since ongoing requests grow without bound in a queue or a stall. The need is worked out a second
- * time with what the callers hold back ({@link ExpectedCalls}). Times are in seconds.
+ * time with what the callers hold back ({@link ExpectedCalls}). A {@link Batch} counts neither as a rate nor as a queue. Times are in seconds.
  */
 public final class AdaptiveSizing {
 
@@ -57,6 +59,7 @@ public final class AdaptiveSizing {
     private static final int FORMAT = 6;
 
     private final ArrivalRate rate = new ArrivalRate();
+    private final Batch batch = new Batch();
     private final CallCost cost = new CallCost();
     private final ColdStart start = new ColdStart();
     private final Allowance allowance = new Allowance();
@@ -76,6 +79,7 @@ public final class AdaptiveSizing {
     private Need need = Need.NONE;
     private int worthKeeping;
     private boolean isLatenessIncurable;
+    private boolean leavesOutBatches;
 
     private double restoredHeadroom = 1;
 
@@ -118,18 +122,23 @@ public final class AdaptiveSizing {
         now += interval.seconds();
         start.observe(facts);
         ChainLoad chain = facts.account().chain();
-        cost.observe(interval, window(), facts.account().lacksProcess());
-        cost.fitActor(facts.account().actorSeconds(), interval);
-        double waiting = interval.isStalled() ? 0 : interval.queued();
+        double ofBatch = followBatch(interval, facts);
+        boolean isSingleBatch = leavesOutBatches && batch.isSingle();
+        if (!isSingleBatch || cost.isCold()) { // the requests of a batch may be unlike the others
+            cost.observe(interval, window(), facts.account().lacksProcess());
+            cost.fitActor(facts.account().actorSeconds(), interval);
+        }
+        double waiting = interval.isStalled() || (leavesOutBatches && batch.isSized()) ? 0 : interval.queued();
         queue.observe(
                 interval,
                 waiting,
                 interval.hidesWaits() ? 0 : rate.mean() * waitSeconds / 2,
                 cost.areOverdue(interval));
-        isLatenessIncurable = queue.isOfStall() || chain.explainsWaits();
+        boolean isOfOthers = queue.isOfStall() || chain.explainsWaits();
+        isLatenessIncurable = isOfOthers || isSingleBatch;
         allowance.observe(interval, isLatenessIncurable);
         double caution = interval.hidesWaits() ? 1 : allowance.caution(allowedShare, now);
-        rate.observe(interval, window(), start.seconds(), caution == 0 || needsEvidence(interval));
+        rate.observe(interval, ofBatch, window(), start.seconds(), caution == 0 || needsEvidence(interval));
         waiting += interval.isStalled() ? 0 : chain.held().ownToDrain();
         need = need(interval, rate.mean(), waiting, caution, facts.hasCheapReplicas());
         expectedCalls.observe(chain.held(), interval.seconds(), window());
@@ -147,12 +156,49 @@ public final class AdaptiveSizing {
         }
         double calls = cost.isCold() && isTrickle ? 0 : Math.max(rate.mean(), rate.present()) * cost.callSeconds();
         heldCalls.add(WholeReplicas.up(calls + Math.sqrt(calls)), now);
-        double peak = Math.max(need.load(), rate.present() * cost.replicaSeconds());
+        double peak = load() + (isSingleBatch ? batch.size() / window() * cost.replicaSeconds() : 0);
         lateByNeed.observe(
-                isLatenessIncurable ? LateByNeed.INCURABLE : WholeReplicas.up(peak + scatter(peak)),
-                interval.late(),
-                now);
+                isOfOthers ? LateByNeed.INCURABLE : WholeReplicas.up(peak + scatter(peak)), interval.late(), now);
         return Math.max(target(), forExpectedCalls());
+    }
+
+    /** Returns the arrivals that are no rate. A server has no batches, since its queue is partly at its callers. */
+    private double followBatch(Interval interval, Facts facts) {
+        LoadAccount account = facts.account();
+        leavesOutBatches = facts.nodeStartSeconds() > 0 || account.calls().haveWindows();
+        // A node is started, and then kept empty for up to two starts.
+        double pause = Math.min(ArrivalRate.MEAN_SECONDS, 3 * Math.max(MOMENT_SECONDS, start.withNodeSeconds()));
+        double arrivals = account.config().kind() == SlotConfig.Kind.SERVER
+                ? 0
+                : batch.observe(interval, interval.isIdle() ? 0 : account.open(), rate.mean(), pause);
+        return leavesOutBatches ? arrivals : 0;
+    }
+
+    /** False for replicas with slots that no pool adds nodes for. Those that it holds for the next batch then cost little. */
+    public boolean leavesOutBatches() {
+        return leavesOutBatches;
+    }
+
+    Batch batch() {
+        return batch;
+    }
+
+    /** Whether a batch is under way, or hosts still report its use. */
+    public boolean hasBatch() {
+        return batch.isRecent();
+    }
+
+    /** The replicas that the lasting load keeps busy, at the rate of the last seconds if that is higher. */
+    public double load() {
+        return Math.max(need.load(), rate.present() * cost.replicaSeconds());
+    }
+
+    boolean isCold() {
+        return cost.isCold();
+    }
+
+    double nodeStartSeconds() {
+        return start.withNodeSeconds();
     }
 
     private double expectedRate() {
@@ -166,7 +212,7 @@ public final class AdaptiveSizing {
     private Need need(Interval interval, double perSecond, double waiting, double caution, boolean hasCheapReplicas) {
         double each = cost.replicaSeconds();
         double ofRate = perSecond * each;
-        double load = Math.max(ofRate, cost.lastingBusy());
+        double load = Math.max(ofRate, leavesOutBatches && batch.isRecent() ? 0 : cost.lastingBusy());
         double trend = queue.isOfPause() ? 0 : trend(load, rate.rise() * each);
         double drift = Math.max(0, DRIFT * load * Math.sqrt(start.seconds() / 60) - trend);
         double onlyKept = needsEvidence(interval) ? DRIFT * load : 0;
@@ -219,7 +265,7 @@ public final class AdaptiveSizing {
                 maxReplicas, Math.max(held.highest(), waves.expected(now).replicas()));
     }
 
-    /** Whether the present late requests are those of a stall, or have waited for another deployment. */
+    /** Whether the present late requests are those of a stall or a batch, or have waited for another deployment. */
     public boolean isLatenessIncurable() {
         return isLatenessIncurable;
     }

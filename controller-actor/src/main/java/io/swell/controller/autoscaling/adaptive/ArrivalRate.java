@@ -3,7 +3,7 @@ package io.swell.controller.autoscaling.adaptive;
 /** Measures requests per second: the mean of a minute, which jumps when the last seconds differ from it by more than chance. */
 final class ArrivalRate {
 
-    private static final double MEAN_SECONDS = 60;
+    static final double MEAN_SECONDS = 60;
     private static final double TREND_SECONDS = 30;
 
     /** So many standard deviations may be chance. */
@@ -22,13 +22,14 @@ final class ArrivalRate {
     private double beforePause;
 
     /**
+     * @param ofBatch of the interval's arrivals, those that are no rate
      * @param window seconds over which the present rate is taken
      * @param isCalm whether a jump by chance is unwanted: the load needs no reserve, or the jump would start a node
      */
-    void observe(Interval interval, double window, double startSeconds, boolean isCalm) {
+    void observe(Interval interval, double ofBatch, double window, double startSeconds, boolean isCalm) {
         double seconds = interval.seconds();
         age += seconds;
-        double rate = (interval.arrivals() - delayed(interval)) / seconds;
+        double rate = (interval.arrivals() - Math.max(ofBatch, delayed(interval))) / seconds;
         present += (rate - present) * weight(seconds, window);
         mean += (rate - mean) * weight(seconds, Math.max(window, MEAN_SECONDS));
         double doubt = isCalm ? CALM_DOUBT : 1;

@@ -15,7 +15,7 @@ final class CallCost {
     private static final double CONTENTION_MEMORY_SECONDS = 3 * 3_600;
 
     /** Fewer calls say little about their mean. */
-    private static final double FEW_CALLS = 20;
+    static final double FEW_CALLS = 20;
 
     /** Fading sums of replica-seconds, request-seconds and requests. */
     private record Sums(double busy, double running, double ended) {

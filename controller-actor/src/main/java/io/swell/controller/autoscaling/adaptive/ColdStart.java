@@ -36,6 +36,11 @@ final class ColdStart {
         return knownSeconds() > 0 ? knownSeconds() : ASSUMED_SECONDS;
     }
 
+    /** Until a replica on a new node begins to work, though it is cold. Without a pool, another autoscaler may add the node. */
+    double withNodeSeconds() {
+        return seconds + (nodeSeconds > 0 ? nodeSeconds - warmUpSeconds : ASSUMED_SECONDS);
+    }
+
     /** Without any assumption. */
     double knownSeconds() {
         return Math.min(LONGEST_SECONDS, seconds + nodeSeconds);

@@ -55,6 +55,10 @@ public record Interval(
         return pace == Pace.CONTENDED;
     }
 
+    boolean isIdle() {
+        return arrivals + ended + queued + calls == 0;
+    }
+
     boolean isStalled() {
         return pace == Pace.STALLED;
     }

@@ -1,5 +1,6 @@
 package io.swell.controller.fleet.hosts;
 
+import io.swell.controller.autoscaling.adaptive.NodeRoom;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostNode;
@@ -35,6 +36,11 @@ public interface NodeSupply {
     /** Whether such a replica gets a node if it finds no room, so that it is worth waiting for. */
     default boolean mayGrowFor(ResourceAmounts need, Code code) {
         return false;
+    }
+
+    /** The processors that such replicas can get beside the present ones. */
+    default NodeRoom roomFor(ResourceAmounts need, double present) {
+        return new NodeRoom(present, Double.POSITIVE_INFINITY, 0);
     }
 
     /** The time until the next node for such a replica should join; empty if none is on its way, or its pool has trouble. */

@@ -1,0 +1,117 @@
+package io.swell.controller.autoscaling.adaptive;
+
+/**
+ * Tells a batch from the lasting load. A batch is far more requests than the rate explains, which come within seconds and leave a queue. It
+ * lasts until the open requests are back where they were. Its queue is sized by {@link BatchSizing}, so the forecast holds no replicas for it.
+ *
+ * <p>The first seconds of a step look the same. But its arrivals go on, and then count as a rate; and its queue does not shrink, which ends the
+ * batch. Batches that soon follow each other count as a rate too, since their nodes would not be gone in between. Times are in seconds.
+ */
+final class Batch {
+
+    /** Arrivals that go on for longer are a rate. */
+    private static final double ARRIVAL_SECONDS = 2;
+
+    /** The same if they have brought more than {@link AdaptiveSizing#MOMENT_SECONDS} of work, which takes a sender some time. */
+    private static final double LARGE_ARRIVAL_SECONDS = 5;
+
+    /** A queue must shrink to this share while each of its requests is replaced once. */
+    private static final double SHRINKING = 0.9;
+
+    /** Hosts' means show the CPU use of a batch for up to this time after its end. */
+    private static final double LAG_SECONDS = 5;
+
+    private double now;
+    private int open;
+
+    /** The requests of about the last second. */
+    private double lately;
+
+    /** The open requests before the batch; negative without one. */
+    private int usual = -1;
+
+    /** Its open requests at the latest check, and how many must end until the next. */
+    private int checked;
+
+    private double toEnd;
+    private double beganAt = Double.NEGATIVE_INFINITY;
+    private double burstAt = Double.NEGATIVE_INFINITY;
+    private double recentUntil = Double.NEGATIVE_INFINITY;
+
+    /** The arrivals that were kept from the rate since {@link #beganAt}. */
+    private double size;
+
+    private boolean isSingle;
+    private boolean isSized;
+
+    /**
+     * Takes in an interval, and returns how many of its arrivals are no rate.
+     *
+     * @param rate of the lasting load, per second
+     * @param pause after which a burst is a new batch
+     */
+    double observe(Interval interval, int nowOpen, double rate, double pause) {
+        now += interval.seconds();
+        // The first report of a process has a queue, but no arrivals.
+        double came = Math.max(interval.arrivals(), nowOpen - open + interval.ended());
+        lately = came + Math.max(0, 1 - interval.seconds()) * lately;
+        double excess = interval.arrivals() - rate * interval.seconds();
+        boolean isBurst = interval.queued() > 0
+                && came > rate * interval.seconds()
+                && lately > 2 * rate * Math.max(1, interval.seconds()) + 1;
+        double hidden = isBurst && isFirstOfItsKind(interval, came, pause) ? Math.max(0, excess) : 0;
+        open = nowOpen;
+        toEnd -= interval.ended();
+        if (isOn() && (open <= usual || (!isBurst && toEnd <= 0 && open - usual > SHRINKING * checked))) {
+            usual = -1;
+            recentUntil = now + Math.min(LAG_SECONDS, now - beganAt);
+        } else if (isBurst || toEnd <= 0) {
+            checked = open - usual;
+            toEnd = open;
+        }
+        return hidden;
+    }
+
+    private boolean isFirstOfItsKind(Interval interval, double came, double pause) {
+        boolean isLarge = interval.queued() > AdaptiveSizing.MOMENT_SECONDS * interval.ended() / interval.seconds();
+        boolean isArriving = now - beganAt < (isLarge ? LARGE_ARRIVAL_SECONDS : ARRIVAL_SECONDS);
+        if (!isArriving && (now - burstAt > pause || came > 2 * size)) {
+            beganAt = now;
+            size = 0;
+            isArriving = true;
+        }
+        usual = isOn() ? usual : open;
+        burstAt = now;
+        isSingle = isArriving;
+        size += isArriving ? came : 0;
+        return isArriving;
+    }
+
+    /** The requests that no rate has counted; 0 unless it {@link #isSingle}. */
+    double size() {
+        return isSingle() ? size : 0;
+    }
+
+    /** Whether {@link BatchSizing} answers for its queue, or may yet. It knows no cure for a lock in each replica, which the forecast does. */
+    boolean isSized() {
+        return isOn() && (isSized || now - beganAt < AdaptiveSizing.MOMENT_SECONDS);
+    }
+
+    void setSized(boolean is) {
+        isSized = is;
+    }
+
+    boolean isOn() {
+        return usual >= 0;
+    }
+
+    /** Whether it is on, or hosts still report its use. */
+    boolean isRecent() {
+        return isOn() || now < recentUntil;
+    }
+
+    /** Whether it is on and has not been repeated, so that no reserve is kept for its like. */
+    boolean isSingle() {
+        return isSized() && isSingle;
+    }
+}
