@@ -132,17 +132,17 @@ public final class GatedJob implements CallWaits.Threads {
         }
         lookedNanos = nowNanos;
         allocatedBytes = Math.max(0, probe.allocatedBytes(its) - bytesAtEntry);
-        boolean computes = sample(probe, its, nanos);
+        Activity activity = probe.activity(its);
+        boolean computes = sample(probe, its, activity, nanos);
         // One sample may have met the loading of a class, or a lock of the log.
-        waits = !computes && (wasWaiting || kind.seemsShort());
+        waits = !computes && (wasWaiting || (activity == Activity.WAITS && kind.seemsShort()));
         wasWaiting = !computes;
         computedNanos += computes ? nanos : 0;
         double weight = (double) nanos / Math.max(1, Math.min(MEAN_NANOS, nowNanos - begunNanos));
         share += Math.min(1, weight) * ((computes ? 1 : 0) - share);
     }
 
-    private boolean sample(NodeProbe probe, Thread its, long nanos) {
-        Activity activity = probe.activity(its);
+    private boolean sample(NodeProbe probe, Thread its, Activity activity, long nanos) {
         if (activity == Activity.WAITS && wasWaiting) {
             return false;
         }

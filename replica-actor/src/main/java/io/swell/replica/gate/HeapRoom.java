@@ -21,6 +21,15 @@ final class HeapRoom {
     /** A collection may leave old garbage, so the lowest reading of this time counts. */
     private static final long MEMORY_NANOS = 30_000_000_000L;
 
+    /** For which the highest surviving share counts. */
+    private static final long PEAK_NANOS = 10_000_000_000L;
+
+    /** The share of their room from which jobs stand out from the rest of the heap. */
+    private static final double TELLING = 0.25;
+
+    /** Of the free heap, since arrays take more than their size: G1 fits only three of 256 KiB into a region of 1 MiB. */
+    private static final double USABLE = 0.8;
+
     /** The heap without the jobs, at one collection. */
     private record Rest(long bytes, long atNanos) {}
 
@@ -34,6 +43,9 @@ final class HeapRoom {
 
     /** The share of their allocations that running jobs hold. */
     private double survival = 1;
+
+    private double peak;
+    private long peakNanos;
 
     HeapRoom(long max) {
         this.max = max;
@@ -52,22 +64,32 @@ final class HeapRoom {
                 && (after < previous.bytes() - NOISE * max || (heap.latest().isComplete() && !previous.isComplete()));
         previous = heap.latest();
         double held = survival * (double) before;
-        if (!mayHideJobs && !rests.isEmpty() && before > 0) {
+        if (!rests.isEmpty() && before > 0) {
             double grown = Math.max(0, after - rest());
-            held = Math.min(held, grown);
-            learn(grown, before);
+            followPeak(grown, before, nowNanos);
+            if (!mayHideJobs) {
+                held = Math.min(held, grown);
+                lowerSurvival(grown, before);
+            }
+            survival = Math.max(survival, peak);
         }
         remember(Math.max(0, after - (long) held), nowNanos);
     }
 
-    /** The share falls only by halves, and only while the jobs use much of their room, so that they at most double at a time. */
-    private void learn(double grown, long allocated) {
-        double most = Math.min(1, (grown + NOISE * max) / (double) allocated);
-        if (most < survival && held(allocated) >= bytes() / 4) {
-            survival = Math.max(most, survival / 2);
-        } else {
-            survival =
-                    Math.max(survival, Math.min(1, (grown - NOISE * max) / Math.max((double) allocated, NOISE * max)));
+    /** The share does not fall below a recent peak, since a collection may meet jobs that are just ending. */
+    private void followPeak(double grown, long allocated, long nowNanos) {
+        peak = nowNanos - peakNanos > PEAK_NANOS ? 0 : peak;
+        double least = Math.min(1, (grown - NOISE * max) / (double) allocated);
+        if (Math.min(grown, (double) allocated) >= TELLING * bytes() && least >= peak) {
+            peak = least;
+            peakNanos = nowNanos;
+        }
+    }
+
+    /** By halves, so that the jobs at most double at a time. */
+    private void lowerSurvival(double grown, long allocated) {
+        if (held(allocated) >= TELLING * bytes()) {
+            survival = Math.min(survival, Math.max((grown + NOISE * max) / (double) allocated, survival / 2));
         }
     }
 
@@ -85,8 +107,8 @@ final class HeapRoom {
         return (long) (survival * (double) allocated);
     }
 
-    /** What they may hold, up to the limit of the heap that placement uses. */
+    /** What they may hold, below the limit of the heap that placement uses. */
     long bytes() {
-        return (long) Math.max(LEAST_SHARE * max, ReplicaHostSettings.FULL_HEAP * max - rest());
+        return (long) Math.max(LEAST_SHARE * max, USABLE * (ReplicaHostSettings.FULL_HEAP * max - rest()));
     }
 }

@@ -300,24 +300,36 @@ final class JobGateTest {
     @Test
     void jobsRunOnlyAsFarAsTheHeapHoldsThem() {
         oneByOne(4, "job", 1_000, 30);
-        assertThat(gate.read()).isEqualTo(new GateState(0, 0, 0, 5));
+        assertThat(gate.read()).isEqualTo(new GateState(0, 0, 0, 4));
 
         List<Replica> running = batch(20, "job", Activity.WAITS, 30);
-        collect(190, false);
+        collect(160, false);
 
-        assertThat(running).hasSize(5);
+        assertThat(running).hasSize(4);
         assertThat(batch(5, "job", Activity.WAITS, 30)).isEmpty();
-        assertThat(gate.read().heapLimit()).isEqualTo(5);
+        assertThat(gate.read().heapLimit()).isEqualTo(4);
         running.get(0).ends();
         assertThat(batch(5, "job", Activity.WAITS, 30)).hasSize(1);
     }
 
     @Test
     void theFirstJobsShowWhatTheOthersNeed() {
-        assertThat(batch(20, "job", Activity.WAITS, 30)).hasSize(4);
+        assertThat(batch(20, "job", Activity.WAITS, 20)).hasSize(4);
         pass(20);
 
-        assertThat(batch(20, "job", Activity.WAITS, 30)).hasSize(1);
+        assertThat(batch(20, "job", Activity.WAITS, 20)).hasSize(2);
+    }
+
+    @Test
+    void aCollectionThatMeetsJobsAtTheirEndLetsNoMoreBegin() {
+        oneByOne(2, "job", 1_000, 30);
+        batch(4, "job", Activity.WAITS, 30);
+        collect(165, true);
+
+        collect(45, true);
+        collect(45, true);
+
+        assertThat(batch(5, "job", Activity.WAITS, 30)).isEmpty();
     }
 
     @Test
@@ -326,11 +338,11 @@ final class JobGateTest {
         pass(40_000);
         collect(160, false);
         oneByOne(2, "job", 0, 10);
-        assertThat(batch(20, "job", Activity.WAITS, 10)).hasSize(4);
+        assertThat(batch(20, "job", Activity.WAITS, 10)).hasSize(3);
 
-        collect(80, true);
+        collect(70, true);
 
-        assertThat(batch(20, "job", Activity.WAITS, 10)).hasSize(12);
+        assertThat(batch(20, "job", Activity.WAITS, 10)).hasSize(9);
     }
 
     @Test
@@ -343,7 +355,7 @@ final class JobGateTest {
             collect(40, false);
         }
 
-        assertThat(begun).containsExactly(5, 5, 11);
+        assertThat(begun).containsExactly(4, 4, 9);
     }
 
     @Test
