@@ -55,6 +55,9 @@ final class Drawing {
     /** Before a later batch, a program has had a job this often, in seconds. */
     private static final double QUIET_GAP = 4;
 
+    /** Collecting a heavy job's heap takes 50 to 100 ms of CPU time. With a shorter wait, that would limit a node before its heap does. */
+    private static final double HEAP_WAIT = 4;
+
     private final long seed;
     private final int number;
     private final SplittableRandom random;
@@ -107,7 +110,7 @@ final class Drawing {
                 yield new Job(0, computes * Platform.CPU, computes * oneOf(1, 3), 0, false);
             }
             case WAITING -> new Job(0, 0.0002, oneOf(0.5, 1, 2), 0, false);
-            case HEAP -> new Job(0, 0.02, 1, (int) oneOf(15, 30), false);
+            case HEAP -> new Job(0, 0.02, HEAP_WAIT, (int) oneOf(15, 30), false);
         };
     }
 

@@ -134,9 +134,10 @@ public final class JobCode {
     /** It counts the CPU time of its thread, with that of the allocation, so it is the same work on any machine. */
     private static int work(Task task) throws InterruptedException {
         RUNNING.incrementAndGet();
+        long until = THREADS.getCurrentThreadCpuTime() + task.cpuNanos;
+        byte[][] held = {};
         try {
-            long until = THREADS.getCurrentThreadCpuTime() + task.cpuNanos;
-            byte[][] held = new byte[task.heapMib * BLOCKS_PER_MIB][(1 << 20) / BLOCKS_PER_MIB];
+            held = new byte[task.heapMib * BLOCKS_PER_MIB][(1 << 20) / BLOCKS_PER_MIB];
             long value = task.number;
             while (THREADS.getCurrentThreadCpuTime() < until) {
                 for (int i = 0; i < 10_000; i++) {
@@ -145,9 +146,9 @@ public final class JobCode {
             }
             result = value;
             TimeUnit.NANOSECONDS.sleep(task.waitNanos);
-            Reference.reachabilityFence(held);
             return task.number;
         } finally {
+            Reference.reachabilityFence(held);
             RUNNING.decrementAndGet();
         }
     }
