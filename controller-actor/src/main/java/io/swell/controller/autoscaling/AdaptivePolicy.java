@@ -280,12 +280,13 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
             observe(
                     its,
                     new Interval(seconds - NEWS_SECONDS, 0, 0, 0, 0, 0, 0, 1, context.running(), false, Pace.USUAL),
+                    0,
                     allowed);
             seconds = NEWS_SECONDS;
         }
         if (!account().isCatchingUp()) {
             Interval interval = interval(context, seconds);
-            observe(its, interval, allowed);
+            observe(its, interval, (int) context.liveOngoing(), allowed);
             sizeBatch(its, interval, context);
         }
         wanted = Math.max(sized, forUnprovenSlots(its, context));
@@ -294,8 +295,8 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         hasLearned = true;
     }
 
-    private void observe(AdaptiveSizing its, Interval interval, double allowed) {
-        sized = its.observe(interval, facts);
+    private void observe(AdaptiveSizing its, Interval interval, int open, double allowed) {
+        sized = its.observe(interval, open, facts);
         // Late calls are divided between slots and CPUs by where calls wait.
         // An overload or a full pool says nothing about CPUs.
         CallUse use = account().capacity().use();

@@ -117,12 +117,21 @@ public final class AdaptiveSizing {
         adoptedUntil = held.until();
     }
 
-    /** Returns the number of replicas there should be. */
+    /** The same with the open requests that the interval suggests. */
     public int observe(Interval interval, Facts facts) {
+        return observe(interval, (int) Math.round(interval.queued() + interval.calls()), facts);
+    }
+
+    /**
+     * Returns the number of replicas there should be.
+     *
+     * @param open requests that wait or run at the end of the interval
+     */
+    public int observe(Interval interval, int open, Facts facts) {
         now += interval.seconds();
         start.observe(facts);
         ChainLoad chain = facts.account().chain();
-        double ofBatch = followBatch(interval, facts);
+        double ofBatch = followBatch(interval, open, facts);
         boolean isSingleBatch = leavesOutBatches && batch.isSingle();
         if (!isSingleBatch || cost.isCold()) { // the requests of a batch may be unlike the others
             cost.observe(interval, window(), facts.account().lacksProcess());
@@ -163,14 +172,14 @@ public final class AdaptiveSizing {
     }
 
     /** Returns the arrivals that are no rate. A server has no batches, since its queue is partly at its callers. */
-    private double followBatch(Interval interval, Facts facts) {
+    private double followBatch(Interval interval, int open, Facts facts) {
         LoadAccount account = facts.account();
         leavesOutBatches = facts.nodeStartSeconds() > 0 || account.calls().haveWindows();
         // A node is started, and then kept empty for up to two starts.
         double pause = Math.min(ArrivalRate.MEAN_SECONDS, 3 * Math.max(MOMENT_SECONDS, start.withNodeSeconds()));
         double arrivals = account.config().kind() == SlotConfig.Kind.SERVER
                 ? 0
-                : batch.observe(interval, interval.isIdle() ? 0 : account.open(), rate.mean(), pause);
+                : batch.observe(interval, open, rate.mean(), pause);
         return leavesOutBatches ? arrivals : 0;
     }
 

@@ -15,6 +15,9 @@ final class Batch {
     /** The same if they have brought more than {@link AdaptiveSizing#MOMENT_SECONDS} of work, which takes a sender some time. */
     private static final double LARGE_ARRIVAL_SECONDS = 5;
 
+    /** Reports with arrivals are no further apart, so a longer interval has begun without any. */
+    private static final double REPORT_SECONDS = 1.5;
+
     /** A queue must shrink to this share while each of its requests is replaced once. */
     private static final double SHRINKING = 0.9;
 
@@ -57,8 +60,10 @@ final class Batch {
         lately = came + Math.max(0, 1 - interval.seconds()) * lately;
         double excess = interval.arrivals() - rate * interval.seconds();
         boolean isBurst = interval.queued() > 0
-                && came > rate * interval.seconds()
-                && lately > 2 * rate * Math.max(1, interval.seconds()) + 1;
+                && lately > 2 * rate * Math.max(1, Math.min(REPORT_SECONDS, interval.seconds())) + 1;
+        if (isBurst && !isOn()) {
+            usual = (int) Math.max(0, Math.min(open, nowOpen - lately));
+        }
         double hidden = isBurst && isFirstOfItsKind(interval, came, pause) ? Math.max(0, excess) : 0;
         open = nowOpen;
         toEnd -= interval.ended();
@@ -80,7 +85,6 @@ final class Batch {
             size = 0;
             isArriving = true;
         }
-        usual = isOn() ? usual : open;
         burstAt = now;
         isSingle = isArriving;
         size += isArriving ? came : 0;
@@ -99,6 +103,11 @@ final class Batch {
 
     void setSized(boolean is) {
         isSized = is;
+    }
+
+    /** All requests that wait or run. */
+    int open() {
+        return open;
     }
 
     boolean isOn() {

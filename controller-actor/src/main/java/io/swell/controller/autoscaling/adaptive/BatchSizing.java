@@ -39,6 +39,9 @@ public final class BatchSizing {
 
     private double now;
 
+    /** Of the batch. */
+    private double age;
+
     /** Fading sums of CPU-seconds, of the seconds of units that were full, and of the requests that ended. */
     private double cpuSum;
 
@@ -58,6 +61,9 @@ public final class BatchSizing {
     private int waiting;
     private int working;
 
+    /** The highest share of the present units' CPU that was in use. */
+    private double mostUsed;
+
     /** The units' time that a request takes; 0 until the present units have been full. */
     private double each;
 
@@ -74,7 +80,6 @@ public final class BatchSizing {
     private int withoutNodes;
 
     private boolean hadUnits;
-    private boolean hasComputed;
     private boolean isSingle;
 
     /**
@@ -113,31 +118,32 @@ public final class BatchSizing {
         use = account.calls().use();
         room = facts.hosts().room();
         waiting = (int) interval.queued();
-        working = Math.max(0, account.open() - waiting);
+        working = Math.max(0, forecast.batch().open() - waiting);
         present = Math.max(
                 inUnits(use.cpu(), 0),
                 situation.areLight()
                         ? Math.min(room.present() / declared, situation.maxReplicas())
                         : interval.replicas());
         double measured = measure(interval, forecast.isCold());
-        if (waiting > 0 && measured > 0 && present > 0 && !interval.isStalled()) {
+        boolean isStalled = interval.isStalled() && use.cpu() <= declared / 2; // long jobs give no answers either
+        if (waiting > 0 && measured > 0 && present > 0 && !isStalled) {
             each = measured;
             grow(forecast.nodeStartSeconds());
             growWithoutNodes(facts.replicaStartSeconds());
         }
-        int useful = interval.isStalled() ? 0 : WholeReplicas.up((double) account.open() / ofUnit);
+        int useful = isStalled ? 0 : WholeReplicas.up((double) forecast.batch().open() / ofUnit);
         units = Math.min(units, useful);
         withoutNodes = Math.min(withoutNodes, useful);
         hadUnits |= units > 0;
-        hasComputed |= computes();
-        forecast.batch().setSized(situation.areLight() || hasComputed || use.heapLimit() > 0 || replicas() > 0);
+        forecast.batch().setSized(situation.areLight() || mostUsed > 0.5 || use.heapLimit() > 0 || replicas() > 0);
     }
 
     private void end() {
         units = 0;
         withoutNodes = 0;
         each = 0;
-        hasComputed = false;
+        age = 0;
+        mostUsed = 0;
         cpuSum = 0;
         cpuBefore = -1;
         fullSum = 0;
@@ -155,25 +161,36 @@ public final class BatchSizing {
         double full = !isFull || interval.isStalled() ? 0 : situation.areLight() ? present : interval.busy();
         double kept = Math.exp(-Math.min(interval.seconds() / MEMORY_SECONDS, interval.ended()));
         cpuBefore = cpuBefore < 0 ? use.cpu() : kept * cpuBefore + (1 - kept) * use.cpu();
+        age += Math.min(1, interval.seconds());
+        mostUsed = present > 0 ? Math.max(mostUsed, inUnits(use.cpu(), 0) / present) : mostUsed;
         cpuSum = kept * cpuSum + use.cpu() * interval.seconds();
         fullSum = kept * fullSum + full * interval.seconds();
         endedSum = kept * endedSum + interval.ended();
         return Math.max(
-                computes() ? inUnits(cpuSeconds(), 0) / ServerGauge.FULL : 0,
+                computes() ? inUnits(cpuSeconds(), 0) / usableShare() : 0,
                 isFull && endedSum >= 1 ? fullSum / endedSum : 0);
     }
 
+    /** The share of their CPU that full units give to requests. Hosts' means tell it after some seconds; a small or cold JVM gives far less than usual. */
+    private double usableShare() {
+        return age < AdaptiveSizing.MOMENT_SECONDS / 2 ? ServerGauge.FULL : Math.min(ServerGauge.FULL, mostUsed);
+    }
+
     private boolean computes() {
-        return use.cpu() > present * declared / 2 && use.cpu() + use.waitingForCpu() >= SATURATED * present * declared;
+        return declared > 0
+                && use.cpu() > present * declared / 2
+                && use.cpu() + use.waitingForCpu() >= SATURATED * present * declared;
     }
 
     /**
      * Of a request. Until one has ended, the running ones are taken to be half done. Hosts' means lag by some seconds. That is made up for only
-     * as requests end, since the first ones load classes.
+     * as requests end or time passes, since the first ones load classes.
      */
     private double cpuSeconds() {
         double unreported = Math.max(0, use.cpu() - cpuBefore) / HostUse.READING_WEIGHT;
-        double seconds = (cpuSum + unreported * endedSum / (endedSum + FIRST_REQUESTS)) / (0.5 + endedSum);
+        double trust =
+                Math.max(endedSum / (endedSum + FIRST_REQUESTS), Math.min(1, age / AdaptiveSizing.MOMENT_SECONDS));
+        double seconds = (cpuSum + trust * unreported) / (0.5 + endedSum);
         return Math.max(0, seconds - ActorSizing.OVERHEAD_SECONDS);
     }
 
@@ -207,7 +224,9 @@ public final class BatchSizing {
 
     /** The share of its CPU that a full unit uses. */
     private double cpuShare() {
-        return Math.max(Double.MIN_NORMAL, Math.min(1, inUnits(cpuSeconds(), 0) / ServerGauge.FULL / each));
+        return computes()
+                ? 1
+                : Math.max(Double.MIN_NORMAL, Math.min(1, inUnits(cpuSeconds(), 0) / ServerGauge.FULL / each));
     }
 
     /** The present units that the lasting load leaves. */

@@ -55,10 +55,6 @@ public record Interval(
         return pace == Pace.CONTENDED;
     }
 
-    boolean isIdle() {
-        return arrivals + ended + queued + calls == 0;
-    }
-
     boolean isStalled() {
         return pace == Pace.STALLED;
     }

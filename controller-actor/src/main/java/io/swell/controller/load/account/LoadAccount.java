@@ -72,7 +72,6 @@ public final class LoadAccount {
     private boolean isCatchingUp;
     private boolean lacksProcess;
     private int replicas;
-    private int open;
     private double requestsOfReplica;
     private long reportedUntilMicros = Long.MAX_VALUE;
 
@@ -239,7 +238,6 @@ public final class LoadAccount {
     private @Nullable Step advance(Totals now, long integralMicros) {
         hasQueue = now.queued() > 0;
         replicas = now.replicas();
-        open = now.queued() + now.working();
         if (calls.haveWindows() || hasQueue || latestOfActors != null) {
             latestOfActors = latestOfActors == null ? new KeptTotals() : latestOfActors;
             latestOfActors.set(now);
@@ -404,11 +402,6 @@ public final class LoadAccount {
     /** The totals before the present decision. Only with windows, or once something has waited. */
     public Totals latestOfActors() {
         return Objects.requireNonNull(latestOfActors).get();
-    }
-
-    /** The requests that waited or ran at the latest decision. */
-    public int open() {
-        return open;
     }
 
     /** That ran at the latest decision. */

@@ -520,7 +520,7 @@ public final class Pool {
         return config.keepEmpty().map(Times::micros).orElse(defaultKeepEmptyMicros(startTimes.usualMicros()));
     }
 
-    /** At most a minute, since the policy has held the replicas of the node for minutes already. */
+    /** At most a minute. After a peak, the policy has held the replicas of the node for minutes already. */
     public static long defaultKeepEmptyMicros(long startMicros) {
         return Math.min(Times.MINUTE, 2 * startMicros);
     }
