@@ -145,13 +145,14 @@ async function repeat(changes) {
   }
 }
 
-/** Differs from the example only in the pods' requests, so that they fit on one machine. */
+/** Differs from the example so that five pods fit on one machine: they request less, and their pricers sleep and each reserve a pod. */
 async function prepare() {
   cpSync(join(example, "kubernetes"), join(files, "kubernetes"), { recursive: true });
   const manifest = join(files, "kubernetes/before/carts.yaml");
   writeFileSync(manifest, readFileSync(manifest, "utf8").replace("cpu: 1500m, memory: 1Gi", "cpu: 250m, memory: 400Mi"));
   const image = join(files, "image.tar");
-  const java = ["java", ...process.argv.slice(2), "-cp", "/opt/app/classes:/opt/app/dependency/*", "com.example.carts.Carts"];
+  const scaling = ["min-replicas=3", "max-replicas=5", "share-when-quiet=false"].map((it) => `-Dswell.deployments.pricers.autoscaling.${it}`);
+  const java = ["java", "-Dcarts.pricers-sleep=true", ...scaling, ...process.argv.slice(2), "-cp", "/opt/app/classes:/opt/app/dependency/*", "com.example.carts.Carts"];
   await run(join(here, "image"), [image, "registry.example/carts:1", join(example, "target"), ...java]);
   await run(join(here, "cluster"), ["load", `${folder}`, image]);
 }

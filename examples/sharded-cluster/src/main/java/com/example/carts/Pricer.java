@@ -14,11 +14,27 @@ final class Pricer {
 
     static final ServiceKey<GetPrice> KEY = ServiceKey.create(GetPrice.class, "pricers");
 
+    /** How long a price takes to compute. */
+    private static final long MILLIS = 200;
+
+    /** For five busy pods on a machine with fewer CPUs. A pricer that sleeps gets a pod only with {@code share-when-quiet = false}. */
+    private static final boolean SLEEPS = Boolean.getBoolean("carts.pricers-sleep");
+
     static Behavior<GetPrice> create() {
         return Behaviors.receiveMessage(get -> {
-            Thread.sleep(200); // in place of a computation, so that several pods fit on a laptop
+            work();
             get.replyTo().tell(new Price(get.item(), 100L * get.item().length()));
             return Behaviors.same();
         });
+    }
+
+    private static void work() throws InterruptedException {
+        if (SLEEPS) {
+            Thread.sleep(MILLIS);
+            return;
+        }
+        for (long end = System.nanoTime() + MILLIS * 1_000_000; System.nanoTime() - end < 0; ) {
+            Thread.onSpinWait();
+        }
     }
 }
