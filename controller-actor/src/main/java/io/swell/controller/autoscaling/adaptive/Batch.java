@@ -18,6 +18,11 @@ final class Batch {
     /** Reports with arrivals are no further apart, so a longer interval has begun without any. */
     private static final double REPORT_SECONDS = 1.5;
 
+    /** Requests that usually come in clumps are a batch only beyond so many standard deviations. Their clumps have a long tail. */
+    private static final double DEVIATIONS = 10;
+
+    private static final double VARIANCE_SECONDS = 300;
+
     /** A queue must shrink to this share while each of its requests is replaced once. */
     private static final double SHRINKING = 0.9;
 
@@ -29,6 +34,8 @@ final class Batch {
 
     /** The requests of about the last second. */
     private double lately;
+
+    private double variance;
 
     /** The open requests before the batch; negative without one. */
     private int usual = -1;
@@ -59,8 +66,7 @@ final class Batch {
         double came = Math.max(interval.arrivals(), nowOpen - open + interval.ended());
         lately = came + Math.max(0, 1 - interval.seconds()) * lately;
         double excess = interval.arrivals() - rate * interval.seconds();
-        boolean isBurst = interval.queued() > 0
-                && lately > 2 * rate * Math.max(1, Math.min(REPORT_SECONDS, interval.seconds())) + 1;
+        boolean isBurst = exceedsChance(rate, interval.seconds()) && interval.queued() > 0;
         if (isBurst && !isOn()) {
             usual = (int) Math.max(0, Math.min(open, nowOpen - lately));
         }
@@ -75,6 +81,16 @@ final class Batch {
             toEnd = open;
         }
         return hidden;
+    }
+
+    /** Whether the requests of the last second are more than this load brings by chance. Only those within that limit count for its variance. */
+    private boolean exceedsChance(double rate, double seconds) {
+        double expected = rate * Math.max(1, Math.min(REPORT_SECONDS, seconds));
+        double most = 2 * expected + 1 + DEVIATIONS * Math.sqrt(Math.max(0, variance - expected));
+        double deviation = Math.min(lately, most) - expected;
+        variance = variance * Math.exp(-seconds / VARIANCE_SECONDS)
+                + Math.min(1, seconds) / VARIANCE_SECONDS * deviation * deviation;
+        return lately > most;
     }
 
     private boolean isFirstOfItsKind(Interval interval, double came, double pause) {

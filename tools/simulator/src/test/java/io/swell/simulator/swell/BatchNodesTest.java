@@ -147,6 +147,15 @@ class BatchNodesTest {
     }
 
     @Test
+    void clumpsThatAreUsualCountAsALastingLoad() {
+        for (int at = 0; at < 390; at += 4) {
+            batch(at, 20, 0.3, 0);
+        }
+
+        assertThat(play(true).nodes()).isNotEmpty().allMatch(node -> node.ended() > 390);
+    }
+
+    @Test
     void aStepKeepsItsNodesAsAPeak() {
         steady(0, 60, 2.5, 0.2);
         steady(60, 200, 12, 0.2);
