@@ -162,7 +162,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
 
     @Override
     public int lastingReplicas() {
-        if (batch != null && hasBatch()) {
+        if (batch != null && sizesBatches()) {
             return Math.max(sized, batch.withNodes());
         }
         return isBridging || hasWindows ? sized : Integer.MAX_VALUE;
@@ -194,7 +194,11 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
 
     @Override
     public boolean hasBatch() {
-        return batch != null && sizing != null && sizing.leavesOutBatches();
+        return sizing != null && sizing.hasSingleBatch();
+    }
+
+    private boolean sizesBatches() {
+        return sizing != null && sizing.leavesOutBatches();
     }
 
     @Override
@@ -203,7 +207,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     }
 
     private int forBatch() {
-        return batch != null && hasBatch() ? batch.replicas() : 0;
+        return batch != null && sizesBatches() ? batch.replicas() : 0;
     }
 
     @Override
@@ -489,7 +493,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         if (batch != null && !batch.words().isEmpty()) {
             return Nouns.of(account()).in(batch.words())
                     + SUM
-                    + (hasBatch() ? "beside them, " + its.sum(unit()) : "replicas are kept for the next batch");
+                    + (sizesBatches() ? "beside them, " + its.sum(unit()) : "replicas are kept for the next batch");
         }
         if (actors != null && followsOpenMessages()) {
             return Nouns.of(account())

@@ -37,7 +37,7 @@ public interface PolicyOutlook {
         return Double.POSITIVE_INFINITY;
     }
 
-    /** Whether a batch is under way, or hosts still report its use. The policy has then sized the nodes for the queue, and none is held for it. */
+    /** Whether a single batch is under way, or hosts still report its use. The policy has then sized the nodes for the queue, and none is held for it. */
     default boolean hasBatch() {
         return false;
     }

@@ -132,12 +132,12 @@ public final class AdaptiveSizing {
         start.observe(facts);
         ChainLoad chain = facts.account().chain();
         double ofBatch = followBatch(interval, open, facts);
-        boolean isSingleBatch = leavesOutBatches && batch.isSingle();
+        boolean isSingleBatch = hasSingleBatch();
         if (!isSingleBatch || cost.isCold()) { // the requests of a batch may be unlike the others
             cost.observe(interval, window(), facts.account().lacksProcess());
             cost.fitActor(facts.account().actorSeconds(), interval);
         }
-        double waiting = interval.isStalled() || (leavesOutBatches && batch.isSized()) ? 0 : interval.queued();
+        double waiting = interval.isStalled() || (isSingleBatch && batch.isOn()) ? 0 : interval.queued();
         queue.observe(
                 interval,
                 waiting,
@@ -197,6 +197,11 @@ public final class AdaptiveSizing {
         return batch.isRecent();
     }
 
+    /** Whether that batch is left out of all that the forecast learns and holds. */
+    public boolean hasSingleBatch() {
+        return leavesOutBatches && batch.isSingle();
+    }
+
     /** The replicas that the lasting load keeps busy, at the rate of the last seconds if that is higher. */
     public double load() {
         return Math.max(need.load(), rate.present() * cost.replicaSeconds());
@@ -221,7 +226,7 @@ public final class AdaptiveSizing {
     private Need need(Interval interval, double perSecond, double waiting, double caution, boolean hasCheapReplicas) {
         double each = cost.replicaSeconds();
         double ofRate = perSecond * each;
-        double load = Math.max(ofRate, leavesOutBatches && batch.isRecent() ? 0 : cost.lastingBusy());
+        double load = Math.max(ofRate, hasSingleBatch() ? 0 : cost.lastingBusy());
         double trend = queue.isOfPause() ? 0 : trend(load, rate.rise() * each);
         double drift = Math.max(0, DRIFT * load * Math.sqrt(start.seconds() / 60) - trend);
         double onlyKept = needsEvidence(interval) ? DRIFT * load : 0;

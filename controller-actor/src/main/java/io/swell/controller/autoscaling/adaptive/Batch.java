@@ -51,7 +51,9 @@ final class Batch {
     /** The arrivals that were kept from the rate since {@link #beganAt}. */
     private double size;
 
-    private boolean isSingle;
+    /** Those of later bursts, which have counted as a rate. */
+    private double repeated;
+
     private boolean isSized;
 
     /**
@@ -99,31 +101,28 @@ final class Batch {
         if (!isArriving && (now - burstAt > pause || came > 2 * size)) {
             beganAt = now;
             size = 0;
+            repeated = 0;
             isArriving = true;
         }
         burstAt = now;
-        isSingle = isArriving;
         size += isArriving ? came : 0;
+        repeated += isArriving ? 0 : came;
         return isArriving;
     }
 
-    /** The requests that no rate has counted; 0 unless it {@link #isSingle}. */
+    /** The requests that no rate has counted. */
     double size() {
-        return isSingle() ? size : 0;
-    }
-
-    /** Whether {@link BatchSizing} answers for its queue, or may yet. It knows no cure for a lock in each replica, which the forecast does. */
-    boolean isSized() {
-        return isOn() && (isSized || now - beganAt < AdaptiveSizing.MOMENT_SECONDS);
-    }
-
-    void setSized(boolean is) {
-        isSized = is;
+        return size;
     }
 
     /** All requests that wait or run. */
     int open() {
         return open;
+    }
+
+    /** Sets whether {@link BatchSizing} answers for its queue. That knows no cure for a lock in each replica, which the forecast does. */
+    void setSized(boolean is) {
+        isSized = is;
     }
 
     boolean isOn() {
@@ -135,8 +134,8 @@ final class Batch {
         return isOn() || now < recentUntil;
     }
 
-    /** Whether it is on and has not been repeated, so that no reserve is kept for its like. */
+    /** Whether it is recent, has not been repeated, and is sized or may yet be. Nothing is learned from it then, and nothing kept for its like. */
     boolean isSingle() {
-        return isSized() && isSingle;
+        return isRecent() && repeated < size / 2 && (isSized || now - beganAt < AdaptiveSizing.MOMENT_SECONDS);
     }
 }

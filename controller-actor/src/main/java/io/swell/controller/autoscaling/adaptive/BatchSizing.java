@@ -5,8 +5,6 @@ import io.swell.controller.load.JobDeadlines;
 import io.swell.controller.load.WholeReplicas;
 import io.swell.controller.load.account.LoadAccount;
 import io.swell.controller.load.slots.CallUse;
-import io.swell.shared.measure.ServerGauge;
-import io.swell.shared.protocol.hosts.HostUse;
 import java.util.Locale;
 
 /**
@@ -14,7 +12,7 @@ import java.util.Locale;
  *
  * <pre>
  * unit     the declared CPU of one replica
- * work     waiting requests × the units' time that one takes, measured since the batch began
+ * work     waiting requests × the units' time that one takes, by {@link BatchWork}
  * units    those of the lasting load + those that {@link JobDeadlines} gives the work; at most what the open requests and the pools can use
  * </pre>
  *
@@ -24,32 +22,13 @@ import java.util.Locale;
  */
 public final class BatchSizing {
 
-    /** Nodes are full if the threads that run or wait for a CPU could use this share of it, and use half. */
-    private static final double SATURATED = 0.75;
-
-    /** The work of a request is the mean of about this time. */
-    private static final double MEMORY_SECONDS = 30;
-
-    private static final double FIRST_REQUESTS = 5;
-
     /** The share of a unit that may be lacking, since idle neighbours reserve a little. */
     private static final double NEARLY = 0.1;
 
     private final ComingSlots coming = new ComingSlots();
 
+    private BatchWork work = new BatchWork();
     private double now;
-
-    /** Of the batch. */
-    private double age;
-
-    /** Fading sums of CPU-seconds, of the seconds of units that were full, and of the requests that ended. */
-    private double cpuSum;
-
-    private double fullSum;
-    private double endedSum;
-
-    /** Hosts' mean of the CPU use when the sums began; negative before that. */
-    private double cpuBefore = -1;
 
     /** As of the latest interval. */
     private Situation situation;
@@ -60,9 +39,6 @@ public final class BatchSizing {
     private double present;
     private int waiting;
     private int working;
-
-    /** The highest share of the present units' CPU that was in use. */
-    private double mostUsed;
 
     /** The units' time that a request takes; 0 until the present units have been full. */
     private double each;
@@ -135,19 +111,14 @@ public final class BatchSizing {
         units = Math.min(units, useful);
         withoutNodes = Math.min(withoutNodes, useful);
         hadUnits |= units > 0;
-        forecast.batch().setSized(situation.areLight() || mostUsed > 0.5 || use.heapLimit() > 0 || replicas() > 0);
+        forecast.batch().setSized(situation.areLight() || work.hasComputed() || use.heapLimit() > 0 || replicas() > 0);
     }
 
     private void end() {
         units = 0;
         withoutNodes = 0;
         each = 0;
-        age = 0;
-        mostUsed = 0;
-        cpuSum = 0;
-        cpuBefore = -1;
-        fullSum = 0;
-        endedSum = 0;
+        work = new BatchWork();
         coming.of(0, 0, 1, 0, now);
     }
 
@@ -157,41 +128,10 @@ public final class BatchSizing {
 
     /** Returns the units' time that a request takes; 0 unless the present units are full. */
     private double measure(Interval interval, boolean isCold) {
-        boolean isFull = situation.areLight() ? use.heapLimit() > 0 : !isCold || endedSum > CallCost.FEW_CALLS;
-        double full = !isFull || interval.isStalled() ? 0 : situation.areLight() ? present : interval.busy();
-        double kept = Math.exp(-Math.min(interval.seconds() / MEMORY_SECONDS, interval.ended()));
-        cpuBefore = cpuBefore < 0 ? use.cpu() : kept * cpuBefore + (1 - kept) * use.cpu();
-        age += Math.min(1, interval.seconds());
-        mostUsed = present > 0 ? Math.max(mostUsed, inUnits(use.cpu(), 0) / present) : mostUsed;
-        cpuSum = kept * cpuSum + use.cpu() * interval.seconds();
-        fullSum = kept * fullSum + full * interval.seconds();
-        endedSum = kept * endedSum + interval.ended();
-        return Math.max(
-                computes() ? inUnits(cpuSeconds(), 0) / usableShare() : 0,
-                isFull && endedSum >= 1 ? fullSum / endedSum : 0);
-    }
-
-    /** The share of their CPU that full units give to requests. Hosts' means tell it after some seconds; a small or cold JVM gives far less than usual. */
-    private double usableShare() {
-        return age < AdaptiveSizing.MOMENT_SECONDS / 2 ? ServerGauge.FULL : Math.min(ServerGauge.FULL, mostUsed);
-    }
-
-    private boolean computes() {
-        return declared > 0
-                && use.cpu() > present * declared / 2
-                && use.cpu() + use.waitingForCpu() >= SATURATED * present * declared;
-    }
-
-    /**
-     * Of a request. Until one has ended, the running ones are taken to be half done. Hosts' means lag by some seconds. That is made up for only
-     * as requests end or time passes, since the first ones load classes.
-     */
-    private double cpuSeconds() {
-        double unreported = Math.max(0, use.cpu() - cpuBefore) / HostUse.READING_WEIGHT;
-        double trust =
-                Math.max(endedSum / (endedSum + FIRST_REQUESTS), Math.min(1, age / AdaptiveSizing.MOMENT_SECONDS));
-        double seconds = (cpuSum + trust * unreported) / (0.5 + endedSum);
-        return Math.max(0, seconds - ActorSizing.OVERHEAD_SECONDS);
+        boolean isFull = situation.areLight() ? use.heapLimit() > 0 : !isCold || !work.hasFewRequests();
+        double full = situation.areLight() ? present : interval.busy();
+        work.observe(interval, use, present * declared, isFull && !interval.isStalled() ? full : 0);
+        return Math.max(work.computes() ? work.processorSeconds() / declared : 0, isFull ? work.fullSeconds() : 0);
     }
 
     private void grow(double start) {
@@ -203,7 +143,7 @@ public final class BatchSizing {
                 situation.areLight()
                         ? present + room.further() / declared
                         : inUnits(room.present() + room.further(), Integer.MAX_VALUE) / cpuShare(),
-                situation.maxReplicas() / replicasOfUnit());
+                (double) situation.maxReplicas() / replicasOfUnit());
         int allowed = Math.min(WholeReplicas.up(wanted - NEARLY), (int) (most + NEARLY));
         if (allowed > planned() + NEARLY) {
             units = allowed;
@@ -224,9 +164,7 @@ public final class BatchSizing {
 
     /** The share of its CPU that a full unit uses. */
     private double cpuShare() {
-        return computes()
-                ? 1
-                : Math.max(Double.MIN_NORMAL, Math.min(1, inUnits(cpuSeconds(), 0) / ServerGauge.FULL / each));
+        return Math.max(Double.MIN_NORMAL, Math.min(1, inUnits(work.processorSeconds(), 0) / each));
     }
 
     /** The present units that the lasting load leaves. */
@@ -277,7 +215,9 @@ public final class BatchSizing {
         double seconds = before + Math.max(each, (waiting * each - spare * before) / (spare + added));
         boolean lacksNodes = nodes == 0 && room.ofNode() > 0 && room.further() == 0 && wanted > present + NEARLY;
         return String.format(Locale.ROOT, waiting == 1 ? "%d message waits" : "%,d messages wait", waiting)
-                + (use.heapLimit() > 0 ? " for heap" : ", " + ActorReason.time(waiting * cpuSeconds()) + " of CPU time")
+                + (use.heapLimit() > 0
+                        ? " for heap"
+                        : ", " + ActorReason.time(waiting * work.cpuSeconds()) + " of CPU time")
                 + (nodes == 0 ? "; " : "; with " + nodes + (nodes == 1 ? " more node " : " more nodes "))
                 + (waiting == 1 ? "it is" : "they are") + " done in about " + ActorReason.time(seconds)
                 + (lacksNodes ? ", since the pools allow no more nodes" : "");
