@@ -96,7 +96,27 @@ public final class SharedRoom {
                 : CallUse.of(id, List.of(use)).longJobs() / (int) Math.max(1, Math.ceil(use.processors()));
     }
 
-    /** In the processors that hosts offer, as replicas are placed by those. */
+    /**
+     * The share of the hosts' offered CPU that they have. It is below 1 only for containers with a limit of less than one CPU, since
+     * Java rounds that up. Replicas are placed by what is offered, so a replica there has only this share of what it declares.
+     */
+    public double realShareOfCpu() {
+        double offered = 0;
+        double real = 0;
+        for (Host host : hosts.all()) {
+            offered += Packing.cpu(host.resources());
+            real += realCpu(host);
+        }
+        return real > 0 ? real / offered : 1;
+    }
+
+    private static double realCpu(Host host) {
+        double offered = Packing.cpu(host.resources());
+        HostUse use = host.use();
+        return use != null && use.processors() < 1 ? Math.min(offered, use.processors()) : offered;
+    }
+
+    /** In the processors that hosts offer, as replicas are placed by those, and as far as they have them. */
     public NodeRoom roomFor(DeploymentId id) {
         DeploymentState deployment = deployments.get(id);
         if (deployment == null || !deployment.isDeployed()) {
@@ -112,10 +132,12 @@ public final class SharedRoom {
                                 .filter(share -> !share.deployment().equals(id))
                                 .mapToDouble(HostUse.Share::cpu)
                                 .sum();
-                present += Math.max(0, Packing.cpu(host.resources()) - ofOthers);
+                present += Math.max(0, realCpu(host) - ofOthers);
             }
         }
-        return hosts.supply().roomFor(deployment.template().resources(), present);
+        return hosts.supply()
+                .roomFor(deployment.template().resources(), present)
+                .withRealShare(realShareOfCpu());
     }
 
     public boolean lacksRoom(DeploymentId id) {

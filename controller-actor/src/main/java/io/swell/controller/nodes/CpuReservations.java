@@ -142,6 +142,7 @@ final class CpuReservations {
     private final Map<DeploymentId, Use> uses = new HashMap<>();
     private long observedMicros;
     private double meanCpuOfAll;
+    private double realShare = 1;
 
     /**
      * The share of each mean that stands for the time before this controller. Means begin at 0, which is only right in a new cluster.
@@ -174,6 +175,7 @@ final class CpuReservations {
             return;
         }
         observedMicros = nowMicros;
+        realShare = fleet.sharing().realShareOfCpu();
         double watched = Math.max(SHORTEST_MEAN_SECONDS, (double) (nowMicros - beganMicros) / Times.SECOND);
         double weight = -Math.expm1(-(double) passedMicros / Times.SECOND / Math.min(MEMORY_SECONDS, watched));
         unseen = uses.isEmpty() && fleet.hasAdopted() ? 1 : (1 - weight) * unseen;
@@ -378,8 +380,7 @@ final class CpuReservations {
                         ongoing,
                         (double) replicas * autoscaler.of(config.id()).slots().present());
         if (hasActors(config) && !use.computesElsewhere) { // a batch is over before a node could start
-            bySlots = Math.min(
-                    bySlots, autoscaler.of(config.id()).outlook().replicasOfCpu() * Packing.cpu(config.resources()));
+            bySlots = Math.min(bySlots, autoscaler.of(config.id()).outlook().replicasOfCpu() * cpuOfReplica(config));
         }
         // Thousands of short calls that wait may be done in a second.
         return use.measuredRate > 0
@@ -411,8 +412,12 @@ final class CpuReservations {
 
     /** What a call is assumed to use until it is measured, and the most that it is charged of CPU that no deployment is known to use. */
     private double cpuOfSlot(DeploymentConfig config) {
-        return Packing.cpu(config.resources())
-                / autoscaler.of(config.id()).slots().present();
+        return cpuOfReplica(config) / autoscaler.of(config.id()).slots().present();
+    }
+
+    /** What a replica has when it reserves all that it declares. */
+    private double cpuOfReplica(DeploymentConfig config) {
+        return realShare * Packing.cpu(config.resources());
     }
 
     private Reservation reservation(DeploymentConfig config, Use use, double presentDemand, int replicas) {
@@ -435,7 +440,7 @@ final class CpuReservations {
         // All idle actors of a deployment count as one replica.
         double leastStep =
                 idleStep - (hasActors(config) ? STEPS * Math.getExponent((double) Math.max(1, replicas)) : 0);
-        double wanted = Math.max(leastStep, stepOf(reserved / Packing.cpu(config.resources())));
+        double wanted = Math.max(leastStep, stepOf(reserved / cpuOfReplica(config)));
         // Tiny shares need no fine steps.
         double stride = wanted < Math.max(idleStep, stepOf(IDLE_SHARE)) ? STEPS : 1;
         if (wanted == 0 || wanted == leastStep || Math.abs(wanted - use.step) >= stride) {

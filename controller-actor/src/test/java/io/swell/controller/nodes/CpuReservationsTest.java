@@ -224,6 +224,21 @@ class CpuReservationsTest {
     }
 
     @Test
+    void aReplicaThatUsesItsContainersLimitReservesTheWholeCpuThatJavaCountsThere() {
+        start(1, "");
+        SimulatedHost host = cluster.addOutside("only", 1);
+        play(60, deployment -> 0);
+        HostUse.Share computing = new HostUse.Share(new DeploymentId("d0"), 1, 0.22, false, 0);
+
+        cluster.fleet.hostUsed(host.process, new HostUse(0.25, 0.22, false, 0, 0, List.of(computing)));
+        play(120, deployment -> 0);
+
+        assertThat(leastFreeCpu()).isZero();
+        assertThat(cluster.fleet.sharing().roomFor(computing.deployment()).present())
+                .isEqualTo(0.25);
+    }
+
+    @Test
     void aNewControllerOrdersAndMovesNothing() {
         start(20, POOL);
         play(200, deployment -> deployment < 3 ? 4 : 0);

@@ -93,6 +93,7 @@ public final class BatchSizing {
         }
         use = account.calls().use();
         room = facts.hosts().room();
+        declared *= room.realShare();
         waiting = (int) interval.queued();
         working = Math.max(0, forecast.batch().open() - waiting);
         present = Math.max(
