@@ -1,10 +1,10 @@
 package io.swell.controller.cycle;
 
 import io.swell.controller.autoscaling.adaptive.ActorHosts;
-import io.swell.controller.autoscaling.adaptive.NodeRoom;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.load.slots.CallUse;
+import io.swell.controller.load.slots.NodeRoom;
 import io.swell.shared.id.DeploymentId;
 
 /** Answers the autoscaler's questions about the nodes of a router's actors from the fleet. */

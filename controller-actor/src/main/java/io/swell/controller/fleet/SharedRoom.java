@@ -1,12 +1,12 @@
 package io.swell.controller.fleet;
 
-import io.swell.controller.autoscaling.adaptive.NodeRoom;
 import io.swell.controller.fleet.deployments.DeploymentState;
 import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.Hosts;
 import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.fleet.hosts.Replica;
 import io.swell.controller.load.slots.CallUse;
+import io.swell.controller.load.slots.NodeRoom;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;

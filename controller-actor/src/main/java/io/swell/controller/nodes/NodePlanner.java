@@ -2,13 +2,13 @@ package io.swell.controller.nodes;
 
 import static java.util.Objects.requireNonNull;
 
-import io.swell.controller.autoscaling.adaptive.NodeRoom;
 import io.swell.controller.fleet.FleetSnapshot;
 import io.swell.controller.fleet.FleetSnapshot.HostState;
 import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.NodeSupply;
 import io.swell.controller.fleet.hosts.Packing;
 import io.swell.controller.fleet.hosts.Phase;
+import io.swell.controller.load.slots.NodeRoom;
 import io.swell.controller.nodes.accounting.NodeLedger;
 import io.swell.controller.nodes.accounting.PoolMemory;
 import io.swell.controller.nodes.machines.MachineTracker;

@@ -1,5 +1,7 @@
 package io.swell.controller.autoscaling.adaptive;
 
+import io.swell.controller.load.slots.NodeRoom;
+
 /** What the nodes offer to one deployment's actors. Each answer is worked out when it is asked for. */
 public interface ActorHosts {
 

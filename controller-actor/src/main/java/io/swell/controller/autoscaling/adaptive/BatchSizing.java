@@ -5,6 +5,7 @@ import io.swell.controller.load.JobDeadlines;
 import io.swell.controller.load.WholeReplicas;
 import io.swell.controller.load.account.LoadAccount;
 import io.swell.controller.load.slots.CallUse;
+import io.swell.controller.load.slots.NodeRoom;
 import java.util.Locale;
 
 /**

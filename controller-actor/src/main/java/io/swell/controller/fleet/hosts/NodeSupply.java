@@ -1,6 +1,6 @@
 package io.swell.controller.fleet.hosts;
 
-import io.swell.controller.autoscaling.adaptive.NodeRoom;
+import io.swell.controller.load.slots.NodeRoom;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostNode;

@@ -1,4 +1,4 @@
-package io.swell.controller.autoscaling.adaptive;
+package io.swell.controller.load.slots;
 
 /**
  * The processors that one deployment has and can get.
@@ -10,7 +10,7 @@ package io.swell.controller.autoscaling.adaptive;
  */
 public record NodeRoom(double present, double further, double ofNode, double realShare) {
 
-    static final NodeRoom UNLIMITED = new NodeRoom(Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY, 0);
+    public static final NodeRoom UNLIMITED = new NodeRoom(Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY, 0);
 
     /** Of nodes that have what they offer. */
     public NodeRoom(double present, double further, double ofNode) {
