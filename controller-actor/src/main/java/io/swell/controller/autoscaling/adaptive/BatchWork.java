@@ -64,14 +64,14 @@ final class BatchWork {
     }
 
     /**
-     * Of a request. Until one has ended, the running ones are taken to be half done. Hosts' means lag by some seconds. That is made up for only
+     * Of a request. Until one has ended, the running ones are taken to be a third done, since a late node costs more than a needless one. Hosts' means lag by some seconds. That is made up for only
      * as requests end or time passes, since the first ones load classes.
      */
     double cpuSeconds() {
         double unreported = Math.max(0, use.cpu() - cpuBefore) / HostUse.READING_WEIGHT;
         double trust =
                 Math.max(endedSum / (endedSum + FIRST_REQUESTS), Math.min(1, age / AdaptiveSizing.MOMENT_SECONDS));
-        double seconds = (cpuSum + trust * unreported) / (0.5 + endedSum);
+        double seconds = (cpuSum + trust * unreported) / (1 / 3.0 + endedSum);
         return Math.max(0, seconds - ActorSizing.OVERHEAD_SECONDS);
     }
 
