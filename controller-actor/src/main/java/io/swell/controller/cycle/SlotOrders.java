@@ -38,6 +38,7 @@ final class SlotOrders {
         if (hasRead) {
             dueMicros = nowMicros + INTERVAL_MICROS;
             autoscaler.observeUse(CallUse.of(fleet.uses().values()));
+            autoscaler.observeRealShare(fleet.sharing().realShareOfCpu());
         }
     }
 

@@ -64,6 +64,7 @@ public final class Autoscaler {
     private final Set<DeploymentId> resized = new LinkedHashSet<>();
     private final Set<DeploymentId> withOtherNeeds = new LinkedHashSet<>();
     private Set<DeploymentId> inUse = Set.of();
+    private double realShare = 1;
     private Set<DeploymentId> reconfigured = new LinkedHashSet<>();
     private @Nullable Nodes nodes;
     private long wallOffsetMillis = UNKNOWN;
@@ -283,6 +284,11 @@ public final class Autoscaler {
         inUse = uses.keySet();
     }
 
+    /** Takes in the share of their offered CPU that the hosts have. */
+    public void observeRealShare(double share) {
+        realShare = share;
+    }
+
     /** Takes in how full a server's node is. That may change without any request. */
     public void observeServer(ServerUse use, long nowMicros) {
         Scaled scaled = deployments.find(use.deployment());
@@ -418,6 +424,7 @@ public final class Autoscaler {
                     next.state.account().take(nodes.useOf(next.state.id()));
                 }
             }
+            next.state.account().setRealShare(realShare);
             next.state.watchCalls(next.load, next.running, nowMicros);
             noteSlots(next);
             Decision decision = next.state.decide(observe(next, nowMicros, oldestReportMicros));

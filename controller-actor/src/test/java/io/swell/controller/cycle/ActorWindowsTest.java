@@ -66,6 +66,19 @@ final class ActorWindowsTest {
         assertThat(tax.play(15).target()).isLessThan(peak);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.25, 2", "1, 1"})
+    void aQuarterOfACpuFillsAContainerWithThatLimit(double limit, int actors) {
+        PlayedActors tax = new PlayedActors(README);
+        tax.use = new ActorUse(Kind.LONG_TURNS, 1, 0.06, true);
+        tax.offeredCpu = 1;
+        tax.processors = limit;
+        tax.rate = 4;
+        tax.cpu = 0.24;
+
+        assertThat(tax.play(60).target()).isEqualTo(actors);
+    }
+
     @Test
     void actorsThatComputeStillNeedAnotherNode() {
         PlayedActors tax = new PlayedActors(README);

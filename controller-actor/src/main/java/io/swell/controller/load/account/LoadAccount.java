@@ -123,6 +123,11 @@ public final class LoadAccount {
         }
     }
 
+    /** Sets the share of its declared CPU that a replica has. A server's nodes measure their own size. */
+    public void setRealShare(double share) {
+        calls.setRealShare(config.kind() == SlotConfig.Kind.SERVER ? 1 : share);
+    }
+
     /** Sets the ongoing requests that its policy aims at for each replica; 0 unless the policy goes by them. */
     public void setRequestsOfReplica(double requests) {
         requestsOfReplica = requests;

@@ -17,6 +17,7 @@ public final class MeasuredCalls {
     private final UsualTime usual = new UsualTime();
     private CallUse use = CallUse.NONE;
     private double coldShare;
+    private double realShare = 1;
     /** Outlasts a time without calls, in which hosts report nothing. */
     private ActorUse actor = ActorUse.NONE;
 
@@ -71,6 +72,11 @@ public final class MeasuredCalls {
     /** Sets the share of the calls' time that is due to a warm-up. Such calls say nothing about the slots or the CPU that are needed. */
     public void setColdShare(double share) {
         coldShare = share;
+    }
+
+    /** Sets the share of its declared CPU that a replica has; see {@link NodeRoom}. */
+    public void setRealShare(double share) {
+        realShare = share;
     }
 
     /** Takes in about a second. Calls that wait for another deployment say as little as cold ones. */
@@ -155,6 +161,6 @@ public final class MeasuredCalls {
                 : Math.min(
                                 (1 - coldShare) * use.cpu(),
                                 ServerCpu.MOST_PER_REQUEST * Math.max(1, cpuOfReplica) * running)
-                        / (ServerGauge.FULL * cpuOfReplica);
+                        / (ServerGauge.FULL * realShare * cpuOfReplica);
     }
 }
