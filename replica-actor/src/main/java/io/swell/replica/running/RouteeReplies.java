@@ -114,7 +114,7 @@ final class RouteeReplies {
         } else if (content instanceof ByteString bytes) {
             mostBytes = bytes.length();
         }
-        return !channel.fitsOrdinaryFrame(mostBytes) && channel.isAtCaller(recipient);
+        return !PayloadChannel.fitsAnyFrame(mostBytes) && channel.isAtCaller(recipient);
     }
 
     private ReplyClass classOf(Object content) {

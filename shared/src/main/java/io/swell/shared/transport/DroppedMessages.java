@@ -25,6 +25,9 @@ final class DroppedMessages {
     /** Time in which a queue has emptied, or the program is far beyond what its network can carry. */
     private static final Duration PAUSE = Duration.ofMillis(100);
 
+    /** In Artery's reason for a message that fits no frame, and so would be dropped again. */
+    private static final String TOO_LARGE = "oversized";
+
     private DroppedMessages() {}
 
     /** @param isGone whether the cluster has removed the process at an address */
@@ -32,7 +35,7 @@ final class DroppedMessages {
         Behavior<Dropped> sender = Behaviors.receiveMessage(dropped -> {
             ActorRef recipient = dropped.recipient();
             Address address = recipient.path().address();
-            if (isOfSwell(dropped.message()) && !address.hasLocalScope() && !isGone.test(address)) {
+            if (isOfSwell(dropped.message()) && !dropped.reason().contains(TOO_LARGE) && !address.hasLocalScope() && !isGone.test(address)) {
                 system.scheduler()
                         .scheduleOnce(
                                 PAUSE,

@@ -20,13 +20,18 @@ final class OpenFrames {
     /** Artery does not say when it has lost a frame with its connection. Only the messages of this time can be lost with it. */
     private static final long OPEN_NANOS = 1_000_000;
 
-    private final long frameBytes;
+    private long frameBytes;
     private Map<ActorRef<?>, PackedCalls> latest = new HashMap<>();
     private long openedNanos;
 
     /** @param frameBytes what the messages of one frame may take together */
     OpenFrames(long frameBytes) {
         this.frameBytes = frameBytes;
+    }
+
+    /** Applies to the frames that are opened from now on. */
+    synchronized void resize(long bytes) {
+        frameBytes = bytes;
     }
 
     /** @param bytes that the message takes at most */

@@ -1,5 +1,6 @@
 package io.swell.shared.transport;
 
+import java.util.function.ToIntFunction;
 import akka.actor.typed.ActorRef;
 import io.swell.shared.protocol.LargeMessage;
 import io.swell.shared.protocol.LargeMessage.Fetch;
@@ -50,13 +51,14 @@ final class OutgoingTransfers {
         }
     }
 
-    private final int pieceBytes;
+    private final ToIntFunction<ActorRef<LargeMessage>> longestPiece;
     private final BiConsumer<LargeMessage, ActorRef<LargeMessage>> send;
     private final Map<Long, Held> held = new ConcurrentHashMap<>();
     private final AtomicLong bytes = new AtomicLong();
 
-    OutgoingTransfers(int pieceBytes, BiConsumer<LargeMessage, ActorRef<LargeMessage>> send) {
-        this.pieceBytes = pieceBytes;
+    /** @param longestPiece for a receiver, in bytes */
+    OutgoingTransfers(ToIntFunction<ActorRef<LargeMessage>> longestPiece, BiConsumer<LargeMessage, ActorRef<LargeMessage>> send) {
+        this.longestPiece = longestPiece;
         this.send = send;
     }
 
@@ -102,6 +104,7 @@ final class OutgoingTransfers {
 
     /** No piece spans two arrays. */
     private void sendPieces(Held payload, Fetch fetch) {
+        int pieceBytes = longestPiece.applyAsInt(fetch.receiver());
         int start = 0;
         for (byte[] array : payload.arrays) {
             int end = Math.min(array.length, fetch.to() - start);

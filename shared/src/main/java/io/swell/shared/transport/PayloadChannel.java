@@ -85,14 +85,11 @@ public final class PayloadChannel implements Extension {
     /** The same actor on the ordinary connection, since Artery chooses the connection by the path as it is written. */
     private static final String ORDINARY_PATH = "/system/.." + PATH;
 
-    /** Exists only in a process without the connection for large messages. */
-    private static final String SIGN = "swell-no-large-connection";
+    /** Exists only in a process without the connection for large messages. Nodes of 0.11 know no other sign. */
+    private static final String NO_LARGE = "swell-no-large-connection";
 
     /** Nothing holds a replying actor back, so its replies have a lower limit than values. It is that of a large frame. */
     private static final long LONGEST_REPLY = 8_196 * 1_024;
-
-    /** Bytes of a frame for everything but the payload: recipient, class names, field names. */
-    private static final long FRAME_OVERHEAD = 4_096;
 
     /** From this size on, a message would noticeably delay those behind it on the same connection. */
     private static final long LARGE = 64 * 1_024;
@@ -111,7 +108,7 @@ public final class PayloadChannel implements Extension {
     private static final int PAUSES_IN_WAIT = 16;
     private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(8);
 
-    /** A piece and its frame fit into an ordinary message, unless that has been made smaller. */
+    /** Bytes of a piece, unless an ordinary frame holds fewer. */
     private static final int PIECE = 128 * 1_024;
 
     private static final Logger LOG = LoggerFactory.getLogger(PayloadChannel.class);
@@ -124,10 +121,7 @@ public final class PayloadChannel implements Extension {
     private final ActorRef<Object> largeMessages;
     private final ActorRefResolver resolver;
     private final boolean isCluster;
-    private final boolean hasLarge;
-    private final long ordinaryFrame;
-    private final long longestOrdinary;
-    private final long longest;
+    private final Frames own;
     private final Outlet.Limits ordinaryLimits;
     private final Outlet.Limits largeLimits;
     private final int lanes;
@@ -142,22 +136,17 @@ public final class PayloadChannel implements Extension {
         Config config = typed.settings().config();
         this.isCluster = config.getString("akka.actor.provider").equals("cluster");
         boolean isRemote = config.hasPath(ARTERY + "advanced.maximum-frame-size");
-        this.hasLarge = isRemote
-                && config.getStringList(ARTERY + "large-message-destinations").contains(PATH);
-        String limit = ARTERY + "advanced.maximum-" + (hasLarge ? "large-" : "") + "frame-size";
-        this.ordinaryFrame =
-                isRemote ? config.getBytes(ARTERY + "advanced.maximum-frame-size") - FRAME_OVERHEAD : Long.MAX_VALUE;
-        this.longestOrdinary = hasLarge ? Math.min(LARGE, ordinaryFrame) : ordinaryFrame;
-        this.longest = isRemote ? config.getBytes(limit) - FRAME_OVERHEAD : Long.MAX_VALUE;
+        this.own = Frames.of(config);
         this.ordinaryLimits = new Outlet.Limits(
                 isRemote ? config.getInt(ARTERY + "advanced.outbound-message-queue-size") / 2 : 1, ORDINARY_BYTES);
         this.largeLimits = new Outlet.Limits(
                 isRemote ? config.getInt(ARTERY + "advanced.outbound-large-message-queue-size") / 2 : 1, LARGE_BYTES);
         this.lanes = isRemote ? config.getInt(ARTERY + "advanced.outbound-lanes") : 1;
         this.longestInPieces = PayloadFormat.maxSize(config);
-        this.transfers = new OutgoingTransfers((int) Math.min(PIECE, ordinaryFrame), this::sendStep);
-        if (isRemote && !hasLarge) {
-            typed.systemActorOf(Behaviors.ignore(), SIGN, Props.empty());
+        this.transfers = new OutgoingTransfers(this::longestPiece, this::sendStep);
+        typed.systemActorOf(Behaviors.ignore(), own.sign(), Props.empty());
+        if (!own.hasLarge()) {
+            typed.systemActorOf(Behaviors.ignore(), NO_LARGE, Props.empty());
         }
         this.largeMessages = typed.systemActorOf(
                 LargeMessages.create(
@@ -185,7 +174,7 @@ public final class PayloadChannel implements Extension {
 
     /** Whether a request of this size may be sent now: a large one needs room on its connection, or in memory to wait for that. */
     public boolean takes(int bytes, ActorRef<?> replica) {
-        Peer peer = bytes > longestOrdinary && isFull() ? peerOf(replica) : null;
+        Peer peer = !fitsAnyFrame(bytes) && isFull() ? peerOf(replica) : null;
         return peer == null
                 || switch (wayOf(bytes, peer)) {
                     case ORDINARY -> true;
@@ -194,14 +183,20 @@ public final class PayloadChannel implements Extension {
                 };
     }
 
-    private Way wayOf(int bytes, Peer peer) {
-        if (bytes <= longestOrdinary) {
+    private static Way wayOf(int bytes, Peer peer) {
+        if (fitsAnyFrame(bytes)) {
             return Way.ORDINARY;
         }
-        if (bytes <= longest && peer.connection().isKnownToWork()) {
-            return Way.LARGE;
+        Frames frames = peer.frames().known();
+        if (frames.fitsOrdinary(bytes) && (bytes <= LARGE || !frames.fitsLarge(bytes))) {
+            return Way.ORDINARY;
         }
-        return fitsOrdinaryFrame(bytes) ? Way.ORDINARY : Way.PIECES;
+        return frames.fitsLarge(bytes) ? Way.LARGE : Way.PIECES;
+    }
+
+    private int longestPiece(ActorRef<?> receiver) {
+        Frames frames = Objects.requireNonNull(peerOf(receiver)).frames().known();
+        return (int) Math.min(PIECE, frames.ordinaryPayload());
     }
 
     /** Whether messages that wait to be sent take so much memory that no more should be begun. */
@@ -306,8 +301,8 @@ public final class PayloadChannel implements Extension {
 
     private Passage sendStep(LargeMessage step, ActorRef<LargeMessage> receiver, akka.actor.ActorRef sender) {
         Peer peer = Objects.requireNonNull(peerOf(receiver));
-        boolean isLarge = peer.connection().isKnownToWork();
-        akka.actor.ActorRef to = isLarge || !hasLarge
+        boolean isLarge = peer.frames().known().hasLarge();
+        akka.actor.ActorRef to = isLarge || !own.hasLarge()
                 ? Adapter.toClassic(receiver)
                 : actor(receiver.path().address() + ORDINARY_PATH);
         return (isLarge ? peer.large() : peer.pieces())
@@ -328,7 +323,7 @@ public final class PayloadChannel implements Extension {
         int bytes = answer instanceof RequestCompleted completed
                 ? completed.response().encodedSize()
                 : 0;
-        Peer peer = bytes > longestOrdinary ? peerOf(handle) : null;
+        Peer peer = fitsAnyFrame(bytes) ? null : peerOf(handle);
         Way way = peer == null ? Way.ORDINARY : wayOf(bytes, peer);
         if (peer != null && way != Way.ORDINARY && answer instanceof RequestCompleted completed) {
             if (way == Way.PIECES) {
@@ -348,16 +343,16 @@ public final class PayloadChannel implements Extension {
 
     /** Why a reply of a router's actor cannot be sent to another process; empty if it can. */
     public Optional<String> whyReplyIsTooLarge(int bytes) {
-        long limit = Math.max(longest, LONGEST_REPLY);
+        long limit = Math.max(Math.max(own.ordinary(), own.large()) - Frames.OVERHEAD, LONGEST_REPLY);
         return bytes <= limit
                 ? Optional.empty()
                 : Optional.of("it takes " + bytes + " bytes, more than the " + limit
                         + " that a reply may have; send it in parts");
     }
 
-    /** Whether a plain {@code tell} can carry so many bytes to another process. */
-    public boolean fitsOrdinaryFrame(long bytes) {
-        return bytes <= ordinaryFrame;
+    /** Whether a plain {@code tell} can carry so many bytes to another process, whatever its settings. */
+    public static boolean fitsAnyFrame(long bytes) {
+        return Frames.SMALLEST.fitsOrdinary(bytes);
     }
 
     /** Whether the actor is on a member with the role {@code handle}, which can read an {@link EncodedReply}. */
@@ -375,7 +370,7 @@ public final class PayloadChannel implements Extension {
         ActorRef<Object> typed = Adapter.toTyped(recipient);
         Peer peer = Objects.requireNonNull(peerOf(typed));
         int bytes = reply.size();
-        if (fitsOrdinaryFrame(bytes)) {
+        if (peer.frames().known().fitsOrdinary(bytes)) {
             peer.ordinary().send(bytes, () -> recipient.tell(reply, sender), () -> {});
             return;
         }
@@ -387,8 +382,11 @@ public final class PayloadChannel implements Extension {
         };
         EncodedReply addressed = reply.addressedTo(recipient);
         // Whether it can go in one frame is known only once the connection for large messages has answered.
-        var unused = peer.connection().works().thenAccept(works -> {
-            if (works && bytes <= longest) {
+        var unused = peer.frames().answer().exceptionally(silence -> own.sharedWithUntold(false)).thenAccept(frames -> {
+            if (frames.fitsOrdinary(bytes)) {
+                peer.ordinary().send(bytes, () -> recipient.tell(reply, sender), () -> {});
+                whenSent.run();
+            } else if (frames.fitsLarge(bytes)) {
                 akka.actor.ActorRef relay = Adapter.toClassic(largeMessagesAt(typed));
                 peer.large().send(bytes, () -> relay.tell(addressed, sender), () -> {});
                 whenSent.run();
@@ -451,7 +449,7 @@ public final class PayloadChannel implements Extension {
     }
 
     private static <T> void tell(T message, int bytes, ActorRef<T> receiver, Peer peer) {
-        peer.frames().send(message, bytes + FRAME_OVERHEAD, receiver, System.nanoTime());
+        peer.open().send(message, bytes + Frames.OVERHEAD, receiver, System.nanoTime());
     }
 
     /** Sends a message that its sender repeats; does nothing if the connection has no room. */
@@ -475,24 +473,27 @@ public final class PayloadChannel implements Extension {
         // that.
         Patterns.ask(ordinary.get(0), new Identify("connect"), LONGEST_TIMEOUT);
         List<akka.actor.ActorRef> large = List.of(actor(address + PATH));
-        List<akka.actor.ActorRef> pieces = hasLarge ? List.of(actor(address + ORDINARY_PATH)) : large;
+        List<akka.actor.ActorRef> pieces = own.hasLarge() ? List.of(actor(address + ORDINARY_PATH)) : large;
+        OpenFrames open = new OpenFrames(Frames.SMALLEST.ordinaryPayload());
         return new Peer(
                 new Outlet(ordinaryLimits, outlet -> mark(address, ordinary, outlet, Duration.ZERO), waitingBytes),
                 new Outlet(largeLimits, outlet -> mark(address, large, outlet, Duration.ZERO), waitingBytes),
                 new Outlet(largeLimits, outlet -> mark(address, pieces, outlet, Duration.ZERO), waitingBytes),
-                new LargeConnection(() -> hasLarge ? incarnationAt(address) : 0, () -> askForLarge(address)),
-                new OpenFrames(Math.min(LARGE, longestOrdinary)));
+                new SharedFrames(() -> incarnationAt(address), () -> askForFrames(address).thenApply(frames -> {
+                    open.resize(Math.min(LARGE, frames.ordinaryPayload()));
+                    return frames;
+                })),
+                open);
     }
 
-    /** Fails while Swell has not started there, since the sign's absence says nothing then. */
-    private CompletionStage<Boolean> askForLarge(Address address) {
-        if (!hasLarge) {
-            return CompletableFuture.completedFuture(false);
-        }
+    /** Fails while Swell has not started there, since a sign's absence says nothing then. */
+    private CompletionStage<Frames> askForFrames(Address address) {
         return find(address + PATH)
                 .thenApply(Optional::orElseThrow)
-                .thenCompose(started -> find(address + "/system/" + SIGN))
-                .thenApply(Optional::isEmpty);
+                .thenCompose(started -> find(address + "/system/" + Frames.SIGN + "*"))
+                .thenCompose(sign -> sign.isPresent()
+                        ? CompletableFuture.completedFuture(own.sharedWith(sign.get().path().name()))
+                        : find(address + "/system/" + NO_LARGE).thenApply(it -> own.sharedWithUntold(it.isEmpty())));
     }
 
     /** A selection always takes the ordinary connection. */

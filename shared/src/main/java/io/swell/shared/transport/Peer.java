@@ -6,15 +6,15 @@ public final class Peer {
     private final Outlet ordinary;
     private final Outlet large;
     private final Outlet pieces;
-    private final LargeConnection connection;
-    private final OpenFrames frames;
+    private final SharedFrames frames;
+    private final OpenFrames open;
 
-    Peer(Outlet ordinary, Outlet large, Outlet pieces, LargeConnection connection, OpenFrames frames) {
+    Peer(Outlet ordinary, Outlet large, Outlet pieces, SharedFrames frames, OpenFrames open) {
         this.ordinary = ordinary;
         this.large = large;
         this.pieces = pieces;
-        this.connection = connection;
         this.frames = frames;
+        this.open = open;
     }
 
     /** Whether an ordinary message would be sent at once. */
@@ -35,11 +35,11 @@ public final class Peer {
         return pieces;
     }
 
-    LargeConnection connection() {
-        return connection;
+    SharedFrames frames() {
+        return frames;
     }
 
-    OpenFrames frames() {
-        return frames;
+    OpenFrames open() {
+        return open;
     }
 }

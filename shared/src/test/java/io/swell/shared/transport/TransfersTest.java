@@ -32,7 +32,7 @@ class TransfersTest {
     private final ActorRef<LargeMessage> anyone =
             TestInbox.<LargeMessage>create().getRef();
     private final Deque<LargeMessage> network = new ArrayDeque<>();
-    private final OutgoingTransfers sender = new OutgoingTransfers(100_000, (step, to) -> network.add(step));
+    private final OutgoingTransfers sender = new OutgoingTransfers(to -> 100_000, (step, to) -> network.add(step));
     private final IncomingTransfers receiver =
             new IncomingTransfers(20 * MIB, 7 * MIB, anyone, (step, to) -> network.add(step));
     private final Map<Long, List<byte[]>> sent = new HashMap<>();
