@@ -1,5 +1,9 @@
 package io.swell.shared.transport;
 
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.function.Predicate;
+import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import io.swell.shared.protocol.LargeMessage;
 import io.swell.shared.protocol.LargeMessage.Declined;
@@ -15,7 +19,8 @@ import java.util.function.BiConsumer;
 
 /**
  * Fetches the payloads that other processes offer, in the order of the offers and only as many at a time as its share of the heap holds.
- * It asks again for pieces that a broken connection has lost. Used by one actor.
+ * It asks again for pieces that a broken connection has lost. Each sender has its own limit of transfers, and a silent one gives its
+ * memory to the others. Used by one actor.
  */
 final class IncomingTransfers {
 
@@ -24,8 +29,8 @@ final class IncomingTransfers {
     /** After so many, each side takes the other for gone. */
     static final int MOST_SILENT_TICKS = 60;
 
-    /** After so many, a transfer gives way to those that wait, since a dead sender must not hold them up. */
-    private static final int YIELDING_TICKS = 10;
+    /** After so many, a sender gives way to others, or is given up if the cluster has removed it. Its first repeats have failed then. */
+    static final int SUSPECT_TICKS = 3;
 
     /** What is repeated into a silent connection arrives once that works again, so later repeats are this many ticks apart. */
     private static final int TICKS_BETWEEN_REPEATS = 3;
@@ -33,7 +38,7 @@ final class IncomingTransfers {
     /** Bytes that are asked for at a time; two such requests are under way. That fills 1 Gbit/s at a round trip of 8 ms. */
     private static final int STEP = 1 << 20;
 
-    /** Limits the pieces that other messages wait behind. */
+    /** For each sender. Limits the pieces that its other messages wait behind. */
     private static final int MOST_ACTIVE = 4;
 
     private static final class Arriving {
@@ -122,20 +127,21 @@ final class IncomingTransfers {
         return Optional.ofNullable(payload).filter(it -> it.received == it.size).map(it -> it.arrays);
     }
 
-    void tick() {
+    /** @param isGone whether the cluster has removed the process at an address */
+    void tick(Predicate<Address> isGone) {
+        active.values().stream()
+                .collect(Collectors.toMap(it -> it.offer.sender(), it -> it.silentTicks, Math::min))
+                .forEach((sender, silent) -> {
+                    if (isGivenUp(silent, sender, isGone)) {
+                        removeAll(active, sender);
+                        removeAll(waiting, sender);
+                    } else if (silent >= SUSPECT_TICKS) {
+                        giveWay(sender);
+                    }
+                });
         waiting.values().forEach(payload -> fetch(payload, 0, 0));
-        for (Arriving payload : List.copyOf(active.values())) {
-            int silent = payload.silentTicks++;
-            if (silent >= MOST_SILENT_TICKS) {
-                active.remove(payload.offer.id());
-            } else if (silent >= YIELDING_TICKS && !waiting.isEmpty() && payload.received < payload.size) {
-
-                active.remove(payload.offer.id());
-                payload.arrays = List.of();
-                payload.received = 0;
-                payload.asked = 0;
-                waiting.put(payload.offer.id(), payload);
-            } else if (isRepeatDue(silent)) {
+        for (Arriving payload : active.values()) {
+            if (isRepeatDue(payload.silentTicks++)) {
                 payload.asked = payload.received;
                 askForMore(payload);
             }
@@ -143,15 +149,57 @@ final class IncomingTransfers {
         beginNext();
     }
 
+    /** Whether the other side of a transfer is taken for dead. One that has just joined may be no member yet, but is not silent. */
+    static boolean isGivenUp(int silentTicks, ActorRef<?> other, Predicate<Address> isGone) {
+        return silentTicks >= MOST_SILENT_TICKS
+                || (silentTicks >= SUSPECT_TICKS && isGone.test(other.path().address()));
+    }
+
+    /** If another sender waits for memory, frees that of this one, and puts all its offers last. */
+    private void giveWay(ActorRef<LargeMessage> sender) {
+        if (waiting.values().stream().allMatch(it -> it.offer.sender().equals(sender) || hasMostActive(it))) {
+            return;
+        }
+        List<Arriving> all = new ArrayList<>(removeAll(active, sender));
+        all.addAll(removeAll(waiting, sender));
+        for (Arriving payload : all) {
+            if (payload.received == payload.size) { // its sender may have let go of it
+                active.put(payload.offer.id(), payload);
+            } else {
+                payload.arrays = List.of();
+                payload.received = 0;
+                payload.asked = 0;
+                waiting.put(payload.offer.id(), payload);
+            }
+        }
+    }
+
+    private static List<Arriving> removeAll(Map<Long, Arriving> transfers, ActorRef<LargeMessage> sender) {
+        List<Arriving> its = transfers.values().stream()
+                .filter(it -> it.offer.sender().equals(sender))
+                .toList();
+        its.forEach(it -> transfers.remove(it.offer.id()));
+        return its;
+    }
+
+    private boolean hasMostActive(Arriving next) {
+        return active.values().stream()
+                        .filter(it -> it.offer.sender().equals(next.offer.sender()))
+                        .count()
+                >= MOST_ACTIVE;
+    }
+
     private void beginNext() {
-        while (!waiting.isEmpty() && active.size() < MOST_ACTIVE) {
-            Arriving next = waiting.values().iterator().next();
-            if (!active.isEmpty()
-                    && next.size
-                                    + active.values().stream()
-                                            .mapToLong(it -> it.size)
-                                            .sum()
-                            > memory) {
+        for (Arriving next : List.copyOf(waiting.values())) {
+            if (hasMostActive(next)) {
+                continue;
+            }
+            // A complete one waits only for its envelope. If that stays away, it must not keep others out.
+            long taken = active.values().stream()
+                    .filter(it -> it.received < it.size || it.silentTicks <= SUSPECT_TICKS)
+                    .mapToLong(it -> it.size)
+                    .sum();
+            if (taken > 0 && taken + next.size > memory) {
                 return;
             }
             waiting.remove(next.offer.id());

@@ -1,5 +1,7 @@
 package io.swell.shared.transport;
 
+import java.util.function.Predicate;
+import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -30,18 +32,20 @@ final class LargeMessages {
 
     private final OutgoingTransfers outgoing;
     private final IncomingTransfers incoming;
+    private final Predicate<Address> isGone;
 
-    private LargeMessages(OutgoingTransfers outgoing, IncomingTransfers incoming) {
+    private LargeMessages(OutgoingTransfers outgoing, IncomingTransfers incoming, Predicate<Address> isGone) {
         this.outgoing = outgoing;
         this.incoming = incoming;
+        this.isGone = isGone;
     }
 
     /** Its timer runs only during transfers. */
     static Behavior<Object> create(
-            OutgoingTransfers outgoing, Function<ActorRef<LargeMessage>, IncomingTransfers> incoming) {
+            OutgoingTransfers outgoing, Function<ActorRef<LargeMessage>, IncomingTransfers> incoming, Predicate<Address> isGone) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             LargeMessages actor =
-                    new LargeMessages(outgoing, incoming.apply(context.getSelf().narrow()));
+                    new LargeMessages(outgoing, incoming.apply(context.getSelf().narrow()), isGone);
             return Behaviors.receiveMessage(message -> {
                 if (message instanceof EncodedReply.Addressed large) {
                     large.deliver(Adapter.toClassic(context).sender());
@@ -93,8 +97,8 @@ final class LargeMessages {
         } else if (message instanceof Declined declined) {
             outgoing.remove(declined.id()).ifPresent(it -> it.declined().accept(declined.why()));
         } else if (message == Signal.TICK) {
-            outgoing.tick();
-            incoming.tick();
+            outgoing.tick(isGone);
+            incoming.tick(isGone);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.swell.shared.transport;
 
+import java.util.function.Predicate;
+import akka.actor.Address;
 import java.util.function.ToIntFunction;
 import akka.actor.typed.ActorRef;
 import io.swell.shared.protocol.LargeMessage;
@@ -38,13 +40,15 @@ final class OutgoingTransfers {
     private static final class Held {
         private final List<byte[]> arrays;
         private final int size;
+        private final ActorRef<LargeMessage> receiver;
         private final Ending ending;
         private final AtomicInteger silentTicks = new AtomicInteger();
 
         /** Repeats the offer, which may be lost; null once the receiver has answered. */
         private volatile @Nullable Runnable offer;
 
-        Held(List<byte[]> arrays, Ending ending) {
+        Held(List<byte[]> arrays, ActorRef<LargeMessage> receiver, Ending ending) {
+            this.receiver = receiver;
             this.arrays = arrays;
             this.size = arrays.stream().mapToInt(it -> it.length).sum();
             this.ending = ending;
@@ -70,7 +74,7 @@ final class OutgoingTransfers {
     /** Begins a transfer, and returns its id. */
     long offer(List<byte[]> arrays, ActorRef<LargeMessage> self, ActorRef<LargeMessage> receiver, Ending ending) {
         long id = UUID.randomUUID().getLeastSignificantBits();
-        Held payload = new Held(arrays, ending);
+        Held payload = new Held(arrays, receiver, ending);
         Offer offer = new Offer(id, arrays.stream().map(it -> it.length).toList(), self);
         payload.offer = () -> send.accept(offer, receiver);
         bytes.addAndGet(payload.size);
@@ -118,11 +122,12 @@ final class OutgoingTransfers {
         }
     }
 
-    void tick() {
+    /** @param isGone whether the cluster has removed the process at an address */
+    void tick(Predicate<Address> isGone) {
         held.forEach((id, payload) -> {
             int silent = payload.silentTicks.getAndIncrement();
             Runnable offer = payload.offer;
-            if (silent >= IncomingTransfers.MOST_SILENT_TICKS) {
+            if (IncomingTransfers.isGivenUp(silent, payload.receiver, isGone)) {
                 remove(id).ifPresent(it -> it.lost.run());
             } else if (offer != null && IncomingTransfers.isRepeatDue(silent)) {
                 offer.run();

@@ -151,7 +151,7 @@ public final class PayloadChannel implements Extension {
         this.largeMessages = typed.systemActorOf(
                 LargeMessages.create(
                         transfers,
-                        self -> new IncomingTransfers(longestInPieces, mostWaitingBytes, self, this::sendStep)),
+                        self -> new IncomingTransfers(longestInPieces, mostWaitingBytes, self, this::sendStep), this::isGone),
                 NAME,
                 Props.empty());
         CoordinatedShutdown.get(system)

@@ -40,12 +40,19 @@ class TransfersTest {
     private final List<String> failures = new ArrayList<>();
     private final SplittableRandom random = new SplittableRandom(1);
 
+    private final ActorRef<LargeMessage> dying = TestInbox.<LargeMessage>create("dying").getRef();
+    private boolean isRemoved;
+
     private long offer(int... sizes) {
+        return offerFrom(anyone, sizes);
+    }
+
+    private long offerFrom(ActorRef<LargeMessage> self, int... sizes) {
         List<byte[]> arrays = IntStream.of(sizes).mapToObj(byte[]::new).toList();
         arrays.forEach(random::nextBytes);
         long id = sender.offer(
                 arrays,
-                anyone,
+                self,
                 anyone,
                 new OutgoingTransfers.Ending(this::end, failures::add, () -> failures.add("lost")));
         sent.put(id, arrays);
@@ -59,8 +66,8 @@ class TransfersTest {
                     deliver(step);
                 }
             }
-            sender.tick();
-            receiver.tick();
+            sender.tick(address -> isRemoved);
+            receiver.tick(address -> isRemoved);
         }
     }
 
@@ -118,16 +125,34 @@ class TransfersTest {
         assertThat(failures).isEmpty();
     }
 
+    private List<Long> offersOfDeadSender(int size) {
+        return IntStream.range(0, 8).mapToObj(any -> offerFrom(dying, size)).toList();
+    }
+
     @Test
-    void aSilentSenderLosesItsTurnAndIsThenGivenUp() {
-        long dead = offer(6 * MIB);
+    void aDeadSenderTakesNoTurnOfAnother() {
+        List<Long> dead = offersOfDeadSender(MIB);
+        long alive = offer(MIB);
+
+        run(1, step -> step instanceof Fetch fetch && dead.contains(fetch.id()));
+        assertThat(arrived).containsExactly(alive);
+
+        run(IncomingTransfers.MOST_SILENT_TICKS, step -> true);
+        assertThat(failures).hasSize(8).containsOnly("lost");
+    }
+
+    @Test
+    void aDeadSenderGivesUpItsMemoryAndItsTransfersGoWithItsNode() {
+        List<Long> dead = offersOfDeadSender(6 * MIB);
         long alive = offer(6 * MIB);
 
-        run(12, step -> step instanceof Fetch fetch && fetch.id() == dead);
+        run(IncomingTransfers.SUSPECT_TICKS + 2, step -> step instanceof Fetch fetch && dead.contains(fetch.id()));
         assertThat(arrived).containsExactly(alive);
-        run(IncomingTransfers.MOST_SILENT_TICKS, step -> true);
+        assertThat(receiver.isEmpty()).isFalse();
 
-        assertThat(failures).containsExactly("lost");
+        isRemoved = true;
+        run(IncomingTransfers.SUSPECT_TICKS + 1, step -> true);
+        assertThat(failures).hasSize(8).containsOnly("lost");
     }
 
     @Test
