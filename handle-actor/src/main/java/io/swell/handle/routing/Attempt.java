@@ -68,6 +68,7 @@ public final class Attempt {
 
     private boolean wasAsked;
     private int looksUnderWay;
+    private int losses;
 
     Attempt(Call call, @Nullable Attempt earlier) {
         this.call = call;
@@ -125,6 +126,11 @@ public final class Attempt {
 
     void asked() {
         wasAsked = true;
+    }
+
+    /** Its message was lost on the way. Returns how often it has been. */
+    int countLoss() {
+        return ++losses;
     }
 
     /** Takes its message back if that still waits. If so, the replica never receives it. */

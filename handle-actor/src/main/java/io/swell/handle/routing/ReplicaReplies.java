@@ -25,6 +25,9 @@ public final class ReplicaReplies {
 
     private static final RequestOutcome HANDLED = new RequestOutcome.Completed("handled");
 
+    /** A message that is lost so often, although the question about it gets through each time, is itself the cause. */
+    static final int MOST_LOSSES = 5;
+
     private final RequestDispatcher dispatcher;
     private final OngoingRequests ongoing;
 
@@ -192,8 +195,15 @@ public final class ReplicaReplies {
         } else if (attempt.replica().takesMessages()) { // otherwise a full actor has given it back
             noteLoss(attempt);
         }
+        // One that follows another may have been lost only for that one's fault.
+        boolean isHopeless = reply.missing() && attempt.afterId() == 0 && attempt.countLoss() >= MOST_LOSSES;
+        String node = attempt.replica().node();
         dispatcher.tryLater(attempt, now);
-        if (!attempt.call().isMessage()) {
+        if (isHopeless && attempt.isOpen()) {
+            String why = "it was lost " + MOST_LOSSES + " times on its way, last to " + node
+                    + "; that node's log may say why, for example that its maximum-frame-size is too small";
+            ongoing.fail(attempt, new HandlerFailed(ongoing.deployment, HandlerFailed.REQUEST_UNSENDABLE, why), now);
+        } else if (!attempt.call().isMessage()) {
             ongoing.whyNotRunning()
                     .ifPresent(why -> ongoing.failWaiting(new RequestOutcome.NotRunning(ongoing.deployment, why), now));
         }

@@ -1,5 +1,6 @@
 package io.swell.handle.routing;
 
+import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
@@ -17,6 +18,7 @@ class InquiriesTest extends DrivenHandle {
 
     private final List<Long> asked = new ArrayList<>();
     private final List<Boolean> holdUps = new ArrayList<>();
+    private final List<Integer> deadLetters = new ArrayList<>();
     private long now;
     private boolean isThirdOver = true;
 
@@ -25,7 +27,7 @@ class InquiriesTest extends DrivenHandle {
         ReplicaLoad replica = Loads.replica(0);
         replica.paced(new ReplicaPace(ServingState.SERVING, SECOND, 4, true));
         route(Loads.table(4, List.of(replica)), 0);
-        RoutedMessage.Source router = Loads.router(new ArrayList<>());
+        RoutedMessage.Source router = Loads.router(deadLetters);
         routing.route(
                 IntStream.range(0, 4)
                         .mapToObj(number -> new RoutedMessage(number, null, router, null))
@@ -98,5 +100,31 @@ class InquiriesTest extends DrivenHandle {
         isThirdOver = true;
         pass(200);
         assertThat(asked).contains(4L);
+    }
+
+    /** The replica refuses all open messages, and the handle sends them again. */
+    private void refuseAll(boolean areMissing) {
+        for (Attempt attempt : sent.stream().distinct().toList()) {
+            if (attempt.stage() == Attempt.Stage.SENT) {
+                replies.refused(
+                        new RequestRefused(attempt.id(), attempt.replica().replica(), false, false, 0, areMissing), now);
+            }
+        }
+        pass(1_000);
+    }
+
+    @Test
+    void aMessageThatNeverGetsThroughIsGivenUpWithoutThoseBehindIt() {
+        for (int i = 1; i < ReplicaReplies.MOST_LOSSES; i++) {
+            refuseAll(true);
+            refuseAll(false);
+        }
+        assertThat(deadLetters).isEmpty();
+
+        refuseAll(true);
+
+        assertThat(deadLetters).containsExactly(0);
+        assertThat(sent.stream().filter(it -> it.stage() == Attempt.Stage.SENT).distinct().map(Loads::numbersIn))
+                .containsExactly(List.of(1), List.of(2), List.of(3));
     }
 }

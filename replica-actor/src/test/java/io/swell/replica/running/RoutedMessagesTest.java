@@ -92,7 +92,7 @@ class RoutedMessagesTest {
             replica.tell(new Inquire(id, fixture.handle.getRef()));
         }
         fixture.handle.expectMessage(new RequestUnknown(1));
-        expectRefusal(3, false);
+        fixture.handle.expectMessage(new RequestRefused(3, REPLICA, false, false, 0, true));
 
         send(3, 2, false, "declared missing");
         expectRefusal(3, false);

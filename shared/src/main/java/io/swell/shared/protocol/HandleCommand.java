@@ -170,17 +170,23 @@ public sealed interface HandleCommand {
      *
      * @param inLine as in {@link RequestCompleted}
      * @param kept of a run whose actor has begun it, the messages at its front that stay and are answered later; else 0
+     * @param missing whether it answers an {@link ReplicaCommand.Inquire} about a message that has never arrived
      */
     record RequestRefused(
             long requestId,
             ReplicaId replica,
             boolean draining,
             boolean inLine,
-            @JsonInclude(Include.NON_DEFAULT) int kept)
+            @JsonInclude(Include.NON_DEFAULT) int kept,
+            @JsonInclude(Include.NON_DEFAULT) boolean missing)
             implements HandleCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public RequestRefused {}
+
+        public RequestRefused(long requestId, ReplicaId replica, boolean draining, boolean inLine, int kept) {
+            this(requestId, replica, draining, inLine, kept, false);
+        }
 
         public RequestRefused(long requestId, ReplicaId replica, boolean draining, boolean inLine) {
             this(requestId, replica, draining, inLine, 0);

@@ -206,7 +206,7 @@ class WireRoundTripTest {
                         prefix + "HandleCommand$PaceChanged[replica, pace]",
                         prefix
                                 + "HandleCommand$RequestFailed[requestId, errorType, message, inLine, crashed, thrown, waitedMicros]",
-                        prefix + "HandleCommand$RequestRefused[requestId, replica, draining, inLine, kept]",
+                        prefix + "HandleCommand$RequestRefused[requestId, replica, draining, inLine, kept, missing]",
                         prefix + "HandleCommand$SlotOffered[replica, othersWait]",
                         prefix + "TransferMessage$TakeOver[deployment, timeoutNanos, handle, receipts, replyTo]",
                         prefix + "TransferMessage$TakeOverAnswer[stays, taker]",

@@ -291,7 +291,7 @@ final class WireSamples {
                         true,
                         Optional.of(Thrown.of(new IllegalStateException("outer", new ArithmeticException()))),
                         2_500),
-                new HandleCommand.RequestRefused(3, REPLICA, true, true, 2),
+                new HandleCommand.RequestRefused(3, REPLICA, true, true, 2, true),
                 new HandleCommand.SlotOffered(REPLICA, true),
                 new TransferMessage.TakeOver(
                         ECHO,
