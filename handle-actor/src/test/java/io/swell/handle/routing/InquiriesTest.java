@@ -1,8 +1,8 @@
 package io.swell.handle.routing;
 
-import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.runs.ReplicaPace;
@@ -107,7 +107,8 @@ class InquiriesTest extends DrivenHandle {
         for (Attempt attempt : sent.stream().distinct().toList()) {
             if (attempt.stage() == Attempt.Stage.SENT) {
                 replies.refused(
-                        new RequestRefused(attempt.id(), attempt.replica().replica(), false, false, 0, areMissing), now);
+                        new RequestRefused(attempt.id(), attempt.replica().replica(), false, false, 0, areMissing),
+                        now);
             }
         }
         pass(1_000);
@@ -124,7 +125,10 @@ class InquiriesTest extends DrivenHandle {
         refuseAll(true);
 
         assertThat(deadLetters).containsExactly(0);
-        assertThat(sent.stream().filter(it -> it.stage() == Attempt.Stage.SENT).distinct().map(Loads::numbersIn))
+        assertThat(sent.stream()
+                        .filter(it -> it.stage() == Attempt.Stage.SENT)
+                        .distinct()
+                        .map(Loads::numbersIn))
                 .containsExactly(List.of(1), List.of(2), List.of(3));
     }
 }

@@ -87,6 +87,7 @@ public final class ReplicaState {
     private boolean isAwaited;
 
     private boolean isRestarting;
+    private boolean isHeld;
     private long progressNanos;
 
     /** For how long the present turn had run when its thread was last seen to compute. */
@@ -116,7 +117,7 @@ public final class ReplicaState {
     }
 
     public void delivered(int messages, long nowNanos) {
-        progressNanos = isAwaited || isRestarting ? progressNanos : nowNanos;
+        progressNanos = isAwaited || isRestarting || isHeld ? progressNanos : nowNanos;
         isAwaited = true;
         pending += messages;
     }
@@ -136,6 +137,25 @@ public final class ReplicaState {
         isRestarting = is;
         computedNanos = 0;
         progressNanos = nowNanos;
+    }
+
+    /** The actor gets no turn until its replies have left. That makes it full, but never stuck. Returns false if it is held already. */
+    public boolean hold(long nowNanos) {
+        if (isHeld) {
+            return false;
+        }
+        isHeld = true;
+        progressNanos = nowNanos;
+        return true;
+    }
+
+    public void release(long nowNanos) {
+        isHeld = false;
+        progressNanos = nowNanos;
+    }
+
+    public boolean isHeld() {
+        return isHeld;
     }
 
     /** The actor has thrown, and may have forgotten its open replies; it has if {@code isSetUpAgain}. */
@@ -396,7 +416,11 @@ public final class ReplicaState {
     }
 
     public boolean isAtRest(long nowNanos) {
-        return !isAwaited && state(nowNanos) == ServingState.SERVING && stashed.size() == 0 && !mayReply(nowNanos);
+        return !isAwaited
+                && !isHeld
+                && state(nowNanos) == ServingState.SERVING
+                && stashed.size() == 0
+                && !mayReply(nowNanos);
     }
 
     public boolean mayReply(long nowNanos) {
@@ -406,7 +430,7 @@ public final class ReplicaState {
     public ServingState state(long nowNanos) {
         long overtime = overtimeNanos(nowNanos);
         if (overtime >= 0) {
-            return overtime - computedNanos < LASTING_NANOS ? ServingState.FULL : ServingState.STUCK;
+            return isHeld || overtime - computedNanos < LASTING_NANOS ? ServingState.FULL : ServingState.STUCK;
         }
         return suspicion(nowNanos).isEmpty() ? ServingState.SERVING : ServingState.SUSPECT;
     }
@@ -420,7 +444,7 @@ public final class ReplicaState {
     }
 
     private long turnOvertimeNanos(long nowNanos) {
-        return isAwaited ? nowNanos - progressNanos - overdueNanos() : -1;
+        return isAwaited || isHeld ? nowNanos - progressNanos - overdueNanos() : -1;
     }
 
     private long overdueNanos() {
@@ -464,7 +488,7 @@ public final class ReplicaState {
 
     /** For how long a turn has been overdue, or all replies have been missing. A back-off ends by itself. */
     public long hangingNanos(long nowNanos) {
-        return isRestarting
+        return isRestarting || isHeld
                 ? 0
                 : Math.max(
                         overtimeNanos(nowNanos) - computedNanos,

@@ -11,6 +11,7 @@ import io.swell.replica.processors.ChildActors;
 import io.swell.shared.text.Failures;
 import io.swell.shared.trace.NestedCalls;
 import io.swell.shared.trace.ThreadContext;
+import io.swell.shared.transport.ReplyOutbox;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -62,6 +63,9 @@ final class ActorInbox {
     /** The actor gets no turn until the replica has {@linkplain #withdraw withdrawn} the waiting messages. */
     private volatile boolean hasSurplus;
 
+    /** Null unless the actor is behind a router. */
+    private volatile @Nullable ReplyOutbox outbox;
+
     /** @param replica null in a test of the handler alone */
     ActorInbox(ActorLife<?> life, @Nullable SpawningContext replica) {
         ReplicaState.Terms terms =
@@ -81,6 +85,11 @@ final class ActorInbox {
         own.origin().hostActor();
         markers = new ChildMarkers(Adapter.toClassic(life.actor()), NestedCalls.of(own.system()));
         replica = own;
+    }
+
+    /** The actor gets no turn while that is full. */
+    void repliesThrough(ReplyOutbox its) {
+        outbox = its;
     }
 
     static TimeoutException noReply() {
@@ -126,7 +135,24 @@ final class ActorInbox {
     }
 
     private boolean isPaused() {
-        return isRestarting || hasSurplus;
+        return isRestarting || hasSurplus || state.isHeld();
+    }
+
+    /** On the actor's thread, between two turns. */
+    private void holdIfOutboxIsFull() {
+        ReplyOutbox its = outbox;
+        if (its != null && its.isFull() && read(it -> it.hold(System.nanoTime()))) {
+            its.whenFree(this::release);
+            wakeReplica();
+        }
+    }
+
+    private void release() {
+        synchronized (pace) {
+            state.release(System.nanoTime());
+        }
+        wakeReplica();
+        callActor();
     }
 
     boolean hasSurplus() {
@@ -193,6 +219,7 @@ final class ActorInbox {
         if (open != null || !actor.takesMessages()) {
             return null;
         }
+        holdIfOutboxIsFull();
         synchronized (pace) {
             if (delivery.waiting() == 0 || waiting.peek() != delivery || isPaused()) {
                 return null;

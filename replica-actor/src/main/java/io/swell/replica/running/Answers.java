@@ -256,7 +256,8 @@ public final class Answers {
     void isNotRunning(ReplicaCommand.Inquire question, boolean isMissing) {
         long id = question.requestId();
         channel.sendIfRoom(
-                isMissing ? new RequestRefused(id, replica, false, false, 0, true) : new RequestUnknown(id), question.replyTo());
+                isMissing ? new RequestRefused(id, replica, false, false, 0, true) : new RequestUnknown(id),
+                question.replyTo());
     }
 
     /** If this is lost, the handle counts the slot as taken until the request ends. */

@@ -90,7 +90,8 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
                 own.host().tell(new ReplicaNews.OnlyLocal(own.replica(), type, finding));
             }
         };
-        replies = new RouteeReplies(context.replica().deployment(), system, found);
+        RouteeReplies way = new RouteeReplies(context.replica().deployment(), system, found);
+        replies = way;
         if (context instanceof SpawningContext own) {
             MessageNotes kept = new MessageNotes(
                     findings -> own.host().tell(new ReplicaNews.Findings(own.replica(), findings)),
@@ -98,7 +99,9 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
             notes = kept;
             UnhandledListener.follow(Adapter.toClassic(own.actor().getSelf()), kept, system);
         }
-        return actor.start(context).thenRun(() -> routee.serviceKey().ifPresent(this::register));
+        CompletionStage<Void> ready = actor.start(context);
+        actor.inbox().repliesThrough(way.outbox());
+        return ready.thenRun(() -> routee.serviceKey().ifPresent(this::register));
     }
 
     private <T> void register(ServiceKey<T> key) {

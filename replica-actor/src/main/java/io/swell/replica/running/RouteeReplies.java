@@ -6,10 +6,12 @@ import akka.actor.typed.ActorSystem;
 import akka.remote.RemoteActorRef;
 import akka.util.ByteString;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.TraceLimit;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import io.swell.shared.text.Failures;
 import io.swell.shared.transport.EncodedReply;
 import io.swell.shared.transport.PayloadChannel;
+import io.swell.shared.transport.ReplyOutbox;
 import io.swell.shared.transport.ReplyRef;
 import java.io.NotSerializableException;
 import java.util.Map;
@@ -17,6 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import scala.Some;
 
 /**
@@ -31,6 +35,8 @@ final class RouteeReplies {
         final boolean isLeftToAkka;
         boolean isJudged;
         boolean hasFinding;
+        int unsampled;
+        int sampledBytes;
 
         ReplyClass(Class<?> type, boolean isLeftToAkka) {
             this.type = type;
@@ -41,15 +47,19 @@ final class RouteeReplies {
     /** In UTF-8. */
     private static final int MOST_BYTES_OF_CHAR = 3;
 
+    /** Akka serializes a reply only when it leaves, so one in so many is serialized here too, to estimate the memory of waiting ones. */
+    private static final int REPLIES_PER_SAMPLE = 32;
+
+    private static final Logger LOG = LoggerFactory.getLogger(RouteeReplies.class);
+
     private final DeploymentId deployment;
     private final ActorSystem<?> system;
     private final PayloadFormat format;
     private final PayloadChannel channel;
     private final BiConsumer<String, String> found;
     private final Map<Class<?>, ReplyClass> classes = new ConcurrentHashMap<>();
-
-    /** An encoded reply may wait for its connection, and the others must not overtake it. */
-    private volatile boolean hasEncoded;
+    private final ReplyOutbox outbox;
+    private final TraceLimit warnings = new TraceLimit();
 
     /** @param found gets the name of a class and why it cannot be sent, once */
     RouteeReplies(DeploymentId deployment, ActorSystem<?> system, BiConsumer<String, String> found) {
@@ -57,7 +67,12 @@ final class RouteeReplies {
         this.system = system;
         this.format = PayloadFormat.get(system);
         this.channel = PayloadChannel.get(system);
+        this.outbox = channel.newOutbox(deployment);
         this.found = found;
+    }
+
+    ReplyOutbox outbox() {
+        return outbox;
     }
 
     /** Returns why the reply cannot be sent to another node, or null. A local recipient gets it in any case. */
@@ -70,18 +85,32 @@ final class RouteeReplies {
             recipient.tell(reply, sender);
             return finding;
         }
-        if (!type.isLeftToAkka || needsLargeFrame(content, recipient)) {
-            return sendEncoded(reply, type, recipient, sender);
+        EncodedReply encoded;
+        try {
+            encoded = !type.isLeftToAkka || needsLargeFrame(content, recipient)
+                    ? encode(reply)
+                    : withCause(reply, recipient);
+        } catch (NotSerializableException | RuntimeException | LinkageError e) {
+            giveUp(reply, recipient, sender);
+            return report(type, Failures.message(e));
         }
-        if (sendsWithCause(reply, recipient, sender)) {
+        Optional<String> refusal = encoded == null
+                ? outbox.send(reply, sizeOf(content, type), recipient, sender)
+                : outbox.send(encoded, encoded.size(), recipient, sender);
+        if (refusal.isEmpty()) {
             return null;
         }
-        if (hasEncoded) {
-            channel.replyBehind(reply, recipient, sender);
-        } else {
-            recipient.tell(reply, sender);
+        giveUp(reply, recipient, sender);
+        synchronized (warnings) {
+            warnings.next(System.nanoTime())
+                    .ifPresent(leftOut -> LOG.warn(
+                            "A reply is a dead letter: {}. deployment={} recipient={} leftOut={}",
+                            refusal.get(),
+                            deployment,
+                            recipient.path(),
+                            leftOut));
         }
-        return null;
+        return new IllegalStateException("a reply is a dead letter: " + refusal.get());
     }
 
     boolean hasAkkaSerializer(Class<?> type) {
@@ -104,17 +133,37 @@ final class RouteeReplies {
                 : content;
     }
 
-    /** Akka would drop it. Only the size of a text or of bytes is known before it is serialized. */
+    /** Akka might drop it. */
     private boolean needsLargeFrame(Object content, ActorRef recipient) {
-        long mostBytes = 0;
-        if (content instanceof String text) {
-            mostBytes = (long) MOST_BYTES_OF_CHAR * text.length();
-        } else if (content instanceof byte[] bytes) {
-            mostBytes = bytes.length;
-        } else if (content instanceof ByteString bytes) {
-            mostBytes = bytes.length();
-        }
+        long mostBytes = (long) lengthOf(content) * (content instanceof String ? MOST_BYTES_OF_CHAR : 1);
         return !PayloadChannel.fitsAnyFrame(mostBytes) && channel.isAtCaller(recipient);
+    }
+
+    /** Only that of a text or of bytes is known before it is serialized; -1 for other replies. */
+    private static int lengthOf(Object content) {
+        if (content instanceof String text) {
+            return text.length();
+        } else if (content instanceof byte[] bytes) {
+            return bytes.length;
+        }
+        return content instanceof ByteString bytes ? bytes.length() : -1;
+    }
+
+    /** About the bytes of a reply that Akka serializes. */
+    private int sizeOf(Object content, ReplyClass type) {
+        int length = lengthOf(content);
+        if (length >= 0) {
+            return length;
+        }
+        if (type.unsampled-- <= 0) {
+            type.unsampled = REPLIES_PER_SAMPLE - 1;
+            try {
+                type.sampledBytes = format.encode(content).bytes().length;
+            } catch (NotSerializableException | RuntimeException | LinkageError reportedByAkka) {
+                type.sampledBytes = 0;
+            }
+        }
+        return type.sampledBytes;
     }
 
     private ReplyClass classOf(Object content) {
@@ -124,36 +173,31 @@ final class RouteeReplies {
                 : classes.computeIfAbsent(content.getClass(), it -> new ReplyClass(it, format.hasAkkaSerializer(it)));
     }
 
-    private @Nullable Throwable sendEncoded(Object reply, ReplyClass type, ActorRef recipient, ActorRef sender) {
-        try {
-            encodeAndSend(reply, recipient, sender);
-            return null;
-        } catch (NotSerializableException | RuntimeException | LinkageError e) {
-            ActorRef deadLetters = system.classicSystem().deadLetters();
-            deadLetters.tell(new DeadLetter(reply, sender == null ? deadLetters : sender, recipient), sender);
-            return report(type, Failures.message(e));
-        }
+    private void giveUp(Object reply, ActorRef recipient, ActorRef sender) {
+        ActorRef deadLetters = system.classicSystem().deadLetters();
+        deadLetters.tell(new DeadLetter(reply, sender == null ? deadLetters : sender, recipient), sender);
     }
 
-    /** Of an exception without a serializer, Akka sends only the text. That must do for a node without Swell. */
-    private boolean sendsWithCause(Object reply, ActorRef recipient, ActorRef sender) {
+    /**
+     * Encodes a failure whose exception has no serializer, since Akka sends only the text of that; null for other replies. The text must do
+     * for a node without Swell.
+     */
+    private @Nullable EncodedReply withCause(Object reply, ActorRef recipient) {
         Throwable cause = EncodedReply.causeOf(reply);
         if (cause == null || hasAkkaSerializer(cause.getClass()) || !channel.isAtCaller(recipient)) {
-            return false;
+            return null;
         }
         try {
-            encodeAndSend(reply, recipient, sender);
-            return true;
+            return encode(reply);
         } catch (NotSerializableException | RuntimeException | LinkageError leftToAkka) {
-            return false;
+            return null;
         }
     }
 
-    private void encodeAndSend(Object reply, ActorRef recipient, ActorRef sender) throws NotSerializableException {
+    private EncodedReply encode(Object reply) throws NotSerializableException {
         EncodedReply encoded = EncodedReply.of(reply, deployment, format);
         requireFitting(encoded.size());
-        hasEncoded = true;
-        channel.reply(encoded, recipient, sender);
+        return encoded;
     }
 
     private @Nullable Throwable judge(ReplyClass type) {

@@ -89,6 +89,21 @@ final class ReplicaStateTest {
     }
 
     @Test
+    void anActorWhoseRepliesWaitIsFullButNeverStuck() {
+        answerInTurn(100, 10_000);
+        state.delivered(1, now);
+        state.hold(now);
+        now += 600_000 * MILLI;
+
+        assertThat(state.state(now)).isEqualTo(ServingState.FULL);
+        assertThat(state.room(ANY, now)).isZero();
+        assertThat(state.hangingNanos(now)).isZero();
+
+        state.release(now);
+        assertThat(state.state(now)).isEqualTo(ServingState.SERVING);
+    }
+
+    @Test
     void anActorThatHangsAfterItsReplyIsStuck() {
         answerInTurn(3, 200 * MILLI);
         state.ends(begin(), false, 0, now);

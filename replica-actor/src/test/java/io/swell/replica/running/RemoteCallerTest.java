@@ -97,6 +97,7 @@ final class RemoteCallerTest {
 
     @BeforeEach
     void start() {
+        PayloadChannel.get(handleSide.system()); // as a handle does
         host.expectMessage(new ReplicaNews.Started(ReplicaFixture.REPLICA));
     }
 
@@ -151,7 +152,6 @@ final class RemoteCallerTest {
 
     @Test
     void aResponseTooLargeForAFrameArrivesInPieces() throws Exception {
-        PayloadChannel.get(handleSide.system()); // as a handle does
         call(3, new Letter("large", 1));
 
         RequestCompleted completed = handle.expectMessageClass(RequestCompleted.class, LONG);

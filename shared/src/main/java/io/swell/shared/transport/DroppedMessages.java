@@ -35,7 +35,10 @@ final class DroppedMessages {
         Behavior<Dropped> sender = Behaviors.receiveMessage(dropped -> {
             ActorRef recipient = dropped.recipient();
             Address address = recipient.path().address();
-            if (isOfSwell(dropped.message()) && !dropped.reason().contains(TOO_LARGE) && !address.hasLocalScope() && !isGone.test(address)) {
+            if (isOfSwell(dropped.message())
+                    && !dropped.reason().contains(TOO_LARGE)
+                    && !address.hasLocalScope()
+                    && !isGone.test(address)) {
                 system.scheduler()
                         .scheduleOnce(
                                 PAUSE,
@@ -57,6 +60,7 @@ final class DroppedMessages {
                 || message instanceof HandleCommand
                 || message instanceof PackedCalls
                 || message instanceof EncodedReply
+                || message instanceof ReplyTicket
                 || message instanceof LargeMessage
                 || message instanceof HostCommand;
     }

@@ -14,14 +14,16 @@ import org.jspecify.annotations.Nullable;
  * any actor or ask.
  *
  * @param cause null unless the content is a failure, of whose exception Akka sends only the text
- * @param recipient null unless it is too large for that, and goes to {@link LargeMessages}
+ * @param recipient null unless it is too large for that, and the {@link LargeMessages} of a node of 0.11 passes it on
+ * @param ticket 0 unless it is too large for that, and {@link LargeMessages} parks it for the {@link ReplyTicket} with this id
  */
 public record EncodedReply(
         DeploymentId deployment,
         Wrapper wrapper,
         Encoded content,
         @Nullable Encoded cause,
-        @Nullable ActorRef recipient) {
+        @Nullable ActorRef recipient,
+        long ticket) {
 
     /** Akka's classes around a result. Messages contain these names. */
     public enum Wrapper {
@@ -53,7 +55,7 @@ public record EncodedReply(
         }
     }
 
-    /** What a large one is read as. */
+    /** What one with a recipient is read as. */
     record Addressed(Object reply, ActorRef recipient) {
         void deliver(ActorRef sender) {
             recipient.tell(reply, sender);
@@ -69,7 +71,8 @@ public record EncodedReply(
                 wrapper,
                 format.encode(wrapper.open(reply)),
                 cause == null ? null : format.encode(cause),
-                null);
+                null,
+                0);
     }
 
     /** The exception in one of Akka's classes for a failure; null for any other reply, and for a mere text. */
@@ -90,6 +93,10 @@ public record EncodedReply(
     }
 
     EncodedReply addressedTo(ActorRef actor) {
-        return new EncodedReply(deployment, wrapper, content, cause, actor);
+        return new EncodedReply(deployment, wrapper, content, cause, actor, 0);
+    }
+
+    EncodedReply aheadOf(ReplyTicket later) {
+        return new EncodedReply(deployment, wrapper, content, cause, null, later.id());
     }
 }

@@ -1,8 +1,5 @@
 package io.swell.shared.transport;
 
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import java.util.function.Predicate;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import io.swell.shared.protocol.LargeMessage;
@@ -11,11 +8,14 @@ import io.swell.shared.protocol.LargeMessage.Fetch;
 import io.swell.shared.protocol.LargeMessage.Offer;
 import io.swell.shared.protocol.LargeMessage.Piece;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Fetches the payloads that other processes offer, in the order of the offers and only as many at a time as its share of the heap holds.

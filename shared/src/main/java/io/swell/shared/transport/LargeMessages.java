@@ -1,6 +1,5 @@
 package io.swell.shared.transport;
 
-import java.util.function.Predicate;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -15,6 +14,7 @@ import io.swell.shared.protocol.LargeMessage.Offer;
 import io.swell.shared.protocol.LargeMessage.Piece;
 import io.swell.shared.protocol.LargeMessage.Withdrawn;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.util.Try;
@@ -32,20 +32,28 @@ final class LargeMessages {
 
     private final OutgoingTransfers outgoing;
     private final IncomingTransfers incoming;
+    private final ParkedReplies parked;
     private final Predicate<Address> isGone;
 
-    private LargeMessages(OutgoingTransfers outgoing, IncomingTransfers incoming, Predicate<Address> isGone) {
+    private LargeMessages(
+            OutgoingTransfers outgoing, IncomingTransfers incoming, ParkedReplies parked, Predicate<Address> isGone) {
         this.outgoing = outgoing;
         this.incoming = incoming;
+        this.parked = parked;
         this.isGone = isGone;
     }
 
     /** Its timer runs only during transfers. */
     static Behavior<Object> create(
-            OutgoingTransfers outgoing, Function<ActorRef<LargeMessage>, IncomingTransfers> incoming, Predicate<Address> isGone) {
+            OutgoingTransfers outgoing,
+            Function<ActorRef<LargeMessage>, IncomingTransfers> incoming,
+            Predicate<Address> isGone) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            LargeMessages actor =
-                    new LargeMessages(outgoing, incoming.apply(context.getSelf().narrow()), isGone);
+            LargeMessages actor = new LargeMessages(
+                    outgoing,
+                    incoming.apply(context.getSelf().narrow()),
+                    ParkedReplies.of(context.getSystem()),
+                    isGone);
             return Behaviors.receiveMessage(message -> {
                 if (message instanceof EncodedReply.Addressed large) {
                     large.deliver(Adapter.toClassic(context).sender());
@@ -54,7 +62,8 @@ final class LargeMessages {
                 } else {
                     actor.onMessage(message);
                 }
-                if ((outgoing.bytes() > 0 || !actor.incoming.isEmpty()) && !timers.isTimerActive(Signal.TICK)) {
+                if ((outgoing.bytes() > 0 || !actor.incoming.isEmpty() || !actor.parked.isEmpty())
+                        && !timers.isTimerActive(Signal.TICK)) {
                     timers.startSingleTimer(Signal.TICK, IncomingTransfers.TICK);
                 }
                 return Behaviors.same();
@@ -71,6 +80,8 @@ final class LargeMessages {
                         "A large reply cannot be read: {}", reply.failed().get().getMessage());
             } else if (reply.get() instanceof EncodedReply.Addressed addressed) {
                 addressed.deliver(Adapter.toClassic(context).sender());
+            } else {
+                onMessage(reply.get());
             }
         });
     }
@@ -82,6 +93,8 @@ final class LargeMessages {
             request.replica().tell(request.execute());
         } else if (message instanceof LargeMessage.Response response) {
             response.handle().tell(response.completed());
+        } else if (message instanceof ParkedReplies.Parked reply) {
+            parked.park(reply);
         } else if (message instanceof Offer offer) {
             incoming.onOffer(offer);
         } else if (message instanceof Piece piece) {
@@ -99,6 +112,7 @@ final class LargeMessages {
         } else if (message == Signal.TICK) {
             outgoing.tick(isGone);
             incoming.tick(isGone);
+            parked.tick();
         }
     }
 }

@@ -1,8 +1,6 @@
 package io.swell.shared.transport;
 
-import java.util.function.Predicate;
 import akka.actor.Address;
-import java.util.function.ToIntFunction;
 import akka.actor.typed.ActorRef;
 import io.swell.shared.protocol.LargeMessage;
 import io.swell.shared.protocol.LargeMessage.Fetch;
@@ -20,6 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +61,8 @@ final class OutgoingTransfers {
     private final AtomicLong bytes = new AtomicLong();
 
     /** @param longestPiece for a receiver, in bytes */
-    OutgoingTransfers(ToIntFunction<ActorRef<LargeMessage>> longestPiece, BiConsumer<LargeMessage, ActorRef<LargeMessage>> send) {
+    OutgoingTransfers(
+            ToIntFunction<ActorRef<LargeMessage>> longestPiece, BiConsumer<LargeMessage, ActorRef<LargeMessage>> send) {
         this.longestPiece = longestPiece;
         this.send = send;
     }

@@ -43,11 +43,15 @@ final class Outlet {
 
     private record Mark(long messages, long bytes) {}
 
+    /** What runs once the message with this number has passed. */
+    private record Receipt(long number, Runnable whenPassed) {}
+
     private final Limits limits;
     private final Marker marker;
     private final AtomicLong waitingBytes;
     private final Set<Unsent> waiting = new LinkedHashSet<>();
     private final Deque<Mark> marks = new ArrayDeque<>();
+    private final Deque<Receipt> receipts = new ArrayDeque<>();
     private Mark sent = new Mark(0, 0);
     private Mark marked = sent;
     private Mark confirmed = sent;
@@ -76,6 +80,25 @@ final class Outlet {
         waiting.add(unsent);
         waitingBytes.addAndGet(bytes);
         return unsent;
+    }
+
+    /** Sends a message only if it need not wait, and returns whether it did. */
+    synchronized boolean trySend(int bytes, Runnable message) {
+        return (hasRoom || closed) && send(bytes, message, () -> {}) == null;
+    }
+
+    /** Sends a message now or later, with a mark behind it. The action runs when that is answered, or the other process is gone. */
+    synchronized void sendWithReceipt(int bytes, Runnable message, Runnable whenPassed) {
+        Runnable whenSent = () -> {
+            if (hasPassed(sent.messages())) {
+                whenPassed.run();
+            } else {
+                receipts.add(new Receipt(sent.messages(), whenPassed));
+            }
+        };
+        if (send(bytes, message, whenSent) == null) {
+            whenSent.run();
+        }
     }
 
     /** Sends a message now or later, for a sender that follows it. */
@@ -133,6 +156,9 @@ final class Outlet {
             put(next.bytes(), next.message());
             next.sentAs(sent.messages());
             next.whenSent().run();
+        }
+        while (!receipts.isEmpty() && (closed || receipts.peek().number() <= confirmed.messages())) {
+            receipts.remove().whenPassed().run();
         }
     }
 

@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -53,13 +54,50 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends requests to replicas, responses to handles, and commands to replica hosts, without overflowing Akka's queues. Within the
- * process they are sent at once. To other processes only as much is under way as Artery's queues hold beside other messages; the rest
- * waits.
+ * Sends requests to replicas, responses to handles, replies of actors to their recipients, and commands to replica hosts, without
+ * overflowing Akka's queues. Within the process they are sent at once.
  *
- * <p>Large messages go to a special actor of each process, for which Artery has a separate connection, so that they do not
- * delay other messages. Messages that are too large even for that go in pieces. Unless both processes have that connection, all that fits
- * no ordinary frame goes in pieces, on the ordinary one.
+ * <h2>Design notes</h2>
+ *
+ * <p><b>First contact.</b> A frame beyond the receiver's limit resets the connection, so this process first asks the other for its
+ * {@link Frames}. The answer is the name of an actor, found with {@code Identify}. Until it comes, only frames are sent that every
+ * process takes. A node of 0.11 has no such actor, and is assumed to have at least Artery's default.
+ *
+ * <p><b>Three ways.</b> A small message takes the ordinary connection. One above 64 KiB goes to the other side's {@link LargeMessages}, on
+ * Artery's connection for large messages if both have that, so that it delays no small ones. What fits no shared frame goes in pieces.
+ *
+ * <p><b>Window.</b> Artery drops what its queue cannot hold. So each connection has an {@link Outlet}, which fills only a part of that
+ * queue, and keeps the rest waiting in order. It sends marks between the messages, which Akka answers on the other side. An answer
+ * proves that all before the mark have arrived or are lost, and opens the window by as much. A mark is repeated until it is answered, or
+ * the cluster has removed the process.
+ *
+ * <p><b>Pieces.</b> The receiver sets the pace, and takes memory for a payload only when it begins to fetch that:
+ *
+ * <pre>
+ * OutgoingTransfers                   IncomingTransfers
+ *     Offer(sizes)            ──►     waits for memory, or answers Declined
+ *                             ◄──     Fetch(0, 0) each second while it waits
+ *                             ◄──     Fetch(from, to), two at a time
+ *     Piece, Piece, ...       ──►
+ *                             ◄──     Fetch(end, end)
+ *     envelope, or Withdrawn  ──►     passes the message on
+ * </pre>
+ *
+ * <p>The offer and each {@code Fetch} are repeated after a second of silence. Either side gives up after a minute of it, or after three
+ * seconds if the other is no member.
+ *
+ * <p><b>Replies.</b> Each reply of a router's actor passes its {@link ReplyOutbox}, and reaches the recipient on the ordinary connection,
+ * which keeps the order. One that fits no ordinary frame is sent ahead, and parked on the other side. Once a mark confirms that, a
+ * {@link ReplyTicket} takes its place in the line, and is read as the reply. Later replies to that recipient wait behind the ticket. A node
+ * of 0.11 knows no tickets, so it gets the large reply directly, perhaps before earlier ones.
+ *
+ * <p><b>Back-pressure.</b> No thread blocks. A handle sends nothing while the window is closed, and a replica keeps the slot of an answer
+ * that waits. Replies cannot be refused so easily, since the actor has already made them: {@link UnsentReplies} counts them, pauses the
+ * actors between two messages at its limit, and turns replies into dead letters only at its ceiling.
+ *
+ * <p><b>Losses.</b> A broken connection loses frames without notice, and this class does not find them. A handle asks the replica about a
+ * router's message once its {@link Passage} is over, and sends a missing one again, a few times at most. A call has its timeout. A reply is
+ * sent at most once, as in Akka; the loss of a large one shows when its ticket arrives.
  */
 public final class PayloadChannel implements Extension {
 
@@ -68,6 +106,9 @@ public final class PayloadChannel implements Extension {
         LARGE,
         PIECES
     }
+
+    /** How the {@link LargeMessages} of another process is reached. */
+    private record Route(Outlet outlet, akka.actor.ActorRef relay) {}
 
     private static final ExtensionId<PayloadChannel> ID = new ExtensionId<>() {
         @Override
@@ -88,7 +129,7 @@ public final class PayloadChannel implements Extension {
     /** Exists only in a process without the connection for large messages. Nodes of 0.11 know no other sign. */
     private static final String NO_LARGE = "swell-no-large-connection";
 
-    /** Nothing holds a replying actor back, so its replies have a lower limit than values. It is that of a large frame. */
+    /** Bytes of one reply, as of a large frame. Many actors may reply before any of them pauses, so it is less than for values. */
     private static final long LONGEST_REPLY = 8_196 * 1_024;
 
     /** From this size on, a message would noticeably delay those behind it on the same connection. */
@@ -126,7 +167,7 @@ public final class PayloadChannel implements Extension {
     private final Outlet.Limits largeLimits;
     private final int lanes;
     private final Map<Address, Peer> peers = new ConcurrentHashMap<>();
-    private final Set<CompletableFuture<Done>> largeReplies = ConcurrentHashMap.newKeySet();
+    private final UnsentReplies unsentReplies;
     private final AtomicLong waitingBytes = new AtomicLong();
     private final long mostWaitingBytes = Runtime.getRuntime().maxMemory() / HEAP_SHARE;
 
@@ -143,6 +184,11 @@ public final class PayloadChannel implements Extension {
                 isRemote ? config.getInt(ARTERY + "advanced.outbound-large-message-queue-size") / 2 : 1, LARGE_BYTES);
         this.lanes = isRemote ? config.getInt(ARTERY + "advanced.outbound-lanes") : 1;
         this.longestInPieces = PayloadFormat.maxSize(config);
+        this.unsentReplies = new UnsentReplies(
+                Runtime.getRuntime().maxMemory(),
+                this::isReachable,
+                system.dispatcher(),
+                task -> after(FIRST_PAUSE, task));
         this.transfers = new OutgoingTransfers(this::longestPiece, this::sendStep);
         typed.systemActorOf(Behaviors.ignore(), own.sign(), Props.empty());
         if (!own.hasLarge()) {
@@ -151,7 +197,8 @@ public final class PayloadChannel implements Extension {
         this.largeMessages = typed.systemActorOf(
                 LargeMessages.create(
                         transfers,
-                        self -> new IncomingTransfers(longestInPieces, mostWaitingBytes, self, this::sendStep), this::isGone),
+                        self -> new IncomingTransfers(longestInPieces, mostWaitingBytes, self, this::sendStep),
+                        this::isGone),
                 NAME,
                 Props.empty());
         CoordinatedShutdown.get(system)
@@ -296,17 +343,19 @@ public final class PayloadChannel implements Extension {
     }
 
     private Passage sendStep(LargeMessage step, ActorRef<LargeMessage> receiver) {
-        return sendStep(step, receiver, akka.actor.ActorRef.noSender());
+        Route route = routeTo(receiver);
+        return route.outlet().follow(step instanceof Piece piece ? piece.bytes().length : 0, () -> route.relay()
+                .tell(step, akka.actor.ActorRef.noSender()));
     }
 
-    private Passage sendStep(LargeMessage step, ActorRef<LargeMessage> receiver, akka.actor.ActorRef sender) {
-        Peer peer = Objects.requireNonNull(peerOf(receiver));
-        boolean isLarge = peer.frames().known().hasLarge();
-        akka.actor.ActorRef to = isLarge || !own.hasLarge()
-                ? Adapter.toClassic(receiver)
-                : actor(receiver.path().address() + ORDINARY_PATH);
-        return (isLarge ? peer.large() : peer.pieces())
-                .follow(step instanceof Piece piece ? piece.bytes().length : 0, () -> to.tell(step, sender));
+    private Route routeTo(ActorRef<LargeMessage> relay) {
+        Peer peer = Objects.requireNonNull(peerOf(relay));
+        if (peer.frames().known().hasLarge()) {
+            return new Route(peer.large(), Adapter.toClassic(relay));
+        }
+        return new Route(
+                peer.pieces(),
+                own.hasLarge() ? actor(relay.path().address() + ORDINARY_PATH) : Adapter.toClassic(relay));
     }
 
     private ActorRef<LargeMessage> largeMessagesAt(ActorRef<?> neighbour) {
@@ -365,73 +414,72 @@ public final class PayloadChannel implements Extension {
                                 && member.address().equals(actor.path().address()));
     }
 
-    /** Sends a reply to another process. Only one that fits no ordinary frame takes another way, on which later ones overtake it. */
-    public void reply(EncodedReply reply, akka.actor.ActorRef recipient, akka.actor.ActorRef sender) {
+    /** For the replies of one actor. */
+    public ReplyOutbox newOutbox(DeploymentId deployment) {
+        return new ReplyOutbox(deployment, this, unsentReplies, system.dispatcher());
+    }
+
+    /**
+     * Sends a reply ahead if it fits no ordinary frame. Completes with what must then be sent to the recipient: the reply if it fits, or else
+     * its ticket; for a node of 0.11, nothing.
+     */
+    CompletionStage<Optional<Object>> sendAhead(
+            EncodedReply reply, akka.actor.ActorRef recipient, akka.actor.@Nullable ActorRef sender) {
         ActorRef<Object> typed = Adapter.toTyped(recipient);
         Peer peer = Objects.requireNonNull(peerOf(typed));
-        int bytes = reply.size();
-        if (peer.frames().known().fitsOrdinary(bytes)) {
-            peer.ordinary().send(bytes, () -> recipient.tell(reply, sender), () -> {});
-            return;
-        }
-        CompletableFuture<Done> sent = new CompletableFuture<>();
-        largeReplies.add(sent);
-        Runnable whenSent = () -> {
-            sent.complete(Done.done());
-            largeReplies.removeIf(CompletableFuture::isDone);
-        };
-        EncodedReply addressed = reply.addressedTo(recipient);
-        // Whether it can go in one frame is known only once the connection for large messages has answered.
-        var unused = peer.frames().answer().exceptionally(silence -> own.sharedWithUntold(false)).thenAccept(frames -> {
-            if (frames.fitsOrdinary(bytes)) {
-                peer.ordinary().send(bytes, () -> recipient.tell(reply, sender), () -> {});
-                whenSent.run();
-            } else if (frames.fitsLarge(bytes)) {
-                akka.actor.ActorRef relay = Adapter.toClassic(largeMessagesAt(typed));
-                peer.large().send(bytes, () -> relay.tell(addressed, sender), () -> {});
-                whenSent.run();
-            } else {
-                replyInPieces(addressed, typed, sender, whenSent);
-            }
-        });
+        return peer.frames()
+                .answer()
+                .exceptionally(silence -> own.sharedWithUntold(false))
+                .thenCompose(frames -> {
+                    if (frames.fitsOrdinary(reply.size())) {
+                        return CompletableFuture.completedFuture(Optional.of(reply));
+                    }
+                    ReplyTicket ticket = new ReplyTicket(
+                            reply.deployment(), ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
+                    EncodedReply ahead = frames.areTold() ? reply.aheadOf(ticket) : reply.addressedTo(recipient);
+                    CompletableFuture<Optional<Object>> rest = new CompletableFuture<>();
+                    Runnable whenOver = () -> rest.complete(frames.areTold() ? Optional.of(ticket) : Optional.empty());
+                    if (frames.fitsLarge(reply.size())) {
+                        akka.actor.ActorRef relay = Adapter.toClassic(largeMessagesAt(typed));
+                        peer.large().sendWithReceipt(reply.size(), () -> relay.tell(ahead, sender), whenOver);
+                    } else {
+                        replyInPieces(ahead, typed, sender, whenOver);
+                    }
+                    return rest;
+                });
     }
 
     private void replyInPieces(
-            EncodedReply reply, ActorRef<?> recipient, akka.actor.ActorRef sender, Runnable whenSent) {
+            EncodedReply reply, ActorRef<?> recipient, akka.actor.@Nullable ActorRef sender, Runnable whenOver) {
         ReplySerializer serializer = new ReplySerializer((ExtendedActorSystem) system);
         String manifest = serializer.manifest(reply);
         DeploymentId deployment = reply.deployment();
         Consumer<String> lost = why -> {
             LOG.warn("A reply is lost: it {}. deployment={} recipient={}", why, deployment, recipient.path());
-            whenSent.run();
+            whenOver.run();
         };
         offer(
                 List.of(serializer.toBinary(reply)),
                 recipient,
                 new OutgoingTransfers.Ending(
                         id -> {
-                            sendStep(new LargeMessage.ReplyEnvelope(id, manifest), largeMessagesAt(recipient), sender);
-                            whenSent.run();
+                            Route route = routeTo(largeMessagesAt(recipient));
+                            LargeMessage envelope = new LargeMessage.ReplyEnvelope(id, manifest);
+                            route.outlet()
+                                    .sendWithReceipt(0, () -> route.relay().tell(envelope, sender), whenOver);
                         },
                         lost,
                         () -> lost.accept("was not fetched by its recipient's node")));
     }
 
-    /** A replica ends once it has replied, and its node must stay until the pieces are fetched. */
+    /** A replica ends once it has replied, and its node must stay until the replies have left. */
     private CompletionStage<Done> repliesSent() {
         Duration phase = Duration.ofNanos(CoordinatedShutdown.get(system)
                 .timeout(CoordinatedShutdown.PhaseBeforeClusterShutdown())
                 .toNanos());
-        return CompletableFuture.allOf(largeReplies.toArray(CompletableFuture[]::new))
-                .thenApply(all -> Done.done())
-                .completeOnTimeout(Done.done(), phase.toMillis() * 9 / 10, TimeUnit.MILLISECONDS);
-    }
-
-    /** Sends a reply that Akka serializes, behind the encoded ones that wait for that process. */
-    public void replyBehind(Object reply, akka.actor.ActorRef recipient, akka.actor.ActorRef sender) {
-        Objects.requireNonNull(peerOf(Adapter.toTyped(recipient)))
-                .ordinary()
-                .send(0, () -> recipient.tell(reply, sender), () -> {});
+        CompletableFuture<Done> sent = new CompletableFuture<>();
+        unsentReplies.whenAllSent(() -> sent.complete(Done.done()));
+        return sent.completeOnTimeout(Done.done(), phase.toMillis() * 9 / 10, TimeUnit.MILLISECONDS);
     }
 
     /** Sends a message that is not repeated soon, perhaps later. */
@@ -474,15 +522,19 @@ public final class PayloadChannel implements Extension {
         Patterns.ask(ordinary.get(0), new Identify("connect"), LONGEST_TIMEOUT);
         List<akka.actor.ActorRef> large = List.of(actor(address + PATH));
         List<akka.actor.ActorRef> pieces = own.hasLarge() ? List.of(actor(address + ORDINARY_PATH)) : large;
+        // Pieces on the ordinary connection share its queue, and must leave a quarter of it to the program.
+        Outlet.Limits pieceLimits = new Outlet.Limits(
+                Math.max(1, Math.min(largeLimits.messages(), ordinaryLimits.messages() / 2)), LARGE_BYTES);
         OpenFrames open = new OpenFrames(Frames.SMALLEST.ordinaryPayload());
         return new Peer(
                 new Outlet(ordinaryLimits, outlet -> mark(address, ordinary, outlet, Duration.ZERO), waitingBytes),
                 new Outlet(largeLimits, outlet -> mark(address, large, outlet, Duration.ZERO), waitingBytes),
-                new Outlet(largeLimits, outlet -> mark(address, pieces, outlet, Duration.ZERO), waitingBytes),
-                new SharedFrames(() -> incarnationAt(address), () -> askForFrames(address).thenApply(frames -> {
-                    open.resize(Math.min(LARGE, frames.ordinaryPayload()));
-                    return frames;
-                })),
+                new Outlet(pieceLimits, outlet -> mark(address, pieces, outlet, Duration.ZERO), waitingBytes),
+                new SharedFrames(() -> incarnationAt(address), () -> askForFrames(address)
+                        .thenApply(frames -> {
+                            open.resize(Math.min(LARGE, frames.ordinaryPayload()));
+                            return frames;
+                        })),
                 open);
     }
 
@@ -492,7 +544,8 @@ public final class PayloadChannel implements Extension {
                 .thenApply(Optional::orElseThrow)
                 .thenCompose(started -> find(address + "/system/" + Frames.SIGN + "*"))
                 .thenCompose(sign -> sign.isPresent()
-                        ? CompletableFuture.completedFuture(own.sharedWith(sign.get().path().name()))
+                        ? CompletableFuture.completedFuture(
+                                own.sharedWith(sign.get().path().name()))
                         : find(address + "/system/" + NO_LARGE).thenApply(it -> own.sharedWithUntold(it.isEmpty())));
     }
 
@@ -538,11 +591,21 @@ public final class PayloadChannel implements Extension {
                 mark(address, actors, outlet, waited.plus(pause));
             }
         };
+        after(pause, repeat);
+    }
+
+    private void after(Duration pause, Runnable task) {
         try {
-            system.scheduler().scheduleOnce(pause, repeat, system.dispatcher());
+            system.scheduler().scheduleOnce(pause, task, system.dispatcher());
         } catch (IllegalStateException hasTerminated) {
             // Nothing is sent any more.
         }
+    }
+
+    private boolean isReachable(Address address) {
+        return !isCluster
+                || !Cluster.get(system).state().unreachable().exists(member -> member.address()
+                        .equals(address));
     }
 
     /** Whether the cluster has removed the process. Before this one has joined, nothing is known. */

@@ -10,17 +10,23 @@ import io.swell.shared.protocol.payload.PackedInput;
 import io.swell.shared.protocol.payload.PackedOutput;
 import io.swell.shared.protocol.payload.Payload.Encoded;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import io.swell.shared.transport.ParkedReplies.Parked;
 import java.io.NotSerializableException;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 
-/** Writes an {@link EncodedReply}, and reads the reply in it. The manifest is its wrapper. */
+/** Writes an {@link EncodedReply} or a {@link ReplyTicket}, and reads it as the reply. The manifest of the first is its wrapper. */
 public final class ReplySerializer extends SerializerWithStringManifest {
 
     /** Must never change, since each message contains it. */
     static final int IDENTIFIER = 7307;
 
     private static final int EXPECTED_HEAD_BYTES = 128;
+
+    private static final String TICKET = "TICKET";
+
+    /** Begins the id of a ticket, where the recipient's path would be. */
+    private static final String AHEAD_OF = "#";
 
     private static final class Listener {
         volatile BiConsumer<DeploymentId, String> onUnreadable = (deployment, why) -> {};
@@ -48,16 +54,26 @@ public final class ReplySerializer extends SerializerWithStringManifest {
 
     @Override
     public String manifest(Object message) {
-        return ((EncodedReply) message).wrapper().name();
+        return message instanceof EncodedReply reply ? reply.wrapper().name() : TICKET;
     }
 
     @Override
     public byte[] toBinary(Object message) {
+        if (message instanceof ReplyTicket ticket) {
+            PackedOutput out = new PackedOutput(EXPECTED_HEAD_BYTES);
+            out.text(ticket.deployment().name());
+            out.text(AHEAD_OF + ticket.id());
+            return out.toBytes();
+        }
         EncodedReply reply = (EncodedReply) message;
         ActorRef recipient = reply.recipient();
         PackedOutput out = new PackedOutput(EXPECTED_HEAD_BYTES + reply.size());
         out.text(reply.deployment().name());
-        out.text(recipient == null ? "" : Serialization.serializedActorPath(recipient));
+        if (reply.ticket() != 0) {
+            out.text(AHEAD_OF + reply.ticket());
+        } else {
+            out.text(recipient == null ? "" : Serialization.serializedActorPath(recipient));
+        }
         write(reply.content(), out);
         if (reply.cause() != null) {
             write(reply.cause(), out);
@@ -89,6 +105,10 @@ public final class ReplySerializer extends SerializerWithStringManifest {
         PackedInput in = new PackedInput(ByteBuffer.wrap(bytes));
         String deployment = in.text();
         String recipient = in.text();
+        long ticket = recipient.startsWith(AHEAD_OF) ? Long.parseLong(recipient.substring(AHEAD_OF.length())) : 0;
+        if (manifest.equals(TICKET)) {
+            return redeem(deployment, ticket);
+        }
         Encoded content = read(in);
         try {
             Object reply = EncodedReply.Wrapper.valueOf(manifest)
@@ -96,14 +116,36 @@ public final class ReplySerializer extends SerializerWithStringManifest {
             if (in.hasMore()) {
                 reply = withCause(reply, read(in));
             }
+            if (ticket != 0) {
+                return new Parked(ticket, reply, "");
+            }
             return recipient.isEmpty()
                     ? reply
                     : new EncodedReply.Addressed(reply, system.provider().resolveActorRef(recipient));
         } catch (NotSerializableException | LinkageError e) { // Akka would end the process for an error
-            DeploymentId id = new DeploymentId(deployment);
-            String why = "a reply of " + id + " is lost: " + e.getMessage();
-            Listener.of(LastingNode.get(system)).onUnreadable.accept(id, why);
-            throw new NotSerializableException(why);
+            String why = String.valueOf(e.getMessage());
+            if (ticket != 0) {
+                return new Parked(ticket, null, why);
+            }
+            throw lost(deployment, why);
         }
+    }
+
+    private Object redeem(String deployment, long ticket) throws NotSerializableException {
+        Parked parked = ParkedReplies.of(system).take(ticket);
+        Object reply = parked == null ? null : parked.reply();
+        if (reply == null) {
+            throw lost(
+                    deployment,
+                    parked == null ? "it is large, and did not get through to this node" : parked.problem());
+        }
+        return reply;
+    }
+
+    private NotSerializableException lost(String deployment, String cause) {
+        DeploymentId id = new DeploymentId(deployment);
+        String why = "a reply of " + id + " is lost: " + cause;
+        Listener.of(LastingNode.get(system)).onUnreadable.accept(id, why);
+        return new NotSerializableException(why);
     }
 }

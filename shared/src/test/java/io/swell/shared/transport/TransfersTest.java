@@ -40,7 +40,8 @@ class TransfersTest {
     private final List<String> failures = new ArrayList<>();
     private final SplittableRandom random = new SplittableRandom(1);
 
-    private final ActorRef<LargeMessage> dying = TestInbox.<LargeMessage>create("dying").getRef();
+    private final ActorRef<LargeMessage> dying =
+            TestInbox.<LargeMessage>create("dying").getRef();
     private boolean isRemoved;
 
     private long offer(int... sizes) {
