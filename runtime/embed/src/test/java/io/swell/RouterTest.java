@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.AbstractActor;
 import akka.actor.DeadLetter;
+import akka.actor.InternalActorRef;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
@@ -22,6 +24,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.swell.handle.RouterOptions;
 import io.swell.replica.Routee;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.shared.transport.PayloadChannel;
 import io.swell.testsupport.FreePorts;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -59,6 +62,8 @@ class RouterTest {
     record Bound(String text) implements Command {}
 
     record Unsendable(Thread thread) implements Command {}
+
+    record Export(int number, ActorRef<String> replyTo) implements Command {}
 
     record Throw() implements Command {}
 
@@ -201,6 +206,9 @@ class RouterTest {
                 split.second().tell(split.text().substring(1));
             } else if (message instanceof Echo echo) {
                 echo.replyTo().tell(echo.text());
+            } else if (message instanceof Export export) {
+                export.replyTo().tell(export.number() + " ".repeat(1 << 20));
+                export.replyTo().tell("after " + export.number());
             } else if (message instanceof Block) {
                 gate.await();
             } else if (message instanceof Throw) {
@@ -246,6 +254,29 @@ class RouterTest {
         first.expectMessage(PATIENCE, "t");
         second.expectMessage(PATIENCE, "ea");
         assertThat(received).containsOnlyOnce(new Bound("written by Akka"), new Throw());
+    }
+
+    @Test
+    void anActorPausesWhileItsRepliesCannotLeaveAndTheyStayInOrder() {
+        ActorRef<Command> router = router(swell, "plain");
+        TestProbe<String> reader = TestProbe.create(swell.system());
+        InternalActorRef relay = (InternalActorRef) Adapter.toClassic(ActorRefResolver.get(swell.system())
+                .resolveActorRef(swell.system().address() + PayloadChannel.PATH));
+        relay.suspend();
+        try {
+            IntStream.range(0, 40).forEach(number -> router.tell(new Export(number, reader.getRef())));
+            await().atMost(PATIENCE).during(Duration.ofMillis(500)).untilAsserted(() -> assertThat(received)
+                    .filteredOn(Export.class::isInstance)
+                    .as("messages whose replies reach the limit of 16 MiB")
+                    .hasSize(16));
+        } finally {
+            relay.resume(null);
+        }
+
+        for (int number = 0; number < 40; number++) {
+            assertThat(reader.receiveMessage(PATIENCE).strip()).isEqualTo(String.valueOf(number));
+            reader.expectMessage(PATIENCE, "after " + number);
+        }
     }
 
     @Test

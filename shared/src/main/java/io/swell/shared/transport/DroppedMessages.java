@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 
 /**
  * Resends requests, responses and commands that Akka's transport (Artery) has dropped. That happens only if other messages of the
- * program fill its queue, since an {@link Outlet} leaves half of it free.
+ * program fill its queue, since the {@link Outlet}s leave a part of it free.
  */
 final class DroppedMessages {
 
@@ -35,7 +35,7 @@ final class DroppedMessages {
         Behavior<Dropped> sender = Behaviors.receiveMessage(dropped -> {
             ActorRef recipient = dropped.recipient();
             Address address = recipient.path().address();
-            if (isOfSwell(dropped.message())
+            if (mayComeLate(dropped.message(), recipient)
                     && !dropped.reason().contains(TOO_LARGE)
                     && !address.hasLocalScope()
                     && !isGone.test(address)) {
@@ -55,12 +55,14 @@ final class DroppedMessages {
                         Dropped.class);
     }
 
-    private static boolean isOfSwell(Object message) {
+    private static boolean mayComeLate(Object message, ActorRef recipient) {
+        if (message instanceof EncodedReply || message instanceof ReplyTicket) {
+            // Later replies would overtake it, but an ask takes only one.
+            return recipient.path().elements().head().equals("temp");
+        }
         return message instanceof ReplicaCommand
                 || message instanceof HandleCommand
                 || message instanceof PackedCalls
-                || message instanceof EncodedReply
-                || message instanceof ReplyTicket
                 || message instanceof LargeMessage
                 || message instanceof HostCommand;
     }
