@@ -3,21 +3,15 @@ package io.swell.handle;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.PostStop;
 import akka.actor.typed.Terminated;
-import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.serialization.SerializationExtension;
 import io.swell.handle.routing.RoutedMessage;
-import io.swell.shared.id.DeploymentId;
-import io.swell.shared.lasting.LastingNode;
-import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.PackedCalls;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.ReplicaCommand.Routed;
-import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.TransferMessage;
 import io.swell.shared.protocol.WireMessage;
 import io.swell.shared.protocol.payload.PackedRun;
@@ -30,15 +24,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for the routers of one handle whose node stops. It gives their messages to a handle of its own, once and in order, and leaves
- * them encoded, since this JVM may lack their classes.
+ * Stands in for the routers of one handle whose node stops. It gives their messages to a handle on this node, once and in order, and leaves
+ * them encoded, since this JVM may lack their classes. {@link BacklogTransfer} describes the exchange.
  */
-final class BacklogTaker extends RoutedMessage.Source {
+final class BacklogTaker {
 
     private enum Due implements ReplicaCommand.Local {
         RECEIPT
@@ -50,46 +43,40 @@ final class BacklogTaker extends RoutedMessage.Source {
     private static final Duration RECEIPT_INTERVAL = Duration.ofMillis(250);
 
     private final ActorSystem<?> system;
-    private final ActorRef<ReplicaCommand> self;
     private final ActorRef<TransferMessage.PiecesTaken> receipts;
-    private final RouterGroup group;
+    private final TakenMessages source;
 
     /** Pieces that have overtaken a large or a lost one. The sender limits their number. */
     private final Map<Long, Execute> early = new HashMap<>();
 
     private final Deque<Taken> open = new ArrayDeque<>();
     private long lastId;
+    private boolean hasSenderEnded;
 
-    private BacklogTaker(
-            ActorContext<ReplicaCommand> context, ActorRef<TransferMessage.PiecesTaken> receipts, RouterGroup group) {
-        this.system = context.getSystem();
-        this.self = context.getSelf();
+    private BacklogTaker(ActorSystem<?> system, ActorRef<TransferMessage.PiecesTaken> receipts, TakenMessages source) {
+        this.system = system;
         this.receipts = receipts;
-        this.group = group;
-        group.routers.add(Adapter.toClassic(self));
+        this.source = source;
     }
 
-    static Behavior<ReplicaCommand> create(
-            TransferMessage.TakeOver request, Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
+    static Behavior<ReplicaCommand> create(TransferMessage.TakeOver request, TakenMessages source) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Due.RECEIPT, RECEIPT_INTERVAL);
-            RouterGroup group = new RouterGroup(
-                    new RouterGroup.Traits(request.deployment(), request.timeoutNanos(), null, null),
-                    LastingNode.get(context.getSystem()),
-                    newHandle);
-            BacklogTaker taker = new BacklogTaker(context, request.receipts(), group);
+            BacklogTaker taker = new BacklogTaker(context.getSystem(), request.receipts(), source);
             context.watch(request.handle());
             return Behaviors.receive(ReplicaCommand.class)
                     .onMessage(Execute.class, piece -> taker.onPieces(List.of(piece)))
                     .onMessage(PackedCalls.Arrived.class, frame -> taker.onPieces(frame.messages()))
                     .onMessageEquals(Due.RECEIPT, taker::confirm)
-                    .onSignal(Terminated.class, ended -> Behaviors.stopped())
-                    .onSignal(PostStop.class, stopped -> {
-                        group.link.close();
-                        return Behaviors.same();
-                    })
+                    .onSignal(Terminated.class, ended -> taker.onSenderEnded())
                     .build();
         }));
+    }
+
+    /** It stays while it has messages, so that those of a further taker wait behind them. */
+    private Behavior<ReplicaCommand> onSenderEnded() {
+        hasSenderEnded = true;
+        return confirm();
     }
 
     private Behavior<ReplicaCommand> onPieces(List<WireMessage> pieces) throws NotSerializableException {
@@ -100,7 +87,7 @@ final class BacklogTaker extends RoutedMessage.Source {
         }
         for (Execute next = early.remove(lastId + 1); next != null; next = early.remove(lastId + 1)) {
             open.add(new Taken(++lastId, messagesOf(next)));
-            group.adopt(open.getLast().messages(), TimeUnit.MICROSECONDS.toNanos(next.waitedMicros()));
+            source.group.adopt(open.getLast().messages(), TimeUnit.MICROSECONDS.toNanos(next.waitedMicros()));
         }
         return confirm();
     }
@@ -108,6 +95,9 @@ final class BacklogTaker extends RoutedMessage.Source {
     private Behavior<ReplicaCommand> confirm() {
         while (!open.isEmpty() && open.element().messages().stream().allMatch(RoutedMessage::hasEnded)) {
             open.remove();
+        }
+        if (hasSenderEnded) {
+            return open.isEmpty() ? Behaviors.stopped() : Behaviors.same();
         }
         receipts.tell(new TransferMessage.PiecesTaken(
                 lastId, open.isEmpty() ? lastId : open.element().id() - 1));
@@ -129,30 +119,6 @@ final class BacklogTaker extends RoutedMessage.Source {
     }
 
     private RoutedMessage message(Payload encoded, @Nullable ActorRef<Object> sender, RoutedMessage.@Nullable Own own) {
-        return new RoutedMessage(encoded, sender == null ? null : Adapter.toClassic(sender), this, own);
-    }
-
-    /** The messages were within the limits of their own routers. */
-    @Override
-    protected boolean hasQueueLimit() {
-        return false;
-    }
-
-    @Override
-    public void failed(RoutedMessage message, RequestOutcome.Failure why) {
-        if (RouterGroup.isGivenUp(why)) {
-            Object content = readIfPossible((Payload) message.content());
-            message.ownContext()
-                    .thread()
-                    .run(() -> group.giveUp(content, message.sender(), self, system, why.message()));
-        }
-    }
-
-    private Object readIfPossible(Payload encoded) {
-        try {
-            return encoded.decode(SerializationExtension.get(system));
-        } catch (Throwable unreadable) {
-            return encoded;
-        }
+        return new RoutedMessage(encoded, sender == null ? null : Adapter.toClassic(sender), source, own);
     }
 }

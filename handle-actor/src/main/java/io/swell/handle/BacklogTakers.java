@@ -1,9 +1,13 @@
 package io.swell.handle;
 
+import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.Props;
+import akka.actor.typed.Terminated;
+import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
@@ -12,12 +16,15 @@ import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.TransferMessage;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -39,36 +46,88 @@ public final class BacklogTakers {
 
     private static final Duration SEARCH_LIMIT = Duration.ofSeconds(2);
 
-    private BacklogTakers() {}
+    private final ActorContext<TransferMessage.TakeOver> context;
+    private final Function<DeploymentId, ActorRef<HandleCommand>> newHandle;
+    private final Map<RouterGroup.Traits, TakenMessages> sources = new HashMap<>();
+
+    private BacklogTakers(
+            ActorContext<TransferMessage.TakeOver> context, Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
+        this.context = context;
+        this.newHandle = newHandle;
+    }
 
     /** Starts the actor. The function spawns a {@link HandleActor}. */
     public static void start(
             ActorSystem<?> system,
             Function<DeploymentId, ActorRef<HandleCommand>> newHandle,
             BooleanSupplier isLeaving) {
-        Behavior<TransferMessage.TakeOver> takers = Behaviors.receive((context, request) -> {
-            boolean stays = !isLeaving.getAsBoolean();
-            request.replyTo()
-                    .tell(new TransferMessage.TakeOverAnswer(
-                            stays,
-                            stays
-                                    ? context.spawnAnonymous(BacklogTaker.create(request, newHandle))
-                                    : system.deadLetters()));
-            return Behaviors.same();
+        system.systemActorOf(create(newHandle, isLeaving), NAME, Props.empty());
+    }
+
+    static Behavior<TransferMessage.TakeOver> create(
+            Function<DeploymentId, ActorRef<HandleCommand>> newHandle, BooleanSupplier isLeaving) {
+        return Behaviors.setup(context -> {
+            BacklogTakers takers = new BacklogTakers(context, newHandle);
+            return Behaviors.receive(TransferMessage.TakeOver.class)
+                    .onAnyMessage(request -> takers.onRequest(request, !isLeaving.getAsBoolean()))
+                    .onSignal(Terminated.class, ended -> takers.onEnded(ended.getRef()))
+                    .onSignal(PostStop.class, stopped -> {
+                        takers.sources.values().forEach(source -> source.group.link.close());
+                        return Behaviors.same();
+                    })
+                    .build();
         });
-        system.systemActorOf(takers, NAME, Props.empty());
+    }
+
+    private Behavior<TransferMessage.TakeOver> onRequest(TransferMessage.TakeOver request, boolean stays) {
+        request.replyTo()
+                .tell(new TransferMessage.TakeOverAnswer(
+                        stays, stays ? spawnTaker(request) : context.getSystem().deadLetters()));
+        return Behaviors.same();
+    }
+
+    private ActorRef<ReplicaCommand> spawnTaker(TransferMessage.TakeOver request) {
+        ActorSystem<?> system = context.getSystem();
+        TakenMessages source = sources.computeIfAbsent(
+                new RouterGroup.Traits(request.deployment(), request.timeoutNanos(), null, null),
+                traits -> new TakenMessages(
+                        new RouterGroup(traits, LastingNode.get(system), newHandle), system, context.getSelf()));
+        ActorRef<ReplicaCommand> taker = context.spawnAnonymous(BacklogTaker.create(request, source));
+        source.group.routers.add(Adapter.toClassic(taker));
+        context.watch(taker);
+        return taker;
+    }
+
+    /** A handle is closed after its last taker. */
+    private Behavior<TransferMessage.TakeOver> onEnded(ActorRef<?> taker) {
+        for (TakenMessages source : List.copyOf(sources.values())) {
+            if (source.group.routers.remove(Adapter.toClassic(taker)) && source.group.routers.isEmpty()) {
+                sources.remove(source.group.traits);
+                source.group.link.close();
+            }
+        }
+        return Behaviors.same();
+    }
+
+    static boolean isUp(ActorSystem<?> system, Address node) {
+        return Cluster.get(system)
+                .state()
+                .members()
+                .exists(it -> it.address().equals(node) && it.status().equals(MemberStatus.up()));
     }
 
     /** Asks one node after the other. The youngest comes first, since a rolling update has replaced it already. */
     static CompletionStage<Optional<ActorRef<ReplicaCommand>>> find(
             ActorSystem<?> system,
+            Set<Address> except,
             Function<ActorRef<TransferMessage.TakeOverAnswer>, TransferMessage.TakeOver> request) {
         Cluster cluster = Cluster.get(system);
         Set<Member> unreachable = cluster.state().getUnreachable();
         List<Member> others = StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
                 .filter(it -> it.status().equals(MemberStatus.up())
                         && !it.equals(cluster.selfMember())
-                        && !unreachable.contains(it))
+                        && !except.contains(it.address())
+&& !unreachable.contains(it))
                 .sorted(Comparator.comparing((Member it) -> it.hasRole("handle"))
                         .thenComparingInt(Member::upNumber)
                         .reversed())

@@ -20,6 +20,7 @@ import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -35,19 +36,14 @@ class BacklogTakerTest {
     }
 
     @Test
-    void takesPiecesOnceAndInOrderWithTheirSendersAndWaitsUntilTheirHandleEnds() throws Exception {
+    void takesPiecesOnceAndInOrderWithTheirSendersAndSharesItsQueueWithALaterTaker() throws Exception {
         TestProbe<HandleCommand> stopping = kit.createTestProbe();
         TestProbe<HandleCommand> own = kit.createTestProbe();
         TestProbe<TransferMessage.PiecesTaken> receipts = kit.createTestProbe();
         ActorRef<Object> sender = kit.createTestProbe().getRef();
-        ActorRef<ReplicaCommand> taker = kit.spawn(BacklogTaker.create(
-                new TransferMessage.TakeOver(
-                        new DeploymentId("mails"),
-                        9_000,
-                        stopping.getRef(),
-                        receipts.getRef(),
-                        kit.system().ignoreRef()),
-                deployment -> own.getRef()));
+        ActorRef<TransferMessage.TakeOver> takers =
+                kit.spawn(BacklogTakers.create(deployment -> own.getRef(), () -> false));
+        ActorRef<ReplicaCommand> taker = takerFor(stopping, receipts.getRef(), takers);
         Payload message = Payload.of("mail").encode(SerializationExtension.get(kit.system()));
 
         for (int id : List.of(2, 1, 2, 1, 3)) {
@@ -69,9 +65,11 @@ class BacklogTakerTest {
                 .allMatch(it -> it.lastId() != 1 && it.endedId() == 0);
         assertThat(own.expectMessageClass(RouterHandle.Open.class).traits().timeoutNanos())
                 .isEqualTo(9_000);
+        List<RoutedMessage> all = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
             MessageBatch batch = own.expectMessageClass(MessageBatch.class);
             RoutedMessage taken = batch.take().get(0);
+            all.add(taken);
             assertThat(batch.waitedNanos).isEqualTo(id * 1_000L);
             assertThat(taken.isBroadcast()).isEqualTo(id == 2);
             assertThat(taken.content()).isSameAs(message);
@@ -86,6 +84,34 @@ class BacklogTakerTest {
                         it -> it.endedId() > 0 ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore()))
                 .containsExactly(new TransferMessage.PiecesTaken(3, 1));
         stopping.stop();
+        own.expectNoMessage(Duration.ofMillis(300));
+
+        TestProbe<HandleCommand> later = kit.createTestProbe();
+        takerFor(later, receipts.getRef(), takers)
+                .tell(new Execute(
+                        1,
+                        message,
+                        Duration.ZERO,
+                        kit.system().ignoreRef(),
+                        0,
+                        0,
+                        CallContext.NONE,
+                        CallChain.NONE,
+                        Optional.of(new Routed(0, false, Optional.empty(), 1))));
+        // A handle of its own would first be opened.
+        own.expectMessageClass(MessageBatch.class).take().get(0).end(new RequestOutcome.Completed("done"));
+        all.get(1).end(new RequestOutcome.Completed("done"));
+        later.stop();
         own.expectMessage(HandleActor.Close.INSTANCE);
+    }
+
+    private ActorRef<ReplicaCommand> takerFor(
+            TestProbe<HandleCommand> handle,
+            ActorRef<TransferMessage.PiecesTaken> receipts,
+            ActorRef<TransferMessage.TakeOver> takers) {
+        TestProbe<TransferMessage.TakeOverAnswer> answers = kit.createTestProbe();
+        takers.tell(new TransferMessage.TakeOver(
+                new DeploymentId("mails"), 9_000, handle.getRef(), receipts, answers.getRef()));
+        return answers.receiveMessage().taker();
     }
 }

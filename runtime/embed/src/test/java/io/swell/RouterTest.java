@@ -3,7 +3,9 @@ package io.swell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import akka.Done;
 import akka.actor.AbstractActor;
+import akka.actor.CoordinatedShutdown;
 import akka.actor.DeadLetter;
 import akka.actor.InternalActorRef;
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -170,13 +173,17 @@ class RouterTest {
     private final Swell swell = node(0, "handle").metrics(metrics).start();
 
     private NodeBuilder node(int port, String roles) {
+        return node(port, roles, 10);
+    }
+
+    private NodeBuilder node(int port, String roles, int secondsToLeave) {
         return Swell.node(ConfigFactory.parseString(
                 """
                 akka.remote.artery.canonical.port = %d
                 akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s] }
                 akka.actor.serializers.marking = "io.swell.RouterTest$Marking"
                 akka.actor.serialization-bindings { "io.swell.RouterTest$Bound" = marking }
-                akka.coordinated-shutdown.phases.service-requests-done.timeout = 10s
+                akka.coordinated-shutdown.phases.service-requests-done.timeout = %ds
                 swell.cluster.state-folder = null
                 swell.deployment-defaults { resources.cpu = 0.05, autoscaling.max-replicas = 1 }
                 swell.deployments {
@@ -189,7 +196,7 @@ class RouterTest {
                   moving { max-ongoing-requests = 3, idempotent = true, autoscaling.max-replicas = 4 }
                 }
                 """
-                        .formatted(port, seed, roles)));
+                        .formatted(port, seed, roles, secondsToLeave)));
     }
 
     private Behavior<Command> actor() {
@@ -423,6 +430,54 @@ class RouterTest {
 
     @Test
     @EnabledIfSystemProperty(named = "tests.release", matches = "true", disabledReason = "it waits for two shutdowns")
+    void aStoppingNodeFindsAnotherTakerWhenItsFirstHasStopped() {
+        block(router(swell, "full"));
+        List<Bound> sent = IntStream.range(0, 60)
+                .mapToObj(number -> new Bound("t" + number))
+                .toList();
+        CompletableFuture<Done> flushed = new CompletableFuture<>();
+
+        try (Swell leaving = node(0, "handle", 90).start()) {
+            ActorRef<Command> router = router(leaving, "full");
+            CoordinatedShutdown.get(leaving.system())
+                    .addTask(CoordinatedShutdown.PhaseServiceRequestsDone(), "flush", () -> flushed);
+            try (Swell taker = node(0, "handle").start()) {
+                sent.subList(0, 30).forEach(router::tell);
+                await().atMost(PATIENCE)
+                        .until(() ->
+                                Cluster.get(leaving.system()).state().members().count(it -> it.status()
+                                                .equals(MemberStatus.up()))
+                                        == 4);
+                leaving.system().terminate();
+                awaitTakerAt(taker);
+                sent.subList(30, 40).forEach(router::tell);
+            }
+            sent.subList(40, 60).forEach(router::tell);
+            flushed.complete(Done.done());
+            gate.countDown();
+
+            await().atMost(PATIENCE).until(() -> received.size() > sent.size());
+        }
+        assertThat(received.stream().skip(1).toList())
+                .isEqualTo(sent.stream()
+                        .map(it -> new Bound(it.text() + " by Akka"))
+                        .toList());
+    }
+
+    private static void awaitTakerAt(Swell node) {
+        await().atMost(Duration.ofSeconds(20))
+                .ignoreExceptions()
+                .until(() -> node.system()
+                                .classicSystem()
+                                .actorSelection("/system/swell-backlog-takers/*")
+                                .resolveOne(Duration.ofSeconds(1))
+                                .toCompletableFuture()
+                                .join()
+                        != null);
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "tests.release", matches = "true", disabledReason = "it waits for two shutdowns")
     void aStoppingNodePassesItsBacklogOnFirstAndStillGetsItsReplies() {
         block(router(swell, "full"));
         try (Swell next = node(0, "handle").start();
@@ -437,15 +492,7 @@ class RouterTest {
 
             leaving.system().terminate();
 
-            await().atMost(Duration.ofSeconds(20))
-                    .ignoreExceptions()
-                    .until(() -> next.system()
-                                    .classicSystem()
-                                    .actorSelection("/system/swell-backlog-takers/*")
-                                    .resolveOne(Duration.ofSeconds(1))
-                                    .toCompletableFuture()
-                                    .join()
-                            != null);
+            awaitTakerAt(next);
             caller.expectNoMessage(Duration.ofSeconds(3));
             assertThat(Cluster.get(leaving.system()).selfMember().status()).isEqualTo(MemberStatus.up());
             gate.countDown();

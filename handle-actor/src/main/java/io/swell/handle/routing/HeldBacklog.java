@@ -27,7 +27,7 @@ public final class HeldBacklog {
         return ongoing.unanswered() == size();
     }
 
-    /** It goes to replicas after all. Only before the first {@link #take}. */
+    /** It goes to replicas after all. No other node may still have earlier messages waiting. */
     public void release(long now) {
         backlog.release();
         dispatcher.dispatch(now);
