@@ -29,7 +29,7 @@ import scala.Option;
  * a plain mailbox a controller that is behind would get ever more work.
  *
  * <p>To its sender, a replaced report is a lost one. A message with {@link Readings} is never replaced, since some of them are sent only
- * once. These cannot pile up: each follows an acknowledgement.
+ * once. These cannot pile up: each follows an acknowledgement. Hold-ups alone are replaced, since they come without one and are repeated.
  *
  * <p>The singleton's order to stop, which is the only {@link Signal} here, goes first. The successor waits for that stop, and gets all reports anew.
  */
@@ -71,7 +71,9 @@ public final class ControllerMailbox implements MailboxType, ProducesMessageQueu
         boolean replaces(Object message) {
             ReportPart other = of(message);
             if (other == null
-                    || (message instanceof PushMetrics push && !push.readings().equals(Readings.NONE))) {
+                    || (message instanceof PushMetrics push
+                            && !push.readings()
+                                    .equals(Readings.of(push.readings().holdUps())))) {
                 return false;
             }
             return other.sequence == sequence

@@ -16,6 +16,7 @@ import akka.dispatch.MessageQueue;
 import io.swell.controller.cycle.cluster.CycleTimer;
 import io.swell.controller.load.Reported;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.load.HoldUp;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
@@ -113,6 +114,16 @@ class ControllerMailboxTest {
         send(first, push(by(A, 2)), newest);
 
         assertThat(readAll()).containsExactly(first, newest);
+    }
+
+    @Test
+    void holdUpsAloneDoNotPileUp() {
+        Readings readings = Readings.of(List.of(new HoldUp(ControllerFixture.ECHO, true, 0)));
+        PushMetrics newest = push(by(A, 2));
+
+        send(new PushMetrics(by(A, 1).build(), SYSTEM.ignoreRef(), SYSTEM.ignoreRef(), readings), newest);
+
+        assertThat(readAll()).containsExactly(newest);
     }
 
     @Test

@@ -26,6 +26,7 @@ import io.swell.shared.protocol.payload.ValueTooLarge;
 import io.swell.shared.protocol.payload.WireFormat;
 import io.swell.shared.transport.Passage;
 import io.swell.shared.transport.PayloadChannel;
+import io.swell.shared.transport.Peer;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.util.List;
@@ -265,6 +266,11 @@ final class ReplicaMessages implements ReplicaSender {
     public void inquire(Attempt attempt) {
         routes.find(attempt.replica().replica())
                 .ifPresent(ref -> channel.sendIfRoom(new ReplicaCommand.Inquire(attempt.id(), self), ref));
+    }
+
+    @Override
+    public Optional<Passage> roundTrip(ReplicaId replica) {
+        return routes.find(replica).map(channel::peerOf).map(Peer::roundTrip);
     }
 
     @Override

@@ -1,9 +1,13 @@
 package io.swell.handle.routing;
 
+import io.swell.shared.id.ReplicaId;
+import io.swell.shared.transport.Passage;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -13,6 +17,9 @@ import java.util.Set;
  *
  * <p>A replica takes messages in order, so a question about the newest one covers all before it. One about the oldest finds a lost answer.
  * After a loss, the replica is asked about all. No question is asked while its message may still be on its way.
+ *
+ * <p>A replica does not answer a question about a message that it still has. So a long job looks like a connection back to this process that
+ * hangs, and only a round trip tells them apart.
  */
 final class Inquiries {
 
@@ -37,6 +44,7 @@ final class Inquiries {
     private final MessageOrder order;
     private final ReplicaSender sender;
     private final Set<ReplicaLoad> withLosses = new HashSet<>();
+    private Map<ReplicaId, Passage> roundTrips = new HashMap<>();
     private long latestNanos;
     private long rounds;
     private boolean hasLinkFault;
@@ -66,6 +74,7 @@ final class Inquiries {
         order.open().forEach(atReplica -> askAbout(arrivedOrLost(atReplica, nowNanos), nowNanos));
         withLosses.clear();
         if (rounds % ROUNDS_IN_SECOND == 0) {
+            tryConnections(nowNanos);
             report(ongoing.longestWaitNanos(nowNanos));
         }
     }
@@ -106,6 +115,24 @@ final class Inquiries {
     private void ask(Attempt attempt) {
         attempt.asked();
         sender.inquire(attempt);
+    }
+
+    /** Each round trip has a second, and counts only while its replica has messages. Those that begin together share one for each process. */
+    private void tryConnections(long nowNanos) {
+        Map<ReplicaId, Passage> earlier = roundTrips;
+        roundTrips = new HashMap<>();
+        for (Collection<Attempt> atReplica : order.open()) {
+            Attempt oldest = atReplica.iterator().next();
+            ReplicaId replica = oldest.replica().replica();
+            Passage begun = earlier.get(replica);
+            if (begun != null && !begun.isOver()) {
+                hasLinkFault = true;
+                roundTrips.put(replica, begun);
+            } else if (nowNanos - oldest.sentNanos() >= ROUND_NANOS) {
+                sender.roundTrip(replica).ifPresent(next -> roundTrips.put(replica, next));
+            }
+        }
+        roundTrips.values().forEach(Passage::isOver); // the first look sends it
     }
 
     private void report(long waitNanos) {

@@ -2,6 +2,7 @@ package io.swell.handle.routing;
 
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.transport.Passage;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,6 +35,9 @@ public interface ReplicaSender {
 
     /** Asks the replica what has become of a router's message. */
     void inquire(Attempt attempt);
+
+    /** Tries the connections to the replica's process and back. Empty for this process. */
+    Optional<Passage> roundTrip(ReplicaId replica);
 
     /** Whether it has the address of the replica, which may drain. */
     boolean reaches(ReplicaId replica);

@@ -15,6 +15,7 @@ import io.swell.shared.protocol.runs.RunReceipt;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.transport.EarlyMessages;
 import io.swell.shared.transport.MessageArrivals;
+import io.swell.shared.transport.Passage;
 import io.swell.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -435,6 +436,11 @@ class DrawnMessagesTest {
         private void refuse(Actor actor, long id, boolean draining) {
             actor.arrivals.close("router", id);
             toRouter(actor, () -> replies.refused(new RequestRefused(id, actor.load.replica(), draining, false), now));
+        }
+
+        @Override
+        public Optional<Passage> roundTrip(ReplicaId replica) {
+            return Optional.empty();
         }
 
         @Override

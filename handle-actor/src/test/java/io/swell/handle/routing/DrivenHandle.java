@@ -10,6 +10,7 @@ import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.payload.Payload;
 import io.swell.shared.protocol.runs.RunReceipt;
+import io.swell.shared.transport.Passage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,6 +103,11 @@ class DrivenHandle implements ReplicaSender, CallListener {
     @Override
     public void abandon(Attempt attempt) {
         abandoned.add(attempt.id());
+    }
+
+    @Override
+    public Optional<Passage> roundTrip(ReplicaId replica) {
+        return Optional.empty();
     }
 
     @Override

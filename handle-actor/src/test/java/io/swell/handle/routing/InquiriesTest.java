@@ -2,6 +2,7 @@ package io.swell.handle.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
 import io.swell.shared.protocol.hosts.ServingState;
@@ -10,6 +11,7 @@ import io.swell.shared.trace.CallContext;
 import io.swell.shared.transport.Passage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +23,7 @@ class InquiriesTest extends DrivenHandle {
     private final List<Integer> deadLetters = new ArrayList<>();
     private long now;
     private boolean isThirdOver = true;
+    private boolean answersComeBack = true;
 
     InquiriesTest() {
         MessageRouting routing = new MessageRouting(dispatcher, Nanos.LONGEST, () -> CallContext.NONE);
@@ -54,6 +57,21 @@ class InquiriesTest extends DrivenHandle {
     }
 
     @Override
+    public Optional<Passage> roundTrip(ReplicaId replica) {
+        return Optional.of(new Passage() {
+            @Override
+            public boolean withdraw() {
+                return false;
+            }
+
+            @Override
+            public boolean isOver() {
+                return answersComeBack;
+            }
+        });
+    }
+
+    @Override
     public void heldUp(boolean byLink, long longestWaitNanos) {
         holdUps.add(byLink);
     }
@@ -76,6 +94,18 @@ class InquiriesTest extends DrivenHandle {
         pass(10_000);
         assertThat(asked).hasSize(8 * 2 + 2 * 4);
         assertThat(holdUps).isEmpty();
+    }
+
+    @Test
+    void aHangingConnectionBackIsBlamedAlthoughAllMessagesHaveArrived() {
+        pass(3_000);
+        answersComeBack = false;
+        pass(5_000);
+        assertThat(holdUps).hasSize(5).containsOnly(true);
+
+        answersComeBack = true;
+        pass(5_000);
+        assertThat(holdUps).hasSize(5);
     }
 
     @Test

@@ -50,4 +50,10 @@ public record Readings(
             List<BacklogOffer> offers, List<ServerUse> servers, List<HostMetrics> host, List<CanaryReading> canaries) {
         this(offers, servers, host, canaries, List.of(), List.of(), List.of(), List.of(), List.of());
     }
+
+    /** With nothing but hold-ups. */
+    public static Readings of(List<HoldUp> holdUps) {
+        return new Readings(
+                List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), holdUps);
+    }
 }

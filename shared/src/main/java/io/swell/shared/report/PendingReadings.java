@@ -167,12 +167,15 @@ public final class PendingReadings {
      */
     public Readings collect(MetricsReport part, Consumer<HostMetrics> tooLarge, long nowNanos) {
         canaries.forgetEnded(nowNanos);
+        int room = FRAME_BYTES - ReportFormat.bytes(part.names(), part.load());
         if (!isAcknowledged) {
-            return Readings.NONE;
+            // The connection that holds up a router's answers may hold up the acknowledgements too.
+            return holdUps.values().stream().anyMatch(HoldUp::byLink)
+                    ? Readings.of(take(holdUps.values(), PendingReadings::textBytes, room))
+                    : Readings.NONE;
         }
         isAcknowledged = false;
         withdrawStale(nowNanos);
-        int room = FRAME_BYTES - ReportFormat.bytes(part.names(), part.load());
         List<CanaryReading> counted = canaries.first(Math.max(1, room / 2 / CANARY_BYTES));
         room -= counted.size() * CANARY_BYTES;
         List<Unexplained> slow = takeUnexplained(nowNanos);

@@ -22,6 +22,11 @@ public final class Peer {
         return ordinary.hasRoom();
     }
 
+    /** A passage without a message. It is over once the process has answered, so it tries the connections in both directions. */
+    public Passage roundTrip() {
+        return ordinary.follow(0, () -> {});
+    }
+
     Outlet ordinary() {
         return ordinary;
     }
