@@ -17,6 +17,7 @@ import akka.cluster.typed.Cluster;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.lasting.LastingNode;
+import io.swell.shared.probes.DataCenter;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.TransferMessage;
@@ -32,7 +33,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.StreamSupport;
 
 /** The actor with which a node takes the backlogs of nodes that stop, and the search for such a node. */
 @InternalApi
@@ -123,11 +123,12 @@ public final class BacklogTakers {
             Function<ActorRef<TransferMessage.TakeOverAnswer>, TransferMessage.TakeOver> request) {
         Cluster cluster = Cluster.get(system);
         Set<Member> unreachable = cluster.state().getUnreachable();
-        List<Member> others = StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+        List<Member> others = DataCenter.of(system)
+                .members()
                 .filter(it -> it.status().equals(MemberStatus.up())
                         && !it.equals(cluster.selfMember())
                         && !except.contains(it.address())
-&& !unreachable.contains(it))
+                        && !unreachable.contains(it))
                 .sorted(Comparator.comparing((Member it) -> it.hasRole("handle"))
                         .thenComparingInt(Member::upNumber)
                         .reversed())

@@ -17,6 +17,7 @@ import akka.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
 import akka.cluster.typed.Cluster;
 import akka.japi.function.Function;
 import io.swell.shared.config.ClusterSettings;
+import io.swell.shared.probes.DataCenter;
 import io.swell.shared.protocol.ControllerCommand;
 import java.time.Duration;
 import java.util.Optional;
@@ -72,7 +73,7 @@ public final class ControllerData implements Extension {
         // Deltas of many maps would be sent as one message, which could exceed Artery's frame and be lost. Whole maps
         // are small, and gossip about several is split to fit.
         ReplicatorSettings settings = akka.cluster.ddata.typed.javadsl.ReplicatorSettings.create(system)
-                .withRole(ROLE)
+                .withRoles(ROLE, DataCenter.of(system).role())
                 .withDeltaCrdtEnabled(false);
         this.saved = ClusterSettings.fromConfig(system.settings().config())
                 .stateFile(system.settings().config().getInt("akka.remote.artery.canonical.port"))

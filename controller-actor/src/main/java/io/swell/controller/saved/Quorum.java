@@ -14,6 +14,7 @@ import akka.cluster.MemberStatus;
 import akka.cluster.ddata.Replicator.ReadMajorityPlus;
 import akka.cluster.ddata.Replicator.WriteMajorityPlus;
 import akka.cluster.ddata.typed.javadsl.Replicator;
+import io.swell.shared.probes.DataCenter;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -107,7 +108,9 @@ final class Quorum {
 
         private void onMember(MemberEvent event) {
             Member member = event.member();
-            if (!member.hasRole(ControllerData.ROLE) || member.uniqueAddress().equals(cluster.selfUniqueAddress())) {
+            if (!member.hasRole(ControllerData.ROLE)
+                    || !DataCenter.of(cluster).has(member)
+                    || member.uniqueAddress().equals(cluster.selfUniqueAddress())) {
                 return;
             }
             long uid = member.uniqueAddress().longUid();

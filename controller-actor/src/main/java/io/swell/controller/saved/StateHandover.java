@@ -16,6 +16,7 @@ import akka.cluster.typed.Cluster;
 import akka.japi.function.Function;
 import akka.pattern.Patterns;
 import io.swell.controller.saved.file.SavedEntry.Kind;
+import io.swell.shared.probes.DataCenter;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -25,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Writes this node's {@link ControllerData} to a majority of the controller nodes before it leaves the cluster. Gossip needs
@@ -83,7 +83,8 @@ final class StateHandover {
         if (Set.of(MemberStatus.down(), MemberStatus.removed()).contains(self.status())) {
             return List.of();
         }
-        return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+        return DataCenter.of(system)
+                .members()
                 .filter(member -> !member.equals(self)
                         && member.hasRole(ControllerData.ROLE)
                         && member.status().equals(MemberStatus.up()))

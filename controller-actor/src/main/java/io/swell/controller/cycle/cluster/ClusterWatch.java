@@ -12,6 +12,7 @@ import akka.cluster.typed.GetCurrentState;
 import akka.cluster.typed.Subscribe;
 import io.swell.controller.fleet.hosts.Host;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.probes.DataCenter;
 import io.swell.shared.probes.NodeProbes;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HostCommand;
@@ -20,8 +21,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Converts Akka's events about members, reachability and replica hosts to messages for the controller. */
+/** Converts Akka's events about the members, reachability and replica hosts of this data center to messages for the controller. */
 public final class ClusterWatch {
 
     /** A process whose handles report has this role. */
@@ -60,7 +62,8 @@ public final class ClusterWatch {
     public static List<ProcessJoined> begin(ActorContext<ControllerCommand> context) {
         Cluster cluster = Cluster.get(context.getSystem());
         List<ProcessJoined> present = new ArrayList<>();
-        for (Member member : cluster.state().getMembers()) {
+        DataCenter here = DataCenter.of(context.getSystem());
+        for (Member member : here.members().toList()) {
             if (!member.status().equals(MemberStatus.removed())
                     && !member.status().equals(MemberStatus.down())) {
                 present.add(joined(member));
@@ -68,18 +71,26 @@ public final class ClusterWatch {
         }
         cluster.subscriptions()
                 .tell(Subscribe.create(
-                        context.messageAdapter(ClusterEvent.MemberEvent.class, ClusterWatch::ofMember),
+                        context.messageAdapter(
+                                ClusterEvent.MemberEvent.class,
+                                event -> here.has(event.member()) ? ofMember(event) : Irrelevant.INSTANCE),
                         ClusterEvent.MemberEvent.class));
         findRemoved(context, present);
         NodeProbes.get(context.getSystem())
-                .subscribe(context.messageAdapter(NodeProbes.Changed.class, ClusterWatch::ofReachability));
+                .subscribe(context.messageAdapter(
+                        NodeProbes.Changed.class,
+                        change ->
+                                here.excludes(change.node().address()) ? Irrelevant.INSTANCE : ofReachability(change)));
         context.getSystem()
                 .receptionist()
                 .tell(Receptionist.subscribe(
                         ServiceKeys.REPLICA_HOST,
                         context.messageAdapter(
                                 Receptionist.Listing.class,
-                                listing -> new HostsFound(listing.getServiceInstances(ServiceKeys.REPLICA_HOST)))));
+                                listing -> new HostsFound(listing.getServiceInstances(ServiceKeys.REPLICA_HOST).stream()
+                                        .filter(host ->
+                                                !here.excludes(host.path().address()))
+                                        .collect(Collectors.toSet())))));
         return present;
     }
 

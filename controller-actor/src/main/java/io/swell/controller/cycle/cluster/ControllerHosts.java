@@ -9,9 +9,9 @@ import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import io.swell.controller.saved.ControllerData;
 import io.swell.controller.status.history.HistoryActor;
+import io.swell.shared.probes.DataCenter;
 import io.swell.shared.protocol.HistoryCommand;
 import java.util.List;
-import java.util.stream.StreamSupport;
 
 /**
  * Tracks the cluster members that can run the controller. Akka runs the singleton on the oldest of them, and on the next oldest when
@@ -23,7 +23,8 @@ public final class ControllerHosts {
 
     /** The present host first, then the others in the order in which they would take over. */
     public static List<Member> inOrder(ActorSystem<?> system) {
-        return StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
+        return DataCenter.of(system)
+                .members()
                 .filter(member -> member.hasRole(ControllerData.ROLE)
                         && (member.status().equals(MemberStatus.up())
                                 || member.status().equals(MemberStatus.leaving())))

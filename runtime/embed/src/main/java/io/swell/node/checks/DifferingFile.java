@@ -11,6 +11,7 @@ import io.swell.node.management.DifferingNodes;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.DeploymentText;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.probes.DataCenter;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.DirectoryCommand;
 import java.time.Duration;
@@ -24,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,7 +84,7 @@ public final class DifferingFile {
         if (cluster.isTerminated()) {
             return;
         }
-        Optional<Address> host = controllerNode(cluster);
+        Optional<Address> host = controllerNode();
         boolean isNew = cluster.selfMember().status().equals(MemberStatus.up())
                 && host.isPresent()
                 && !host.get().equals(compared);
@@ -111,8 +111,9 @@ public final class DifferingFile {
     }
 
     /** The singleton runs on the oldest node of its role. */
-    private static Optional<Address> controllerNode(Cluster cluster) {
-        return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+    private Optional<Address> controllerNode() {
+        return DataCenter.of(system)
+                .members()
                 .filter(member -> member.hasRole(ROLE) && member.status().equals(MemberStatus.up()))
                 .min(Member.ageOrdering())
                 .map(Member::address);

@@ -6,6 +6,7 @@ import akka.cluster.Cluster;
 import akka.cluster.MemberStatus;
 import com.typesafe.config.Config;
 import io.swell.node.NodeRoles;
+import io.swell.shared.probes.DataCenter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,8 @@ public final class MissingRoles {
         if (!cluster.selfMember().status().equals(MemberStatus.up())) {
             return;
         }
-        Set<String> present = new TreeSet<>(cluster.state().getAllRoles());
+        Set<String> present = new TreeSet<>();
+        DataCenter.of(cluster).members().forEach(member -> present.addAll(member.getRoles()));
         present.removeIf(role -> role.startsWith("dc-")); // Akka adds the data center
         boolean getsNodes = !config.getObject("swell.node-pools").isEmpty();
         List<String> missing = NEEDED.keySet().stream()
@@ -55,7 +57,8 @@ public final class MissingRoles {
                 .toList();
         if (!missing.isEmpty()) {
             LOG.warn(
-                    "No member of this cluster has the role {}, so calls are not answered. For this node, {}. rolesOfMembers={}",
+                    "No member of this {} has the role {}, so calls are not answered. For this node, {}. rolesOfMembers={}",
+                    cluster.state().getAllDataCenters().size() > 1 ? "data center" : "cluster",
                     missing.stream()
                             .map(role -> role + " (" + NEEDED.get(role) + ")")
                             .collect(Collectors.joining(" or ")),

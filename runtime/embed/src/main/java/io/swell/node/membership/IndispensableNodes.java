@@ -4,15 +4,14 @@ import akka.actor.typed.ActorSystem;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.sbr.SplitBrainResolverProvider;
-import akka.cluster.typed.Cluster;
 import com.typesafe.config.Config;
 import io.swell.controller.ControllerSingleton;
 import io.swell.node.providers.ProcessPools;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.probes.DataCenter;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.StreamSupport;
 
 /**
  * Finds the nodes whose crash would make Akka's split brain resolver stop all other nodes too. With Swell's resolver there are none, and
@@ -82,7 +81,8 @@ public final class IndispensableNodes {
     }
 
     private static List<Member> members(ActorSystem<?> system) {
-        return StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
+        return DataCenter.of(system)
+                .members()
                 .filter(member -> COUNTED.contains(member.status()))
                 .toList();
     }

@@ -15,6 +15,7 @@ import akka.pattern.Patterns;
 import io.swell.controller.ControllerSingleton;
 import io.swell.node.membership.Founding.Contact;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.probes.DataCenter;
 import io.swell.shared.protocol.SeedCommand;
 import java.time.Duration;
 import java.util.Comparator;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Tells a node that the cluster has removed it, so that it joins again. Akka silently drops all that a removed node sends. A node
@@ -125,7 +125,8 @@ final class RemovalNotices extends AbstractActorWithTimers {
     /** The oldest member has seen the most removals. But the node may have removed that member in turn, and would not hear it. */
     private boolean tells() {
         Set<Member> unreachable = cluster.state().getUnreachable();
-        List<Member> members = StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+        List<Member> members = DataCenter.of(cluster)
+                .members()
                 .filter(member -> !unreachable.contains(member))
                 .sorted(Member.ageOrdering())
                 .toList();

@@ -24,6 +24,7 @@ import io.swell.replica.host.OwnWork;
 import io.swell.replica.host.ReplicaHostActor;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.probes.DataCenter;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand;
@@ -39,7 +40,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -439,7 +439,8 @@ public final class Leaving {
 
     private boolean othersRunReplicas() {
         Cluster cluster = Cluster.get(system);
-        return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+        return DataCenter.of(system)
+                .members()
                 .filter(member ->
                         !member.uniqueAddress().equals(cluster.selfMember().uniqueAddress()))
                 .anyMatch(member -> member.hasRole(ProcessParts.REPLICA_ROLE)
