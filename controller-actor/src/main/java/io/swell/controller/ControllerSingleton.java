@@ -25,9 +25,6 @@ public final class ControllerSingleton {
     /** Processes with this role may host the controller. */
     public static final String ROLE = ControllerData.ROLE;
 
-    /** Akka derives the paths of the singleton's actors from it. */
-    public static final String NAME = "controller";
-
     /**
      * Time between the removal of the old controller's node and the start of the new controller. The old one need not
      * have ended: its term is lower, so its orders are refused. 0 would mean Akka's own margin of many seconds.
@@ -43,6 +40,7 @@ public final class ControllerSingleton {
      * answered, and a report from before a fail-over would be worthless after it.
      */
     public static ActorRef<ControllerCommand> init(ActorSystem<?> system, SwellSettings settings) {
+        String name = SingletonName.requireFree(system);
         if (Cluster.get(system).selfMember().hasRole(ROLE)) {
             // Starts the replicator: terms are written to a majority of these processes.
             ControllerData.get(system).handOverOnLeaving(LocalController.get(system)::ended);
@@ -55,7 +53,7 @@ public final class ControllerSingleton {
                         ControllerActor.create(settings, System::nanoTime, RandomGenerator.getDefault()))
                 .onFailure(SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(5), 0.2));
         return ClusterSingleton.get(system)
-                .init(SingletonActor.of(controller, NAME)
+                .init(SingletonActor.of(SingletonName.guard(controller, name), name)
                         .withProps(MailboxSelector.fromConfig(ControllerMailbox.CONFIG_PATH)
                                 .withDispatcherFromConfig(settings.controller().dispatcher()))
                         .withSettings(ClusterSingletonSettings.create(system)
@@ -64,10 +62,15 @@ public final class ControllerSingleton {
                                 .withBufferSize(0)));
     }
 
+    /** The name of the system actor that starts and stops the controller. */
+    public static String managerName(ActorSystem<?> system) {
+        return SingletonName.MANAGER + SingletonName.of(system);
+    }
+
     /** Stops the singleton's manager on this node, and with it the controller. Only for a node that exits. */
     public static void stopWithoutSuccessor(ActorSystem<?> system) {
         system.classicSystem()
-                .actorSelection("/system/singletonManager" + NAME)
+                .actorSelection("/system/" + managerName(system))
                 .tell(PoisonPill.getInstance(), akka.actor.ActorRef.noSender());
     }
 }

@@ -1,20 +1,27 @@
 package io.swell.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
+import akka.cluster.typed.ClusterSingleton;
+import akka.cluster.typed.SingletonActor;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
 import io.swell.controller.cycle.cluster.ControllerHosts;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -89,5 +96,48 @@ class AkkaSettingsTest {
             assertThat(List.of(ask(north), ask(south))).containsExactly("north", "south");
         }
         assertThat(ControllerHosts.inOrder(second)).containsExactly(Cluster.get(second).selfMember());
+    }
+
+    private static ActorRef<String> ownController(ActorSystem<?> system, Queue<String> received) {
+        return ClusterSingleton.get(system)
+                .init(SingletonActor.of(
+                        Behaviors.receiveMessage(order -> {
+                            received.add(order);
+                            return Behaviors.same();
+                        }),
+                        "controller"));
+    }
+
+    @Test
+    void aSingletonNamedControllerRunsIfSwellsHasAnotherName() {
+        ActorSystem<?> system = system("swell.cluster.singleton-name = swell-controller");
+        Queue<String> received = new ConcurrentLinkedQueue<>();
+        ActorRef<Where> router = router(system, "here");
+
+        ownController(system, received).tell("order");
+
+        assertThat(ask(router)).isEqualTo("here");
+        await().atMost(PATIENCE).until(() -> received.contains("order"));
+    }
+
+    @Test
+    void swellDoesNotStartIfItsSingletonsNameIsTaken() {
+        ActorSystem<?> system = system("");
+        ownController(system, new ArrayDeque<>());
+
+        assertThatThrownBy(() -> router(system, "here"))
+                .hasMessageContainingAll("swell.cluster.singleton-name", "set it to swell-controller");
+    }
+
+    @Test
+    void aLaterSingletonWithSwellsNameGetsAnErrorWithTheCure() {
+        ActorSystem<?> system = system("");
+        ask(router(system, "here"));
+
+        LoggingTestKit.error("Set swell.cluster.singleton-name = swell-controller on all nodes")
+                .expect(system, () -> {
+                    ownController(system, new ArrayDeque<>()).tell("order");
+                    return null;
+                });
     }
 }

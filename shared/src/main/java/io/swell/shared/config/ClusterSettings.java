@@ -17,9 +17,11 @@ import java.util.Optional;
  * @param size most nodes, including those of callers
  * @param joinsItself whether a node that has no others to join forms a cluster of its own
  * @param stateFolder folder in which a node that may host the controller saves the controller's state; empty for none
+ * @param singletonName of the controller's cluster singleton
  */
 @InternalApi
-public record ClusterSettings(int size, boolean joinsItself, Optional<Path> stateFolder, Removal removal) {
+public record ClusterSettings(
+        int size, boolean joinsItself, Optional<Path> stateFolder, Removal removal, String singletonName) {
 
     /**
      * The settings under {@code swell.cluster.remove-after}: how long the cluster keeps an unreachable node.
@@ -47,6 +49,11 @@ public record ClusterSettings(int size, boolean joinsItself, Optional<Path> stat
         new Require()
                 .between(1, 1_000, "size", size)
                 .notBlank("state-folder", stateFolder)
+                .that(
+                        singletonName.matches("[\\w-]+"),
+                        "singleton-name",
+                        "must consist of letters, digits, - and _",
+                        singletonName)
                 .orThrow();
     }
 
@@ -81,6 +88,7 @@ public record ClusterSettings(int size, boolean joinsItself, Optional<Path> stat
                 section.wholeNumber("size"),
                 section.read("join-itself", ValueType.TRUTH),
                 section.optional("state-folder", ValueType.PATH),
-                section.part(removal, STAND_IN)));
+                section.part(removal, STAND_IN),
+                section.text("singleton-name")));
     }
 }

@@ -5,6 +5,7 @@ import akka.actor.ActorIdentity;
 import akka.actor.ActorRef;
 import akka.actor.Identify;
 import akka.actor.Props;
+import akka.actor.typed.javadsl.Adapter;
 import io.swell.controller.ControllerSingleton;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,6 @@ final class OwnSingletons extends AbstractActorWithTimers {
     record Found(String evidence) {}
 
     private static final List<String> PATHS = List.of("/system/sharding/*", "/system/singletonManager*");
-    private static final String CONTROLLER = "singletonManager" + ControllerSingleton.NAME;
     private static final Pattern HOLDS_NO_SHARDS = Pattern.compile(".*(Proxy|[rR]eplicator)");
     private static final Duration INTERVAL = Duration.ofSeconds(3);
 
@@ -31,6 +31,8 @@ final class OwnSingletons extends AbstractActorWithTimers {
     }
 
     private final CompletableFuture<String> evidence;
+    private final String controller =
+            ControllerSingleton.managerName(Adapter.toTyped(getContext().getSystem()));
 
     private OwnSingletons(CompletableFuture<String> evidence) {
         this.evidence = evidence;
@@ -62,7 +64,7 @@ final class OwnSingletons extends AbstractActorWithTimers {
     private void onActor(ActorRef actor) {
         String name = actor.path().name();
         boolean isOfSharding = actor.path().parent().name().equals("sharding");
-        if (isOfSharding ? !HOLDS_NO_SHARDS.matcher(name).matches() : !name.equals(CONTROLLER)) {
+        if (isOfSharding ? !HOLDS_NO_SHARDS.matcher(name).matches() : !name.equals(controller)) {
             evidence.complete(actor.path().toStringWithoutAddress());
         }
     }
