@@ -410,6 +410,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
             next = watched(unlessFailed(passThrough.get()));
         } catch (Throwable e) {
             unhandled = causeOf(e);
+            requireNonNull(queue).exitIfFatal(unhandled);
             if (e instanceof UnstashException<?> unstashing) {
                 current = below(unstashing.behavior().unsafeCast());
             }

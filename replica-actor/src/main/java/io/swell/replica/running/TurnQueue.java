@@ -157,7 +157,24 @@ class TurnQueue implements MessageQueue {
 
     /** Hands it to the actor's supervisor. If it left {@link #dequeue}, Akka would end the process for a stack overflow or a missing class. */
     private void fail(Throwable cause) {
+        exitIfFatal(cause);
         cell.handleInvokeFailure(List$.MODULE$.empty(), cause);
+    }
+
+    /** Lets Akka end the process, as in a pool, after an error of the JVM that concerns more than one actor, such as a full heap. */
+    final void exitIfFatal(Throwable cause) {
+        if (cause instanceof VirtualMachineError fatal
+                && !(cause instanceof StackOverflowError)
+                && cell.system().settings().JvmExitOnFatalError()) {
+            // Akka's threads have its handler. This one must go on, since the JVM's exit waits for the replica to
+            // drain.
+            cell.system()
+                    .threadFactory()
+                    .newThread(() -> {
+                        throw fatal;
+                    })
+                    .start();
+        }
     }
 
     @Override
