@@ -72,11 +72,15 @@ public final class PortChoosingScheduler extends LightArrayRevolverScheduler {
         return Optional.of(((ActorSystem) system.get(events)).settings()).filter(it -> it.config() == config);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static void prepare(ActorSystem.Settings settings, PortClaim claim) throws ReflectiveOperationException {
-        if (!NodeMain.hasCreated(settings)) {
+        Config chosen = NodeMain.hasCreated(settings)
+                ? settings.config()
+                : LonePorts.chooseForProgram(settings.config(), claim);
+        if (chosen != settings.config()) { // from Java 26 on, setting a final field logs a warning
             Field config = ActorSystem.Settings.class.getDeclaredField("config");
             config.setAccessible(true);
-            config.set(settings, LonePorts.chooseForProgram(settings.config(), claim));
+            config.set(settings, chosen);
         }
         ClusterPort.require(settings.config());
     }

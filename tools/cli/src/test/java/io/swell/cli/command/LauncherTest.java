@@ -263,6 +263,13 @@ class LauncherTest {
     }
 
     @Test
+    void java26GetsTheOptionThatAllowsSettingFinalFields() throws Exception {
+        jdk("26.0.1");
+
+        assertThat(swell("node").out()).contains("\n--enable-final-field-mutation=ALL-UNNAMED\n");
+    }
+
+    @Test
     void aNewJdkGetsTheOptionThatAllowsUnsafe() throws Exception {
         jdk("25.0.1");
 
