@@ -58,7 +58,7 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
 
     /**
      * With {@code group.protocol=consumer}, a revoked partition stays in the consumer's assignment until a later poll. Its position is
-     * then beyond records that were dropped, and must not be committed.
+     * then beyond records that were dropped, and must not be committed. Older clients may even return its records.
      */
     private final Set<TopicPartition> owned = new HashSet<>();
 
@@ -150,12 +150,13 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
         try {
             ConsumerRecords<K, V> fetched = consumer.poll(pausesAny ? SHORT_POLL : POLL);
             for (TopicPartition partition : fetched.partitions()) {
-                if (records.add(partition, fetched.records(partition))) {
+                if (owned.contains(partition) && records.add(partition, fetched.records(partition))) {
                     listener.jobsAvailable();
                 }
             }
         } catch (RecordDeserializationException e) {
-            if (records.unreadable(e.topicPartition(), e.offset(), e, System.nanoTime())) {
+            if (owned.contains(e.topicPartition())
+                    && records.unreadable(e.topicPartition(), e.offset(), e, System.nanoTime())) {
                 consumer.seek(e.topicPartition(), e.offset() + 1);
             }
         }

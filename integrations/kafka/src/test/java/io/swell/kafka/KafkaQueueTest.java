@@ -12,6 +12,7 @@ import io.swell.worker.Backoff;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,9 +22,12 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
+import org.apache.kafka.clients.consumer.ConsumerInterceptor;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -60,6 +64,31 @@ public class KafkaQueueTest {
             }
             return text;
         }
+    }
+
+    /** Adds a record of a partition that the consumer does not own to each result, as older clients can after a rebalance. */
+    public static final class Stale implements ConsumerInterceptor<String, String> {
+
+        @Override
+        public ConsumerRecords<String, String> onConsume(ConsumerRecords<String, String> fetched) {
+            Map<TopicPartition, List<ConsumerRecord<String, String>>> all = new LinkedHashMap<>();
+            for (TopicPartition own : fetched.partitions()) {
+                all.put(
+                        new TopicPartition(own.topic(), 7),
+                        List.of(new ConsumerRecord<>(own.topic(), 7, 0, "key", "stale")));
+                all.put(own, fetched.records(own));
+            }
+            return new ConsumerRecords<>(all, fetched.nextOffsets());
+        }
+
+        @Override
+        public void onCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {}
+
+        @Override
+        public void configure(Map<String, ?> settings) {}
+
+        @Override
+        public void close() {}
     }
 
     @BeforeAll
@@ -112,6 +141,17 @@ public class KafkaQueueTest {
         assertThat(List.of(first.done, second.done).stream().flatMap(List::stream))
                 .containsExactlyInAnyOrder("a1", "a2", "a3", "b1", "b2", "b3");
         eventually().until(() -> topic.committed(0) == 3 && topic.committed(1) == 3);
+    }
+
+    @Test
+    void recordsOfAPartitionThatIsNotOwnedDoNotRun() throws Exception {
+        Topic topic = cluster.topic(1);
+        topic.add(0, "a1", "a2");
+        Replica replica = replica(topic.queue("interceptor.classes=" + Stale.class.getName()));
+
+        replica.workUntil(2);
+
+        assertThat(replica.done).containsExactly("a1", "a2");
     }
 
     @Test
