@@ -8,12 +8,14 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
 import akka.remote.artery.QuarantinedEvent;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigUtil;
 import io.swell.controller.ControllerSingleton;
 import io.swell.node.checks.ScalaBuilds;
 import io.swell.node.checks.Toolkit;
@@ -22,8 +24,10 @@ import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.ManagementSettings;
+import io.swell.shared.probes.DataCenter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,7 +103,7 @@ public final class Joining {
     }
 
     /**
-     * Logs a warning if the node is in no cluster after a while: until then it runs no replicas and answers no calls.
+     * Logs a warning if the node is in no cluster after a while, or in one that waits for members: until then it runs no replicas and answers no calls.
      */
     static void warnIfOutside(ActorSystem<?> system) {
         Duration delay = mayBootstrap(system.settings().config()) ? WARNING_DELAY_WITH_DISCOVERY : WARNING_DELAY;
@@ -108,7 +112,18 @@ public final class Joining {
                         delay,
                         () -> {
                             Cluster cluster = Cluster.get(system);
-                            if (!cluster.isTerminated() && isOutside(cluster)) {
+                            if (cluster.isTerminated()) {
+                                return;
+                            }
+                            if (cluster.selfMember().status().equals(MemberStatus.joining())) {
+                                unmetMinimum(system)
+                                        .ifPresent(key -> LOG.warn(
+                                                "Swell's routers and handles answer nothing yet, not even with this node's own actors: Akka"
+                                                        + " starts no singleton, and so no controller, until the cluster has {} = {}."
+                                                        + " Start the other nodes, or lower that setting.",
+                                                key,
+                                                system.settings().config().getInt(key)));
+                            } else if (isOutside(cluster)) {
                                 LOG.warn(
                                         "This node is in no cluster after {} s, so it runs no replicas and answers no calls: {}",
                                         delay.toSeconds(),
@@ -116,6 +131,23 @@ public final class Joining {
                             }
                         },
                         system.executionContext());
+    }
+
+    /** The setting that keeps the cluster's members from becoming {@code Up}; it may also be one for a role. */
+    private static Optional<String> unmetMinimum(ActorSystem<?> system) {
+        List<Member> members = DataCenter.of(system).members().toList();
+        Config config = system.settings().config();
+        if (members.size() < config.getInt("akka.cluster.min-nr-of-members")) {
+            return Optional.of("akka.cluster.min-nr-of-members");
+        }
+        for (String role : config.getObject("akka.cluster.role").keySet()) {
+            String key = "akka.cluster.role." + ConfigUtil.joinPath(role) + ".min-nr-of-members";
+            if (config.hasPath(key)
+                    && members.stream().filter(it -> it.hasRole(role)).count() < config.getInt(key)) {
+                return Optional.of(key);
+            }
+        }
+        return Optional.empty();
     }
 
     /**

@@ -24,6 +24,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Swell in a cluster that a program runs already, with less usual settings. */
 class AkkaSettingsTest {
@@ -58,9 +59,7 @@ class AkkaSettingsTest {
     /** It joins the first one. */
     private ActorSystem<?> system(String settings) {
         ActorSystem<?> system = ActorSystem.create(
-                Behaviors.empty(),
-                "shop",
-                ConfigFactory.load(ConfigFactory.parseString(CLUSTER + settings)));
+                Behaviors.empty(), "shop", ConfigFactory.load(ConfigFactory.parseString(CLUSTER + settings)));
         systems.add(system);
         Cluster.get(system).join(Cluster.get(systems.get(0)).selfAddress());
         return system;
@@ -68,16 +67,20 @@ class AkkaSettingsTest {
 
     private static ActorRef<Where> router(ActorSystem<?> system, String place) {
         Swell swell = Swell.node(system)
-                .actor("places", Where.class, () -> Behaviors.receiveMessage(where -> {
-                    where.replyTo().tell(place);
-                    return Behaviors.same();
-                }))
+                .actor(
+                        "places",
+                        Where.class,
+                        () -> Behaviors.receiveMessage(where -> {
+                            where.replyTo().tell(place);
+                            return Behaviors.same();
+                        }))
                 .start();
         return system.systemActorOf(swell.router("places", Where.class), "places", Props.empty());
     }
 
     private String ask(ActorRef<Where> router) {
-        return AskPattern.<Where, String>ask(router, Where::new, PATIENCE, systems.get(0).scheduler())
+        return AskPattern.<Where, String>ask(
+                        router, Where::new, PATIENCE, systems.get(0).scheduler())
                 .toCompletableFuture()
                 .join();
     }
@@ -91,11 +94,13 @@ class AkkaSettingsTest {
         ActorRef<Where> north = router(first, "north");
         ActorRef<Where> south = router(second, "south");
 
-        await().atMost(PATIENCE).during(Duration.ofSeconds(2)).until(() -> !ask(north).isEmpty());
+        await().atMost(PATIENCE).during(Duration.ofSeconds(2)).until(() -> !ask(north)
+                .isEmpty());
         for (int i = 0; i < 20; i++) {
             assertThat(List.of(ask(north), ask(south))).containsExactly("north", "south");
         }
-        assertThat(ControllerHosts.inOrder(second)).containsExactly(Cluster.get(second).selfMember());
+        assertThat(ControllerHosts.inOrder(second))
+                .containsExactly(Cluster.get(second).selfMember());
     }
 
     private static ActorRef<String> ownController(ActorSystem<?> system, Queue<String> received) {
@@ -139,5 +144,18 @@ class AkkaSettingsTest {
                     ownController(system, new ArrayDeque<>()).tell("order");
                     return null;
                 });
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "tests.release", matches = "true", disabledReason = "the warning takes 10 s")
+    void aNodeThatWaitsForMembersSaysSoAndAnswersOnceTheyCome() {
+        ActorSystem<?> system = system("akka.cluster.role.replica.min-nr-of-members = 2");
+
+        ActorRef<Where> router = LoggingTestKit.warn(
+                        "until the cluster has akka.cluster.role.replica.min-nr-of-members = 2")
+                .expect(system, () -> router(system, "here"));
+
+        router(system(""), "here");
+        assertThat(ask(router)).isEqualTo("here");
     }
 }
