@@ -2,52 +2,35 @@ package io.swell.outages;
 
 import static org.awaitility.Awaitility.await;
 
+import io.swell.outages.Outage.Blow;
 import io.swell.outages.Outage.Load;
 import io.swell.testsupport.DelayingProxy;
-import io.swell.testsupport.DelayingProxy.Connection;
 import io.swell.testsupport.ForkedJvm;
+import io.swell.testsupport.ForkedJvmCommand;
 import io.swell.testsupport.FreePorts;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Plays one {@link Outage} on real processes, 5 ms apart, with the shipped timeouts. Node 0 is the oldest. */
 final class Stage implements AutoCloseable {
-
-    record Result(Outage outage, Load load, Tally swell, Tally control, List<Tally.Flaw> flaws) {
-
-        /**
-         * The manual names this gap: a router sends more only after an answer, so it waits for as long as no answer reaches it. Behind a group
-         * router, a backlog is in the mailboxes by then.
-         */
-        boolean isKnownLimit() {
-            boolean hearsNothing = outage.fault() == Outage.Fault.HANG
-                    || (load.backlog() > 0
-                            && (outage.fault() == Outage.Fault.PAUSE || outage.fault() == Outage.Fault.SILENCE));
-            return outage.victim() == Outage.Victim.SENDER
-                    && hearsNothing
-                    && flaws.equals(List.of(Tally.Flaw.GAP))
-                    && swell.gapSeconds() < outage.seconds() + Tally.LONGER_GAP_SECONDS;
-        }
-
-        @Override
-        public String toString() {
-            return "story %d: %s; %s: %s Swell %s; control %s"
-                    .formatted(load.story(), outage, load, flaws, swell, control);
-        }
-    }
 
     static final int SENDER = 2;
     static final Duration BEFORE_FAULT = Duration.ofSeconds(8);
@@ -60,25 +43,34 @@ final class Stage implements AutoCloseable {
     /** What has neither run nor become a dead letter by then has vanished. */
     private static final Duration SETTLING = Duration.ofSeconds(45);
 
+    /** After so long without any event, Swell's timeouts have passed, and no further dead letter comes. */
+    private static final Duration HOPELESS = Duration.ofSeconds(25);
+
     /** Longer than any message. */
     private static final Duration QUIET = Duration.ofSeconds(3);
 
     /** Of the group router's messages, larger ones need Artery's large connection. */
     private static final int ORDINARY_BYTES = 200_000;
 
-    /** A connection of Artery begins with "AKKA" and its kind. Its first frame has the sender's uid. */
-    private static final int KIND_AT = 4;
-
-    private static final int UID_AT = 13;
-    private static final int ORDINARY = 2;
-    private static final int LARGE = 3;
+    /** A line of the log that counts one lost reply, and names its cause and its deployment. */
+    private static final Pattern LOST_REPLY = Pattern.compile("[Aa] reply (of \\S+ )?is lost: ");
 
     private static final String SETTINGS =
             """
-            akka.remote.artery { canonical.port = %d, bind.port = %d, large-message-destinations = [%s] }
+            akka.remote.artery { canonical.port = %d, bind.port = %d }
             akka.cluster { roles = [%s], seed-nodes = [%s] }
-            akka.actor.serialization-bindings { "io.swell.outages.OutageNode$Parcel" = jackson-cbor }
+            akka.actor.serialization-bindings {
+              "io.swell.outages.OutageNode$Parcel" = jackson-cbor
+              "io.swell.outages.OutageNode$BoundReply" = jackson-cbor
+            }
             swell.cluster.state-folder = "%s"
+            """;
+
+    /** What a program has that includes {@code swell-cluster.conf}. */
+    private static final String OWN_CLUSTER =
+            """
+            akka { actor.provider = cluster, remote.artery.canonical.hostname = "127.0.0.1", log-dead-letters = off }
+            akka.cluster { downing-provider-class = "akka.cluster.sbr.SplitBrainResolverProvider", jmx.enabled = off }
             """;
 
     /** @param role the node of the first three whose roles it has */
@@ -93,36 +85,50 @@ final class Stage implements AutoCloseable {
     private final long seed;
     private final Outage outage;
     private final Path folder;
-    private final List<Node> nodes = new ArrayList<>();
-    private final Set<Integer> killedSenders = new HashSet<>();
+    private final UnaryOperator<ForkedJvmCommand> options;
+    private final Links links = new Links();
+    private final List<Node> nodes = new CopyOnWriteArrayList<>();
+    private final Set<Integer> killed = ConcurrentHashMap.newKeySet();
+    private final Map<Integer, Long> endedMillis = new ConcurrentHashMap<>();
+    private final List<Event> events = new ArrayList<>();
+    private final List<String> logged = new ArrayList<>();
+    private final Map<Integer, Integer> linesRead = new HashMap<>();
 
-    Stage(long seed, Outage outage, Path folder) {
+    /** @param options are added to each node's command */
+    Stage(long seed, Outage outage, Path folder, UnaryOperator<ForkedJvmCommand> options) {
         this.seed = seed;
         this.outage = outage;
         this.folder = folder;
+        this.options = options;
     }
 
-    List<Result> play() throws InterruptedException {
+    /** Lets one node send to itself, and end. */
+    void rehearse() throws InterruptedException {
+        Node only = add(0);
+        awaitReady(only, "ready alone");
+        only.jvm().send("send");
+        Thread.sleep(QUIET.toMillis());
+        only.jvm().closeInput();
+        only.jvm().awaitExit(PATIENCE);
+    }
+
+    List<Result> play() throws InterruptedException, ExecutionException {
         add(0).uid();
         add(1);
-        awaitReady(add(SENDER));
+        awaitReady(add(SENDER), "ready");
         nodes.get(SENDER).jvm().send("send");
         Thread.sleep(BEFORE_FAULT.toMillis());
         long sinceMillis = System.currentTimeMillis() - 1_000;
-        bringAbout(victim());
+        bringAboutFaults();
         Thread.sleep(AFTER_FAULT.toMillis());
         running().forEach(node -> node.jvm().send("quiet"));
-        awaitAtMost(
-                SETTLING,
-                () -> isQuiet()
-                        && results(sinceMillis).stream()
-                                .allMatch(it -> it.swell().vanished() == 0));
+        awaitAtMost(SETTLING, () -> isQuietFor(QUIET) && (isAllExplained(sinceMillis) || isQuietFor(HOPELESS)));
         return results(sinceMillis);
     }
 
     private Node add(int role) {
         int port = FreePorts.one();
-        return start(role, port, new DelayingProxy(port, Duration.ofMillis(5).dividedBy(2)));
+        return start(role, port, links.proxyFor(port));
     }
 
     private Node start(int role, int port, DelayingProxy proxy) {
@@ -132,38 +138,39 @@ final class Stage implements AutoCloseable {
         String settings = SETTINGS.formatted(
                         proxy.port(),
                         port,
-                        largeDestinations(),
                         (role < outage.controllers() ? "controller, " : "")
                                 + (role != SENDER || outage.senderHosts() ? "replica, " : "") + "handle",
                         seeds.stream()
                                 .map("\"akka://swell@127.0.0.1:%d\""::formatted)
                                 .collect(Collectors.joining(",")),
                         folder.resolve("state-" + port))
+                + (outage.include() == Outage.Include.CLUSTER ? OWN_CLUSTER : "")
+                + outage.remoting().get(role).settings(largeDestinations())
                 + outage.loads().stream()
                         .map(load -> "swell.deployments.%s.autoscaling { max-replicas = %d, slo.wait = 500ms }%n"
                                 .formatted(load.deployment(), Outage.MAX_REPLICAS))
                         .collect(Collectors.joining());
         int number = nodes.size();
-        ForkedJvm jvm = ForkedJvm.of(OutageNode.class, "" + seed, "" + outage.number(), "" + number, settings)
-                .jvmFlags("-Xmx768m")
+        ForkedJvm jvm = options.apply(
+                        ForkedJvm.of(OutageNode.class, "" + seed, "" + outage.number(), "" + number, settings))
+                .jvmFlags("-Xmx512m", "-Xmn64m", "-XX:+ExitOnOutOfMemoryError")
                 .start("node-" + number);
         nodes.add(new Node(number, role, port, proxy, jvm));
         return nodes.get(number);
     }
 
-    private String largeDestinations() {
-        return "\"/system/swell-large-messages\""
-                + outage.loads().stream()
-                        .filter(load -> load.rareBytes() > ORDINARY_BYTES)
-                        .flatMap(load -> IntStream.range(0, OutageNode.ROUTEES)
-                                .mapToObj(i -> ", \"/system/" + OutageNode.routeeName(load, i) + "\""))
-                        .collect(Collectors.joining());
+    private List<String> largeDestinations() {
+        return outage.loads().stream()
+                .filter(load -> load.rareBytes() > ORDINARY_BYTES)
+                .flatMap(load -> IntStream.range(0, OutageNode.ROUTEES)
+                        .mapToObj(i -> "/system/" + OutageNode.routeeName(load, i)))
+                .toList();
     }
 
-    private static void awaitReady(Node node) {
+    private static void awaitReady(Node node, String question) {
         await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).until(() -> {
             int position = node.jvm().output().position();
-            node.jvm().send("ready");
+            node.jvm().send(question);
             return node.jvm()
                     .output()
                     .awaitFrom(position, "an answer", PATIENCE, line -> line.startsWith("ready "))
@@ -172,40 +179,52 @@ final class Stage implements AutoCloseable {
     }
 
     /** An actor's node is the one, beside the sender's, where most of Swell's messages have run. */
-    private Node victim() {
-        return switch (outage.victim()) {
+    private Node firstVictim() {
+        read();
+        return switch (outage.first().victim()) {
             case SENDER -> nodes.get(SENDER);
             case CONTROLLER -> nodes.get(0);
             case ACTOR ->
-                nodes.subList(0, SENDER).stream()
-                        .max(Comparator.comparingLong(node -> events(List.of(node)).stream()
-                                .filter(it -> !it.isControl())
+                Stream.of(nodes.get(0), nodes.get(1))
+                        .max(Comparator.comparingLong(node -> events.stream()
+                                .filter(it -> !it.isControl() && it.node() == node.number())
                                 .count()))
                         .orElseThrow();
         };
     }
 
-    private void bringAbout(Node victim) throws InterruptedException {
-        long uid = victim.uid();
-        Predicate<Connection> isFromVictim = it -> it.firstBytes().length >= UID_AT + Long.BYTES
-                && ByteBuffer.wrap(it.firstBytes())
-                                .order(ByteOrder.LITTLE_ENDIAN)
-                                .getLong(UID_AT)
-                        == uid;
-        switch (outage.fault()) {
-            case RESET -> nodes.forEach(node -> node.proxy().reset(node.equals(victim) ? any -> true : isFromVictim));
-            case SILENCE -> {
-                nodes.forEach(node -> node.proxy().hold(node.equals(victim) ? any -> true : isFromVictim));
-                releaseLater();
+    private void bringAboutFaults() throws InterruptedException, ExecutionException {
+        Node first = firstVictim();
+        FutureTask<Boolean> second = new FutureTask<>(() -> {
+            if (outage.second().isPresent()) {
+                Blow blow = outage.second().get();
+                Thread.sleep(1_000L * blow.afterSeconds());
+                bringAbout(
+                        blow, nodes.get(blow.victim() == Outage.Victim.SENDER ? SENDER : first.number() == 1 ? 0 : 1));
             }
+            return true;
+        });
+        new Thread(second, "second-fault").start();
+        try {
+            bringAbout(outage.first(), first);
+        } finally {
+            second.get();
+        }
+    }
+
+    private void bringAbout(Blow blow, Node victim) throws InterruptedException {
+        switch (blow.fault()) {
+            case RESET -> links.reset(Links.fromAndTo(victim.proxy(), victim.uid()));
+            case SILENCE -> links.hold(Links.fromAndTo(victim.proxy(), victim.uid()), blow.seconds());
             case HANG -> {
-                int kind = outage.number() % 2 == 0 || victim.number() == SENDER ? ORDINARY : LARGE;
-                victim.proxy().hold(it -> it.firstBytes().length > KIND_AT && it.firstBytes()[KIND_AT] == kind);
-                releaseLater();
+                boolean isLarge = outage.number() % 2 == 1
+                        && victim.number() != SENDER
+                        && outage.remoting().get(victim.role()).hasLarge();
+                links.hold(Links.to(victim.proxy(), isLarge ? Links.LARGE : Links.ORDINARY), blow.seconds());
             }
             case PAUSE -> {
                 victim.jvm().freeze();
-                Thread.sleep(1_000L * outage.seconds());
+                Thread.sleep(1_000L * blow.seconds());
                 victim.jvm().thaw();
             }
             case KILL -> killAndRestart(victim);
@@ -218,30 +237,25 @@ final class Stage implements AutoCloseable {
         }
     }
 
-    private void releaseLater() throws InterruptedException {
-        Thread.sleep(1_000L * outage.seconds());
-        nodes.forEach(node -> node.proxy().hold(any -> false));
-    }
-
     private void killAndRestart(Node victim) throws InterruptedException {
         victim.jvm().kill();
-        if (victim.number() == SENDER) {
-            killedSenders.add(SENDER);
-        } else {
+        killed.add(victim.number());
+        if (victim.number() != SENDER) {
             Thread.sleep(UNTIL_RESTART.toMillis());
             start(victim.role(), victim.port(), victim.proxy());
         }
     }
 
-    private static void stop(Node victim) throws InterruptedException {
+    private void stop(Node victim) throws InterruptedException {
         victim.jvm().terminate();
         awaitAtMost(GRACE, () -> !victim.jvm().isAlive());
         victim.jvm().kill();
+        endedMillis.put(victim.number(), System.currentTimeMillis());
     }
 
     private void replace(Node old) throws InterruptedException {
         Node successor = add(old.role());
-        awaitReady(successor);
+        awaitReady(successor, "ready");
         if (old.role() == SENDER) {
             successor.jvm().send("send");
         }
@@ -251,46 +265,79 @@ final class Stage implements AutoCloseable {
     private static void awaitAtMost(Duration limit, BooleanSupplier condition) throws InterruptedException {
         long endNanos = System.nanoTime() + limit.toNanos();
         while (!condition.getAsBoolean() && System.nanoTime() - endNanos < 0) {
-            Thread.sleep(500);
+            Thread.sleep(200);
         }
     }
 
-    private boolean isQuiet() {
-        long sinceMillis = System.currentTimeMillis() - QUIET.toMillis();
-        return events(nodes).stream().allMatch(it -> it.millis() < sinceMillis);
+    private boolean isQuietFor(Duration time) {
+        read();
+        long sinceMillis = System.currentTimeMillis() - time.toMillis();
+        return events.stream().allMatch(it -> it.millis() < sinceMillis);
+    }
+
+    private boolean isAllExplained(long sinceMillis) {
+        return results(sinceMillis).stream()
+                .allMatch(it -> it.swell().messages().vanished() == 0
+                        && it.swell().replies().vanished() == 0);
     }
 
     private List<Node> running() {
         return nodes.stream().filter(node -> node.jvm().isAlive()).toList();
     }
 
-    private static List<Event> events(List<Node> some) {
-        return some.stream()
-                .flatMap(node -> node.jvm().output().all().stream())
-                .flatMap(line -> Event.of(line).stream())
-                .toList();
+    /** Takes in the nodes' new output. */
+    private void read() {
+        for (Node node : nodes) {
+            List<String> lines = node.jvm().output().all();
+            for (String line : lines.subList(linesRead.getOrDefault(node.number(), 0), lines.size())) {
+                Event.of(line).ifPresentOrElse(events::add, () -> logged.add(line));
+            }
+            linesRead.put(node.number(), lines.size());
+        }
+    }
+
+    /** A backlog waits at its sender, and so dies with it, or with the node that has taken it from a sender that stops. */
+    private boolean wasBacklogKilled() {
+        return killed.contains(SENDER) || (endedMillis.containsKey(SENDER) && !killed.isEmpty());
     }
 
     private List<Result> results(long sinceMillis) {
-        List<Event> all = events(nodes);
-        List<Result> results = new ArrayList<>();
-        for (Load load : outage.loads()) {
-            var sides = all.stream()
-                    .filter(it -> it.story() == load.story())
-                    .collect(Collectors.partitioningBy(Event::isControl));
-            Tally swell = Tally.of(sides.getOrDefault(false, List.of()), killedSenders, sinceMillis);
-            Tally control = Tally.of(sides.getOrDefault(true, List.of()), killedSenders, sinceMillis);
-            results.add(new Result(outage, load, swell, control, swell.flawsBeside(control, !killedSenders.isEmpty())));
-        }
-        return results;
+        read();
+        boolean ranOutOfMemory = logged.stream().anyMatch(line -> line.contains("OutOfMemoryError"));
+        return outage.loads().stream()
+                .map(load -> new Result(
+                        outage,
+                        load,
+                        side(load, false, sinceMillis),
+                        side(load, true, sinceMillis),
+                        wasBacklogKilled(),
+                        ranOutOfMemory))
+                .toList();
+    }
+
+    private Result.Side side(Load load, boolean isControl, long sinceMillis) {
+        List<Event> own = events.stream()
+                .filter(it -> it.story() == load.story() && it.isControl() == isControl)
+                .toList();
+        Pattern story = Pattern.compile(load.deployment() + "\\b");
+        long lostInLog = logged.stream()
+                .filter(line -> !isControl
+                        && LOST_REPLY.matcher(line).find()
+                        && story.matcher(line).find())
+                .count();
+        return new Result.Side(
+                Tally.of(own, wasBacklogKilled() ? Set.of(SENDER) : Set.of(), sinceMillis),
+                load.replies().count() == 0
+                        ? ReplyTally.NONE
+                        : ReplyTally.of(own, new ReplyTally.Ends(killed, endedMillis), (int) lostInLog, sinceMillis));
     }
 
     /** Ends the processes, and leaves their output in the folder. */
     @Override
     public void close() throws IOException {
         nodes.forEach(node -> node.jvm().close());
+        links.close();
         for (Node node : nodes) {
-            node.proxy().close();
             Files.write(
                     folder.resolve("node-" + node.number() + ".log"),
                     node.jvm().output().all());

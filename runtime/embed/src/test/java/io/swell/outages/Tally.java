@@ -2,7 +2,6 @@ package io.swell.outages;
 
 import io.swell.outages.Event.Kind;
 import io.swell.outages.Event.Message;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,16 +18,6 @@ import java.util.Set;
  */
 record Tally(int sent, int lost, int vanished, int doubled, int overtaken, double gapSeconds) {
 
-    enum Flaw {
-        GAP,
-        LOST,
-        VANISHED,
-        DOUBLED,
-        OVERTAKEN
-    }
-
-    static final double LONGER_GAP_SECONDS = 3;
-
     /** @param events of each process in its own order */
     static Tally of(List<Event> events, Set<Integer> killedSenders, long sinceMillis) {
         Set<Message> open = new HashSet<>();
@@ -39,19 +28,23 @@ record Tally(int sent, int lost, int vanished, int doubled, int overtaken, doubl
         Map<String, Integer> latest = new HashMap<>();
         for (Event run : events.stream().filter(it -> it.kind() == Kind.RAN).toList()) {
             doubled += open.remove(run.message()) ? 0 : 1;
-            overtaken += latest.merge(run.sender() + " " + run.actor(), run.number(), Math::max) > run.number() ? 1 : 0;
+            overtaken += latest.merge(run.sender() + " " + run.node() + " " + run.actor(), run.number(), Math::max)
+                            > run.number()
+                    ? 1
+                    : 0;
         }
         int lost = open.size();
         events.stream().filter(it -> it.kind() == Kind.DEAD).forEach(it -> open.remove(it.message()));
         open.removeIf(message -> killedSenders.contains(message.sender()));
-        return new Tally(sent, lost, open.size(), doubled, overtaken, longestGapMillis(events, sinceMillis) / 1e3);
+        return new Tally(sent, lost, open.size(), doubled, overtaken, longestGapSeconds(events, Kind.RAN, sinceMillis));
     }
 
-    private static long longestGapMillis(List<Event> events, long sinceMillis) {
+    /** Between two events of that kind, or from the last to a later message. */
+    static double longestGapSeconds(List<Event> events, Kind kind, long sinceMillis) {
         long before = sinceMillis;
         long longest = 0;
         for (long begun : events.stream()
-                .filter(it -> it.kind() == Kind.RAN)
+                .filter(it -> it.kind() == kind)
                 .mapToLong(Event::millis)
                 .sorted()
                 .toArray()) {
@@ -63,26 +56,7 @@ record Tally(int sent, int lost, int vanished, int doubled, int overtaken, doubl
                 .mapToLong(Event::millis)
                 .max()
                 .orElse(before);
-        return Math.max(longest, lastSent - before);
-    }
-
-    /** Where Swell's side is worse than it may be. A backlog waits at its sender, and so dies with it. */
-    List<Flaw> flawsBeside(Tally control, boolean wasSenderKilled) {
-        List<Flaw> flaws = new ArrayList<>();
-        for (Flaw flaw : Flaw.values()) {
-            boolean applies =
-                    switch (flaw) {
-                        case GAP -> gapSeconds > control.gapSeconds + LONGER_GAP_SECONDS;
-                        case LOST -> lost > control.lost && !wasSenderKilled;
-                        case VANISHED -> vanished > 0;
-                        case DOUBLED -> doubled > 0;
-                        case OVERTAKEN -> overtaken > 0;
-                    };
-            if (applies) {
-                flaws.add(flaw);
-            }
-        }
-        return flaws;
+        return Math.max(longest, lastSent - before) / 1e3;
     }
 
     @Override

@@ -3,18 +3,28 @@ package io.swell.outages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.outages.Event.Kind;
-import io.swell.outages.Tally.Flaw;
+import io.swell.outages.ReplyTally.Ends;
+import io.swell.outages.Result.Flaw;
+import io.swell.outages.Result.Side;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The judge of the outages finds each flaw. */
 class TallyTest {
 
-    private static final Tally SOUND = new Tally(4, 0, 0, 0, 0, 1);
+    private static final int ACTORS_NODE = 1;
+    private static final Ends ALL_LIVE = new Ends(Set.of(), Map.of());
+    private static final Side SOUND = new Side(new Tally(4, 0, 0, 0, 0, 1), new ReplyTally(4, 0, 0, 0, 1));
 
     private static Event event(Kind kind, int number, long millis) {
-        return Event.of(new Event(kind, 0, false, 2, number, "actor", millis).line())
+        return event(kind, number, 0, millis);
+    }
+
+    private static Event event(Kind kind, int number, int replies, long millis) {
+        return Event.of(new Event(kind, 0, false, 2, number, ACTORS_NODE, 1, replies, millis).line())
                 .orElseThrow();
     }
 
@@ -28,18 +38,43 @@ class TallyTest {
             event(Kind.RAN, 1, 5_200),
             event(Kind.DEAD, 2, 6_000));
 
+    private static final List<Event> REPLIES = List.of(
+            event(Kind.REPLIED, 0, 10, 100),
+            event(Kind.REPLIED, 1, 10, 200),
+            event(Kind.HEARD, 0, 3, 300),
+            event(Kind.DEAD_REPLY, 0, 2, 400),
+            event(Kind.HEARD, 1, 11, 6_300));
+
+    private static List<Flaw> flaws(Side swell, boolean wasBacklogKilled, boolean ranOutOfMemory) {
+        Outage any = Outage.draw(1, 0);
+        return new Result(any, any.loads().get(0), swell, SOUND, wasBacklogKilled, ranOutOfMemory).flaws();
+    }
+
     @Test
     void itCountsWhatIsLostDoubledOrOvertaken() {
-        Tally tally = Tally.of(TROUBLED, Set.of(), 0);
+        Side swell = new Side(Tally.of(TROUBLED, Set.of(), 0), ReplyTally.of(REPLIES, ALL_LIVE, 1, 0));
 
-        assertThat(tally).isEqualTo(new Tally(4, 2, 1, 1, 1, 5));
-        assertThat(tally.flawsBeside(SOUND, false)).containsExactly(Flaw.values());
+        assertThat(swell).isEqualTo(new Side(new Tally(4, 2, 1, 1, 1, 5), new ReplyTally(20, 7, 4, 1, 6)));
+        assertThat(flaws(swell, false, true)).containsExactly(Flaw.values());
+        assertThat(flaws(SOUND, false, false)).isEmpty();
     }
 
     @Test
     void aKilledSenderExcusesOnlyLosses() {
-        assertThat(Tally.of(TROUBLED, Set.of(2), 0).flawsBeside(SOUND, true))
+        assertThat(flaws(new Side(Tally.of(TROUBLED, Set.of(2), 0), ReplyTally.NONE), true, false))
                 .containsExactly(Flaw.GAP, Flaw.DOUBLED, Flaw.OVERTAKEN);
+    }
+
+    @Test
+    void aReplyMayVanishOnlyWithAKilledNodeOrAfterItsRecipientsEnd() {
+        assertThat(List.of(
+                        new Ends(Set.of(ACTORS_NODE), Map.of()),
+                        new Ends(Set.of(2), Map.of()),
+                        new Ends(Set.of(), Map.of(2, 50L)),
+                        new Ends(Set.of(), Map.of(2, 150L)),
+                        new Ends(Set.of(0), Map.of(ACTORS_NODE, 150L))))
+                .map(ends -> ReplyTally.of(REPLIES, ends, 0, 0).vanished())
+                .containsExactly(0, 0, 0, 5, 5);
     }
 
     @Test
@@ -47,5 +82,22 @@ class TallyTest {
         List<Event> events = List.of(event(Kind.SENT, 0, 0), event(Kind.RAN, 0, 1_000), event(Kind.SENT, 1, 9_000));
 
         assertThat(Tally.of(events, Set.of(), 0).gapSeconds()).isEqualTo(8);
+    }
+
+    @Test
+    void sixtyOutagesHaveEachKindOfReplyAndSetting() {
+        List<Outage> outages = IntStream.range(0, 60)
+                .mapToObj(number -> Outage.draw(1, number))
+                .toList();
+
+        assertThat(outages).map(Outage::include).contains(Outage.Include.values());
+        assertThat(outages)
+                .anyMatch(
+                        it -> it.blows().stream().filter(Outage.Blow::endsNode).count() == 2)
+                .anyMatch(it -> Set.copyOf(it.remoting()).size() == 3);
+        assertThat(outages.stream().flatMap(it -> it.loads().stream()).map(Outage.Load::replies))
+                .anyMatch(it -> it.count() == 0)
+                .anyMatch(it -> it.count() > 3_072 && it.hasSerializer())
+                .contains(new Outage.Replies(1, 5_000_000, true), new Outage.Replies(1, 5_000_000, false));
     }
 }

@@ -1,0 +1,79 @@
+package io.swell.outages;
+
+import io.swell.outages.Outage.Blow;
+import io.swell.outages.Outage.Fault;
+import io.swell.outages.Outage.Load;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * One story, beside its control.
+ *
+ * @param wasBacklogKilled whether a node was killed that held the sender's backlog, or may have taken it over
+ * @param ranOutOfMemory whether any JVM of the outage did
+ */
+record Result(Outage outage, Load load, Side swell, Side control, boolean wasBacklogKilled, boolean ranOutOfMemory) {
+
+    record Side(Tally messages, ReplyTally replies) {
+
+        @Override
+        public String toString() {
+            return messages + (replies.equals(ReplyTally.NONE) ? "" : ", replies: " + replies);
+        }
+    }
+
+    enum Flaw {
+        GAP,
+        LOST,
+        VANISHED,
+        DOUBLED,
+        OVERTAKEN,
+        REPLY_GAP,
+        REPLY_VANISHED,
+        REPLY_DOUBLED,
+        OUT_OF_MEMORY
+    }
+
+    private static final double LONGER_GAP_SECONDS = 3;
+
+    /** Where Swell's side is worse than it may be. */
+    List<Flaw> flaws() {
+        return Stream.of(Flaw.values()).filter(this::has).toList();
+    }
+
+    private boolean has(Flaw flaw) {
+        return switch (flaw) {
+            case GAP -> swell.messages().gapSeconds() > control.messages().gapSeconds() + LONGER_GAP_SECONDS;
+            case LOST -> swell.messages().lost() > control.messages().lost() && !wasBacklogKilled;
+            case VANISHED -> swell.messages().vanished() > 0;
+            case DOUBLED -> swell.messages().doubled() > 0;
+            case OVERTAKEN -> swell.messages().overtaken() > 0;
+            case REPLY_GAP -> swell.replies().gapSeconds() > control.replies().gapSeconds() + LONGER_GAP_SECONDS;
+            case REPLY_VANISHED -> swell.replies().vanished() > 0;
+            case REPLY_DOUBLED -> swell.replies().doubled() > 0;
+            case OUT_OF_MEMORY -> ranOutOfMemory;
+        };
+    }
+
+    /**
+     * The manual names this gap: a router sends more only after an answer, so it waits for as long as no answer reaches it. Behind a group
+     * router, a backlog is in the mailboxes by then.
+     */
+    boolean isKnownLimit() {
+        return flaws().equals(List.of(Flaw.GAP))
+                && outage.blows().stream()
+                        .anyMatch(blow -> keepsAnswersFromSender(blow)
+                                && swell.messages().gapSeconds() < blow.seconds() + LONGER_GAP_SECONDS);
+    }
+
+    private boolean keepsAnswersFromSender(Blow blow) {
+        return blow.victim() == Outage.Victim.SENDER
+                && (blow.fault() == Fault.HANG || (blow.lasts() && load.backlog() > 0));
+    }
+
+    @Override
+    public String toString() {
+        return "story %d: %s; %s: %s Swell %s; control %s"
+                .formatted(load.story(), outage, load, flaws(), swell, control);
+    }
+}
