@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import akka.actor.ExtendedActorSystem;
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -11,11 +12,13 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
+import akka.cluster.ClusterActorRefProvider;
 import akka.cluster.typed.ClusterSingleton;
 import akka.cluster.typed.SingletonActor;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
 import io.swell.controller.cycle.cluster.ControllerHosts;
+import io.swell.shared.transport.PayloadChannel;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -157,5 +160,15 @@ class AkkaSettingsTest {
 
         router(system(""), "here");
         assertThat(ask(router)).isEqualTo("here");
+    }
+
+    @Test
+    void aProviderThatIsNamedByItsClassIsKnownAsAClusters() {
+        ActorSystem<?> first = system("akka.actor.provider = \"" + ClusterActorRefProvider.class.getName() + "\"");
+        akka.actor.ActorRef other = ((ExtendedActorSystem) first.classicSystem())
+                .provider()
+                .resolveActorRef(Cluster.get(system("")).selfAddress() + "/user");
+
+        await().atMost(PATIENCE).until(() -> PayloadChannel.get(first).isAtCaller(other));
     }
 }

@@ -175,7 +175,7 @@ public final class PayloadChannel implements Extension {
         this.system = Adapter.toClassic(typed);
         this.resolver = ActorRefResolver.get(typed);
         Config config = typed.settings().config();
-        this.isCluster = config.getString("akka.actor.provider").equals("cluster");
+        this.isCluster = system.settings().HasCluster();
         boolean isRemote = config.hasPath(ARTERY + "advanced.maximum-frame-size");
         this.own = Frames.of(config);
         this.ordinaryLimits = new Outlet.Limits(
