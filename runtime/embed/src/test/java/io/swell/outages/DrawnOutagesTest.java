@@ -73,8 +73,7 @@ class DrawnOutagesTest {
 
         summarize(results, seed);
         unplayed.forEach(why -> System.out.println("not played: " + why));
-        assertThat(results.stream().filter(it -> !it.flaws().isEmpty() && !it.isKnownLimit()))
-                .isEmpty();
+        assertThat(results.stream().filter(Result::hasNewFlaw)).isEmpty();
         assertThat(unplayed).isEmpty();
     }
 
@@ -98,7 +97,7 @@ class DrawnOutagesTest {
                     .collect(Collectors.joining(" and "))
                     .toLowerCase(Locale.ROOT);
             result.flaws().forEach(flaw -> kinds.computeIfAbsent(
-                            flaw + (result.isKnownLimit() ? " (known)" : "") + " after " + faults,
+                            flaw + (result.isKnown(flaw) ? " (known)" : "") + " after " + faults,
                             any -> new ArrayList<>())
                     .add(result.load().story()));
         }

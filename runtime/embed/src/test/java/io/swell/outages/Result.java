@@ -55,15 +55,29 @@ record Result(Outage outage, Load load, Side swell, Side control, boolean wasBac
         };
     }
 
+    /** Whether the manual names this flaw of the story as a limit. */
+    boolean isKnown(Flaw flaw) {
+        return (flaw == Flaw.GAP && waitsForAnswers()) || (flaw == Flaw.REPLY_GAP && hasRepliesThatAkkaDrops());
+    }
+
+    boolean hasNewFlaw() {
+        return !flaws().stream().allMatch(this::isKnown);
+    }
+
+    /** A reply with a serializer of Akka must fit one of its frames. */
+    private boolean hasRepliesThatAkkaDrops() {
+        return load.replies().hasSerializer()
+                && outage.remoting().stream().anyMatch(it -> load.replies().bytes() > it.frameKib() * 1_024);
+    }
+
     /**
-     * The manual names this gap: a router sends more only after an answer, so it waits for as long as no answer reaches it. Behind a group
-     * router, a backlog is in the mailboxes by then.
+     * A router sends more only after an answer, so it waits for as long as no answer reaches it. Behind a group router, a backlog is in the
+     * mailboxes by then.
      */
-    boolean isKnownLimit() {
-        return flaws().equals(List.of(Flaw.GAP))
-                && outage.blows().stream()
-                        .anyMatch(blow -> keepsAnswersFromSender(blow)
-                                && swell.messages().gapSeconds() < blow.seconds() + LONGER_GAP_SECONDS);
+    private boolean waitsForAnswers() {
+        return outage.blows().stream()
+                .anyMatch(blow -> keepsAnswersFromSender(blow)
+                        && swell.messages().gapSeconds() < blow.seconds() + LONGER_GAP_SECONDS);
     }
 
     private boolean keepsAnswersFromSender(Blow blow) {

@@ -52,8 +52,9 @@ final class Stage implements AutoCloseable {
     /** Of the group router's messages, larger ones need Artery's large connection. */
     private static final int ORDINARY_BYTES = 200_000;
 
-    /** A line of the log that counts one lost reply, and names its cause and its deployment. */
-    private static final Pattern LOST_REPLY = Pattern.compile("[Aa] reply (of \\S+ )?is lost: ");
+    /** A line of the log that counts one lost reply, and names its cause and its story. The second form is Akka's. */
+    private static final Pattern LOST_REPLY =
+            Pattern.compile("[Aa] reply (of \\S+ )?is lost: |Discarding oversized payload");
 
     private static final String SETTINGS =
             """
