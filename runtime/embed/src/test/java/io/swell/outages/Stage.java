@@ -90,6 +90,10 @@ final class Stage implements AutoCloseable {
     private final Links links = new Links();
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
     private final Set<Integer> killed = ConcurrentHashMap.newKeySet();
+
+    /** The killed nodes, and those whose stop has taken longer than the {@link #GRACE}. */
+    private final Set<Integer> cutShort = ConcurrentHashMap.newKeySet();
+
     private final Map<Integer, Long> endedMillis = new ConcurrentHashMap<>();
     private final List<Event> events = new ArrayList<>();
     private final List<String> logged = new ArrayList<>();
@@ -241,6 +245,7 @@ final class Stage implements AutoCloseable {
     private void killAndRestart(Node victim) throws InterruptedException {
         victim.jvm().kill();
         killed.add(victim.number());
+        cutShort.add(victim.number());
         if (victim.number() != SENDER) {
             Thread.sleep(UNTIL_RESTART.toMillis());
             start(victim.role(), victim.port(), victim.proxy());
@@ -250,6 +255,9 @@ final class Stage implements AutoCloseable {
     private void stop(Node victim) throws InterruptedException {
         victim.jvm().terminate();
         awaitAtMost(GRACE, () -> !victim.jvm().isAlive());
+        if (victim.jvm().isAlive()) {
+            cutShort.add(victim.number());
+        }
         victim.jvm().kill();
         endedMillis.put(victim.number(), System.currentTimeMillis());
     }
@@ -330,7 +338,7 @@ final class Stage implements AutoCloseable {
                 Tally.of(own, wasBacklogKilled() ? Set.of(SENDER) : Set.of(), sinceMillis),
                 load.replies().count() == 0
                         ? ReplyTally.NONE
-                        : ReplyTally.of(own, new ReplyTally.Ends(killed, endedMillis), (int) lostInLog, sinceMillis));
+                        : ReplyTally.of(own, new ReplyTally.Ends(cutShort, endedMillis), (int) lostInLog, sinceMillis));
     }
 
     /** Ends the processes, and leaves their output in the folder. */
