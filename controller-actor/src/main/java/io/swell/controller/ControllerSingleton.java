@@ -12,6 +12,7 @@ import akka.cluster.typed.ClusterSingleton;
 import akka.cluster.typed.ClusterSingletonSettings;
 import akka.cluster.typed.SingletonActor;
 import io.swell.controller.cycle.cluster.ControllerHosts;
+import io.swell.controller.cycle.cluster.SingletonName;
 import io.swell.controller.nodes.providers.ProviderActors;
 import io.swell.controller.saved.ControllerData;
 import io.swell.shared.config.SwellSettings;

@@ -1,4 +1,4 @@
-package io.swell.controller;
+package io.swell.controller.cycle.cluster;
 
 import akka.actor.ActorRefWithCell;
 import akka.actor.ExtendedActorSystem;
@@ -21,22 +21,22 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The default cannot change: nodes find each other's singletons by their paths, also during an upgrade.
  */
-final class SingletonName {
+public final class SingletonName {
 
     /** Akka's system actor for a typed singleton has this prefix before the name. */
-    static final String MANAGER = "singletonManager";
+    public static final String MANAGER = "singletonManager";
 
     private static final Logger LOG = LoggerFactory.getLogger(SingletonName.class);
     private static final String KEY = "swell.cluster.singleton-name";
 
     private SingletonName() {}
 
-    static String of(ActorSystem<?> system) {
+    public static String of(ActorSystem<?> system) {
         return ClusterSettings.fromConfig(system.settings().config()).singletonName();
     }
 
     /** Returns the name, unless the program has started its own singleton first. A node without that one's role has only its proxy. */
-    static String requireFree(ActorSystem<?> system) {
+    public static String requireFree(ActorSystem<?> system) {
         String name = of(system);
         if (exists(system, MANAGER + name) || exists(system, "singletonProxy" + name + "-no-dc")) {
             throw new InvalidConfiguration(List.of(new ConfigProblem(
@@ -57,7 +57,7 @@ final class SingletonName {
     }
 
     /** Keeps the messages of a singleton that the program starts later from the controller, which they would crash. */
-    static Behavior<ControllerCommand> guard(Behavior<ControllerCommand> controller, String name) {
+    public static Behavior<ControllerCommand> guard(Behavior<ControllerCommand> controller, String name) {
         return Behaviors.intercept(() -> new Guard(name), controller).narrow();
     }
 
