@@ -4,7 +4,6 @@ import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Cluster;
 import akka.cluster.Member;
-import io.swell.shared.annotation.InternalApi;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -12,7 +11,6 @@ import java.util.stream.StreamSupport;
  * This node's data center, which is the whole cluster unless Akka's {@code multi-data-center} is set. Akka runs a singleton in each, and
  * cannot compare the ages of members from two. So each has its own controller, which sees no node of the others.
  */
-@InternalApi
 public final class DataCenter {
 
     private final Cluster cluster;
