@@ -109,18 +109,15 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
         }
         if (actors != null) {
             actors.observe(context.config(), facts, batch != null && batch.isReleasing());
-            aheadOfLoad = areActorsLight() && account().capacity() instanceof ActorWindows windows
+            aheadOfLoad = areLight() && account().capacity() instanceof ActorWindows windows
                     ? WholeReplicas.up(windows.cpuPart() * sized - NEGLIGIBLE_REPLICAS)
                     : wanted;
             isBridging |= !hasWindows && actors.actors() > Math.max(1, sized);
         }
     }
 
-    private boolean areActorsLight() {
-        return hasWindows
-                && actors != null
-                && actors.startsQuickly()
-                && facts.hosts().areActorsLight();
+    private boolean areLight() {
+        return actors != null && actors.startsQuickly() && facts.hosts().areActorsLight();
     }
 
     private boolean mayStartReplicasForQueue(AutoscalingConfig config) {
@@ -316,17 +313,28 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
             batch = null;
             return;
         }
-        double part = areActorsLight() && account().capacity() instanceof ActorWindows windows ? windows.cpuPart() : 1;
+        double part = areLight() ? cpuPart(interval) : 1;
         BatchSizing.Situation situation = new BatchSizing.Situation(
                 waitSeconds(context.config()),
                 maxReplicas,
                 part * its.load(),
                 part * sized,
-                areActorsLight(),
+                areLight(),
+                actors == null ? 1 : actors.slots(),
                 actors != null && actors.startsQuickly(),
                 account().queueAge().oldestSeconds(context.nowMicros()));
         batch = batch == null ? new BatchSizing(situation) : batch;
         batch.observe(interval, facts, its, situation);
+    }
+
+    /** The share of the full replicas that their CPU use alone would fill. */
+    private double cpuPart(Interval interval) {
+        if (account().capacity() instanceof ActorWindows windows) {
+            return windows.cpuPart();
+        }
+        double byCpu =
+                account().calls().busyByCpu(interval.calls(), account().config().cpu());
+        return byCpu == 0 ? 0 : byCpu / Math.max(byCpu, interval.busy());
     }
 
     private Interval interval(AutoscalingContext context, double seconds) {

@@ -428,7 +428,10 @@ final class CpuReservations {
         }
         double headroom = autoscaler.of(config.id()).account().headroom().factor();
         // Replicas that may never find room must not relieve those that run.
-        boolean waits = hasActors(config) && (use.measuredCalls == 0 || cpuOfCall(config, use) < CallUse.COMPUTING);
+        DeploymentScaler scaler = autoscaler.of(config.id());
+        boolean followsQueue = hasActors(config)
+                || (scaler.followsOpenMessages() && scaler.outlook().hasBatch());
+        boolean waits = followsQueue && (use.measuredCalls == 0 || cpuOfCall(config, use) < CallUse.COMPUTING);
         int sharing = Math.max(1, waits ? replicas : Math.min(replicas, fleet.observedTarget(config.id()) + 1));
         double reserved = Math.max(
                 Math.max(presentDemand, forBursts(config, use)) / Math.max(1, replicas),

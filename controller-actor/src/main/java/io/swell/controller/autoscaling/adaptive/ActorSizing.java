@@ -308,6 +308,11 @@ public final class ActorSizing {
         return quickestStart <= patience.goalSeconds();
     }
 
+    /** The messages that each works on at a time; 1 with windows. */
+    public int slots() {
+        return slots;
+    }
+
     /** The number of actors that there should be. */
     public int actors() {
         return actors;

@@ -22,14 +22,14 @@ final class ArrivalRate {
     private double beforePause;
 
     /**
-     * @param ofBatch of the interval's arrivals, those that are no rate
+     * @param ofBatch of the interval's arrivals, those that are no rate; negative for earlier ones that count now
      * @param window seconds over which the present rate is taken
      * @param isCalm whether a jump by chance is unwanted: the load needs no reserve, or the jump would start a node
      */
     void observe(Interval interval, double ofBatch, double window, double startSeconds, boolean isCalm) {
         double seconds = interval.seconds();
         age += seconds;
-        double rate = (interval.arrivals() - Math.max(ofBatch, delayed(interval))) / seconds;
+        double rate = (interval.arrivals() - Math.min(0, ofBatch) - Math.max(ofBatch, delayed(interval))) / seconds;
         present += (rate - present) * weight(seconds, window);
         mean += (rate - mean) * weight(seconds, Math.max(window, MEAN_SECONDS));
         double doubt = isCalm ? CALM_DOUBT : 1;

@@ -54,10 +54,15 @@ final class Batch {
     /** Those of later bursts, which have counted as a rate. */
     private double repeated;
 
+    /** Those that may yet turn out to be a new batch, and until when. */
+    private double doubtful;
+
+    private double doubtUntil;
+
     private boolean isSized;
 
     /**
-     * Takes in an interval, and returns how many of its arrivals are no rate.
+     * Takes in an interval, and returns how many of its arrivals are no rate; negative if earlier ones have turned out to be one.
      *
      * @param rate of the lasting load, per second
      * @param pause after which a burst is a new batch
@@ -72,7 +77,12 @@ final class Batch {
         if (isBurst && !isOn()) {
             usual = (int) Math.max(0, Math.min(open, nowOpen - lately));
         }
-        double hidden = isBurst && isFirstOfItsKind(interval, came, pause) ? Math.max(0, excess) : 0;
+        double hidden = isBurst ? hide(interval, came, Math.max(0, excess), pause) : 0;
+        if (doubtful > 0 && now >= doubtUntil) {
+            hidden -= doubtful;
+            repeated += doubtful;
+            doubtful = 0;
+        }
         open = nowOpen;
         toEnd -= interval.ended();
         if (isOn() && (open <= usual || (!isBurst && toEnd <= 0 && open - usual > SHRINKING * checked))) {
@@ -95,19 +105,26 @@ final class Batch {
         return lately > most;
     }
 
-    private boolean isFirstOfItsKind(Interval interval, double came, double pause) {
+    /** Returns the part of a burst's excess that is no rate. One that may repeat an earlier batch waits for a second, which shows its size. */
+    private double hide(Interval interval, double came, double excess, double pause) {
         boolean isLarge = interval.queued() > AdaptiveSizing.MOMENT_SECONDS * interval.ended() / interval.seconds();
         boolean isArriving = now - beganAt < (isLarge ? LARGE_ARRIVAL_SECONDS : ARRIVAL_SECONDS);
-        if (!isArriving && (now - burstAt > pause || came > 2 * size)) {
+        double quiet = now - burstAt;
+        burstAt = now;
+        if (!isArriving && (quiet > pause || doubtful + came > 2 * size)) {
             beganAt = now;
-            size = 0;
+            size = doubtful;
+            doubtful = 0;
             repeated = 0;
             isArriving = true;
         }
-        burstAt = now;
-        size += isArriving ? came : 0;
-        repeated += isArriving ? 0 : came;
-        return isArriving;
+        if (isArriving) {
+            size += came;
+            return excess;
+        }
+        doubtUntil = quiet > REPORT_SECONDS ? now + 1 : doubtUntil;
+        doubtful += excess;
+        return excess;
     }
 
     /** The requests that no rate has counted. */

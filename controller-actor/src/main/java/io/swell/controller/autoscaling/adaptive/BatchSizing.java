@@ -17,7 +17,7 @@ import java.util.Locale;
  * units    those of the lasting load + those that {@link JobDeadlines} gives the work; at most what the open requests and the pools can use
  * </pre>
  *
- * Light actors start at once, so only their nodes are scarce. Their work is CPU time, and counts only while their nodes are full: a stalled
+ * Light replicas start at once, so only their nodes are scarce. Their work is CPU time, and counts only while their nodes are full: a stalled
  * or full database orders nothing. Other replicas are full by their slots too. Units stay until the open requests have no use for them, and no
  * longer. Times are in seconds.
  */
@@ -64,7 +64,8 @@ public final class BatchSizing {
      *
      * @param lasting units that the lasting load keeps busy
      * @param forecast units that it has or gets
-     * @param areLight whether the replicas are actors that start quickly and reserve only what they use
+     * @param areLight whether the replicas start quickly and reserve only what they use
+     * @param slots the requests that such a replica works on at a time
      * @param startsForQueue whether {@link ActorSizing} adds replicas where there is room
      * @param age of the oldest waiting request
      */
@@ -74,6 +75,7 @@ public final class BatchSizing {
             double lasting,
             double forecast,
             boolean areLight,
+            int slots,
             boolean startsForQueue,
             double age) {}
 
@@ -132,12 +134,14 @@ public final class BatchSizing {
     private double measure(Interval interval, boolean isCold) {
         boolean isFull = situation.areLight() ? use.heapLimit() > 0 : !isCold || !work.hasFewRequests();
         double full = situation.areLight() ? present : interval.busy();
-        work.observe(interval, use, present * declared, isFull && !interval.isStalled() ? full : 0);
+        work.observe(interval, use, working, present * declared, isFull && !interval.isStalled() ? full : 0);
         return Math.max(work.computes() ? work.processorSeconds() / declared : 0, isFull ? work.fullSeconds() : 0);
     }
 
     private void grow(double start) {
-        ofUnit = units == 0 ? filling() : Math.max(ofUnit, Math.min(filling(), situation.maxReplicas() / units));
+        ofUnit = units == 0
+                ? filling()
+                : Math.max(ofUnit, Math.min(filling(), situation.maxReplicas() / units * situation.slots()));
         JobDeadlines.Slots slots = coming.of(spare(), Math.max(0, planned() - situation.lasting()), 1, start, now);
         wanted = situation.lasting()
                 + new JobDeadlines(situation.goal(), start, each).slotsFor(jobs(), situation.age(), slots);
@@ -197,7 +201,7 @@ public final class BatchSizing {
     }
 
     private int replicasOfUnit() {
-        return situation.areLight() ? ofUnit : 1;
+        return situation.areLight() ? WholeReplicas.up((double) ofUnit / situation.slots()) : 1;
     }
 
     /** Such as "420 messages wait, 170 s of CPU time; with 3 more nodes they are done in about 60 s"; empty if the batch decides nothing. */
@@ -237,7 +241,7 @@ public final class BatchSizing {
 
     /** The share of its declared CPU that each of those reserves; 0 if its use tells that. */
     public double share() {
-        return units > 0 && situation.areLight() ? 1.0 / ofUnit : 0;
+        return units > 0 && situation.areLight() ? 1.0 / replicasOfUnit() : 0;
     }
 
     /** The units that the batch has, or gets. */

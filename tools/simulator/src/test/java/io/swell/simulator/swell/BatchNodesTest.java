@@ -147,6 +147,16 @@ class BatchNodesTest {
     }
 
     @Test
+    void aBatchThatBeginsLikeAnEarlierSmallOneIsNoRepetition() {
+        steady(0, 400, 1, 0.2);
+        batch(50, 12, 0.3, 0);
+        batch(60.25, 12, 0.3, 0);
+        batch(60.9, 600, 0.3, 0);
+
+        assertThat(play(true).nodes()).hasSize(3).allMatch(node -> node.ended() < 220);
+    }
+
+    @Test
     void clumpsThatAreUsualCountAsALastingLoad() {
         for (int at = 0; at < 390; at += 4) {
             batch(at, 20, 0.3, 0);
