@@ -1,5 +1,6 @@
 package io.swell.replica.gate;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.replica.gate.NodeProbe.Activity;
@@ -62,7 +63,7 @@ final class JobGateTest {
         }
 
         void ends() {
-            on(() -> job.left(now));
+            on(() -> requireNonNull(job).left(now));
         }
 
         private void on(Runnable task) {
@@ -88,17 +89,17 @@ final class JobGateTest {
 
         @Override
         public Activity activity(Thread thread) {
-            return replicas.get(thread).activity;
+            return requireNonNull(replicas.get(thread)).activity;
         }
 
         @Override
         public long cpuNanos(Thread thread) {
-            return replicas.get(thread).cpuNanos;
+            return requireNonNull(replicas.get(thread)).cpuNanos;
         }
 
         @Override
         public long allocatedBytes(Thread thread) {
-            return replicas.get(thread).bytes;
+            return requireNonNull(replicas.get(thread)).bytes;
         }
 
         @Override
@@ -264,8 +265,8 @@ final class JobGateTest {
 
         pass(3_000);
 
-        assertThat(reading.job.computes()).isFalse();
-        assertThat(zipping.job.computes()).isTrue();
+        assertThat(requireNonNull(reading.job).computes()).isFalse();
+        assertThat(requireNonNull(zipping.job).computes()).isTrue();
     }
 
     @Test
@@ -275,10 +276,10 @@ final class JobGateTest {
         Replica looping = computing(1).get(0);
 
         pass(390_000);
-        assertThat(looping.job.computes()).isTrue();
+        assertThat(requireNonNull(looping.job).computes()).isTrue();
         pass(20_000);
 
-        assertThat(looping.job.computes()).isFalse();
+        assertThat(requireNonNull(looping.job).computes()).isFalse();
         assertThat(computing(2)).hasSize(1);
     }
 
