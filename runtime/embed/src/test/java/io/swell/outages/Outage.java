@@ -185,7 +185,7 @@ record Outage(
 
     /** A node with actors must remain, and no resolver lets one node of three survive two kills. */
     private static Blow after(Blow first, SplittableRandom random) {
-        Fault fault = Fault.values()[random.nextInt(Fault.REPLACEMENT.ordinal())];
+        Fault fault = Fault.values()[random.nextInt(List.of(Fault.values()).indexOf(Fault.REPLACEMENT))];
         fault = fault == Fault.KILL && first.fault() == Fault.KILL ? Fault.STOP : fault;
         Blow drawn = new Blow(fault, Victim.ACTOR, random.nextInt(3, 11), random.nextInt(1, 4));
         boolean hitsSender =
