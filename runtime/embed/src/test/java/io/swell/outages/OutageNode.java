@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -174,7 +175,7 @@ public final class OutageNode {
     }
 
     private synchronized void printCounts() {
-        for (Counted each : counts.keySet()) {
+        for (Counted each : List.copyOf(counts.keySet())) {
             print(each.kind(), each.tag(), 0, Objects.requireNonNull(counts.remove(each)));
         }
     }
