@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -52,9 +53,9 @@ final class Stage implements AutoCloseable {
     /** Of the group router's messages, larger ones need Artery's large connection. */
     private static final int ORDINARY_BYTES = 200_000;
 
-    /** A line of the log that counts one lost reply, and names its cause and its story. The second form is Akka's. */
-    private static final Pattern LOST_REPLY =
-            Pattern.compile("[Aa] reply (of \\S+ )?is lost: |Discarding oversized payload");
+    /** A line of the log that counts one lost reply or several, and names the cause and the story. The second form is Akka's. */
+    private static final Pattern LOST_REPLY = Pattern.compile(
+            "[Aa] reply (of \\S+ )?is lost: |Discarding oversized payload|Replies are lost: .* count=(?<count>\\d+)");
 
     private static final String SETTINGS =
             """
@@ -330,10 +331,11 @@ final class Stage implements AutoCloseable {
                 .toList();
         Pattern story = Pattern.compile(load.deployment() + "\\b");
         long lostInLog = logged.stream()
-                .filter(line -> !isControl
-                        && LOST_REPLY.matcher(line).find()
-                        && story.matcher(line).find())
-                .count();
+                .filter(line -> !isControl && story.matcher(line).find())
+                .map(LOST_REPLY::matcher)
+                .filter(Matcher::find)
+                .mapToLong(line -> line.group("count") == null ? 1 : Long.parseLong(line.group("count")))
+                .sum();
         return new Result.Side(
                 Tally.of(own, wasBacklogKilled() ? Set.of(SENDER) : Set.of(), sinceMillis),
                 load.replies().count() == 0

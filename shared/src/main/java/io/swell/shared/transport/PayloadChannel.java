@@ -97,7 +97,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Losses.</b> A broken connection loses frames without notice, and this class does not find them. A handle asks the replica about a
  * router's message once its {@link Passage} is over, and sends a missing one again, a few times at most. A call has its timeout. A reply is
- * sent at most once, as in Akka; the loss of a large one shows when its ticket arrives.
+ * sent at most once, as in Akka; the loss of a large one shows when its ticket arrives. Small replies and tickets travel as a
+ * {@link CountedReply} where {@link ReplyLosses} allows it, and {@link SentReplies} asks the other side how many have arrived.
  */
 public final class PayloadChannel implements Extension {
 
@@ -168,6 +169,7 @@ public final class PayloadChannel implements Extension {
     private final int lanes;
     private final Map<Address, Peer> peers = new ConcurrentHashMap<>();
     private final UnsentReplies unsentReplies;
+    private final ReplyLosses replyLosses;
     private final AtomicLong waitingBytes = new AtomicLong();
     private final long mostWaitingBytes = Runtime.getRuntime().maxMemory() / HEAP_SHARE;
 
@@ -190,6 +192,8 @@ public final class PayloadChannel implements Extension {
                 system.dispatcher(),
                 task -> after(FIRST_PAUSE, task));
         this.transfers = new OutgoingTransfers(this::longestPiece, this::sendStep);
+        this.replyLosses = new ReplyLosses(system, this::after);
+        typed.systemActorOf(ArrivedReplies.answering(), ArrivedReplies.NAME, Props.empty());
         typed.systemActorOf(Behaviors.ignore(), own.sign(), Props.empty());
         if (!own.hasLarge()) {
             typed.systemActorOf(Behaviors.ignore(), NO_LARGE, Props.empty());
@@ -416,7 +420,7 @@ public final class PayloadChannel implements Extension {
 
     /** For the replies of one actor. */
     public ReplyOutbox newOutbox(DeploymentId deployment) {
-        return new ReplyOutbox(deployment, this, unsentReplies, system.dispatcher());
+        return new ReplyOutbox(deployment, this, unsentReplies, replyLosses, system.dispatcher());
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,22 +28,29 @@ public final class ReplyOutbox {
     private record Waiting(
             CompletableFuture<Optional<Object>> message,
             int bytes,
-            @Nullable ActorRef sender,
+            Consumer<Object> tell,
             Outlet outlet,
             Runnable whenSent) {}
 
     private final DeploymentId deployment;
     private final PayloadChannel channel;
     private final UnsentReplies unsent;
+    private final ReplyLosses losses;
     private final Executor executor;
 
     /** By recipient: a large reply that is under way, and the replies behind it. */
     private final Map<ActorRef, Deque<Waiting>> lines = new HashMap<>();
 
-    ReplyOutbox(DeploymentId deployment, PayloadChannel channel, UnsentReplies unsent, Executor executor) {
+    ReplyOutbox(
+            DeploymentId deployment,
+            PayloadChannel channel,
+            UnsentReplies unsent,
+            ReplyLosses losses,
+            Executor executor) {
         this.deployment = deployment;
         this.channel = channel;
         this.unsent = unsent;
+        this.losses = losses;
         this.executor = executor;
     }
 
@@ -66,10 +74,15 @@ public final class ReplyOutbox {
         Peer peer = Objects.requireNonNull(channel.peerOf(Adapter.toTyped(recipient)));
         EncodedReply large =
                 reply instanceof EncodedReply encoded && !PayloadChannel.fitsAnyFrame(bytes) ? encoded : null;
+        // A large reply for Akka's serializers is left as it is, so that Akka names its class if it fits no frame.
+        SentReplies count = large != null || PayloadChannel.fitsAnyFrame(bytes)
+                ? losses.countFor(deployment, recipient, peer)
+                : null;
+        Consumer<Object> tell = message -> recipient.tell(count == null ? message : count.count(message), sender);
         Waiting waiting;
         synchronized (this) {
             boolean isFirst = lines.isEmpty() || !lines.containsKey(recipient);
-            if (isFirst && large == null && peer.ordinary().trySend(bytes, () -> recipient.tell(reply, sender))) {
+            if (isFirst && large == null && peer.ordinary().trySend(bytes, () -> tell.accept(reply))) {
                 return Optional.empty();
             }
             Account account = new Account(deployment, recipient.path().address());
@@ -81,11 +94,11 @@ public final class ReplyOutbox {
             waiting = new Waiting(
                     large == null ? CompletableFuture.completedFuture(Optional.of(reply)) : new CompletableFuture<>(),
                     bytes,
-                    sender,
+                    tell,
                     peer.ordinary(),
                     () -> unsent.remove(account, taken));
             if (isFirst && large == null) {
-                pass(waiting, recipient);
+                pass(waiting);
             } else {
                 lines.computeIfAbsent(recipient, first -> new ArrayDeque<>()).add(waiting);
             }
@@ -106,19 +119,18 @@ public final class ReplyOutbox {
     private synchronized void moveUp(ActorRef recipient) {
         Deque<Waiting> line = lines.get(recipient);
         while (line != null && !line.isEmpty() && line.peek().message().isDone()) {
-            pass(line.remove(), recipient);
+            pass(line.remove());
         }
         if (line != null && line.isEmpty()) {
             lines.remove(recipient);
         }
     }
 
-    private static void pass(Waiting reply, ActorRef recipient) {
+    private static void pass(Waiting reply) {
         Object message = reply.message().join().orElse(null);
         int bytes = message instanceof ReplyTicket ? 0 : reply.bytes();
         if (message == null
-                || reply.outlet().send(bytes, () -> recipient.tell(message, reply.sender()), reply.whenSent())
-                        == null) {
+                || reply.outlet().send(bytes, () -> reply.tell().accept(message), reply.whenSent()) == null) {
             reply.whenSent().run();
         }
     }

@@ -3,7 +3,10 @@ package io.swell.shared.transport;
 import akka.actor.ActorRef;
 import akka.actor.ExtendedActorSystem;
 import akka.serialization.Serialization;
+import akka.serialization.SerializationExtension;
+import akka.serialization.Serializer;
 import akka.serialization.SerializerWithStringManifest;
+import akka.serialization.Serializers;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.payload.PackedInput;
@@ -15,7 +18,10 @@ import java.io.NotSerializableException;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 
-/** Writes an {@link EncodedReply} or a {@link ReplyTicket}, and reads it as the reply. The manifest of the first is its wrapper. */
+/**
+ * Writes an {@link EncodedReply}, a {@link ReplyTicket} or a {@link CountedReply}, and reads it as the reply. The manifest of the first is
+ * its wrapper.
+ */
 public final class ReplySerializer extends SerializerWithStringManifest {
 
     /** Must never change, since each message contains it. */
@@ -24,6 +30,8 @@ public final class ReplySerializer extends SerializerWithStringManifest {
     private static final int EXPECTED_HEAD_BYTES = 128;
 
     private static final String TICKET = "TICKET";
+    private static final String COUNTED = "COUNTED";
+    private static final String QUESTION = "QUESTION";
 
     /** Begins the id of a ticket, where the recipient's path would be. */
     private static final String AHEAD_OF = "#";
@@ -54,11 +62,25 @@ public final class ReplySerializer extends SerializerWithStringManifest {
 
     @Override
     public String manifest(Object message) {
+        if (message instanceof CountedReply) {
+            return COUNTED;
+        } else if (message instanceof CountedReply.Question) {
+            return QUESTION;
+        }
         return message instanceof EncodedReply reply ? reply.wrapper().name() : TICKET;
     }
 
     @Override
     public byte[] toBinary(Object message) {
+        if (message instanceof CountedReply counted) {
+            return toBinary(counted.counter(), counted.message());
+        }
+        if (message instanceof CountedReply.Question question) {
+            return ByteBuffer.allocate(2 * Long.BYTES)
+                    .putLong(question.counter())
+                    .putLong(question.incarnation())
+                    .array();
+        }
         if (message instanceof ReplyTicket ticket) {
             PackedOutput out = new PackedOutput(EXPECTED_HEAD_BYTES);
             out.text(ticket.deployment().name());
@@ -79,6 +101,24 @@ public final class ReplySerializer extends SerializerWithStringManifest {
             write(reply.cause(), out);
         }
         return out.toBytes();
+    }
+
+    private byte[] toBinary(long counter, Object reply) {
+        Serializer serializer = SerializationExtension.get(system).findSerializerFor(reply);
+        byte[] bytes = serializer.toBinary(reply);
+        PackedOutput out = new PackedOutput(EXPECTED_HEAD_BYTES + bytes.length);
+        out.number(counter);
+        write(new Encoded(serializer.identifier(), Serializers.manifestFor(serializer, reply), bytes), out);
+        return out.toBytes();
+    }
+
+    /** A reply that cannot be read has arrived all the same, and Akka logs it. */
+    private Object readCounted(PackedInput in) {
+        ArrivedReplies.of(system).add(in.number());
+        Encoded reply = read(in);
+        return SerializationExtension.get(system)
+                .deserialize(reply.bytes(), reply.serializerId(), reply.manifest())
+                .get();
     }
 
     private static void write(Encoded value, PackedOutput out) {
@@ -102,7 +142,14 @@ public final class ReplySerializer extends SerializerWithStringManifest {
 
     @Override
     public Object fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
-        PackedInput in = new PackedInput(ByteBuffer.wrap(bytes));
+        ByteBuffer buffer = ByteBuffer.wrap(bytes);
+        if (manifest.equals(QUESTION)) {
+            return new CountedReply.Question(buffer.getLong(), buffer.getLong());
+        }
+        PackedInput in = new PackedInput(buffer);
+        if (manifest.equals(COUNTED)) {
+            return readCounted(in);
+        }
         String deployment = in.text();
         String recipient = in.text();
         long ticket = recipient.startsWith(AHEAD_OF) ? Long.parseLong(recipient.substring(AHEAD_OF.length())) : 0;
