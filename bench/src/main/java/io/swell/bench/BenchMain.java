@@ -3,6 +3,7 @@ package io.swell.bench;
 import io.swell.bench.batches.Batches;
 import io.swell.bench.cost.Costs;
 import io.swell.bench.cost.FirstHour;
+import io.swell.bench.guest.Guest;
 import io.swell.bench.idle.IdleActors;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.nodes.ColdNodes;
@@ -129,6 +130,7 @@ public final class BenchMain {
         benches.put("tenants", new Tenants());
         benches.put("calls", new Calls());
         benches.put("routers", new RouterBench());
+        benches.put("guest", new Guest());
         benches.put("idle-actors", new IdleActors());
         benches.put("values", new ValueFormats());
         benches.put("http", new HttpCalls());
@@ -191,6 +193,14 @@ public final class BenchMain {
         /** Whether {@code --only} is absent, or has this name in its list. */
         public boolean includes(String part) {
             return List.of(options.getOrDefault("--only", part).split(",", -1)).contains(part);
+        }
+
+        /** Throws a {@link BenchFailure} if {@code --only} names something else. */
+        public void requireOnlyOf(List<String> parts) {
+            String only = options.getOrDefault("--only", String.join(",", parts));
+            BenchFailure.unless(
+                    parts.containsAll(List.of(only.split(",", -1))),
+                    "--only must name some of " + parts + ", was: " + only);
         }
 
         static Optional<Call> of(List<String> arguments) {

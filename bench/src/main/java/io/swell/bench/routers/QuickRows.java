@@ -11,11 +11,12 @@ import io.swell.bench.routers.LaneCallers.ClosedLoad;
 import io.swell.bench.routers.LaneCallers.OpenLoad;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** An actor that does nothing, in its caller's JVM and in another: the CPU time of a message, and a high rate. */
-final class QuickRows {
+public final class QuickRows {
 
     private static final int RATE = 50_000;
 
@@ -31,6 +32,9 @@ final class QuickRows {
             new Way("one-way-remote", 1, 1_000, ASK_EVERY, 0.7),
             new Way("ask-remote", 1, 64, 1, 1.4));
 
+    private static final List<Way> LOCAL_ASKS =
+            List.of(new Way("ask-64-at-a-time", 0, 64, 1, 4), new Way("ask-one-at-a-time", 0, 1, 1, 5));
+
     private record Saturated(Way way, RouterLane lane, Samples micros, Samples perSecond) {
 
         void run(LaneDriver lanes, double seconds) {
@@ -41,13 +45,26 @@ final class QuickRows {
 
     private final BenchMain.Call call;
     private final BenchReport report;
+    private final List<Way> ways;
+    private final boolean hasCpu;
     private final List<Saturated> saturated = new ArrayList<>();
     private final List<RouterLane> scaling = new ArrayList<>();
 
-    QuickRows(BenchMain.Call call, BenchReport report) {
+    static QuickRows ofRouters(BenchMain.Call call, BenchReport report) {
+        return new QuickRows(call, report, WAYS, call.includes("cpu"));
+    }
+
+    /** The CPU time of asks in a single JVM. */
+    public static QuickRows ofLocalAsks(BenchMain.Call call, BenchReport report) {
+        return new QuickRows(call, report, LOCAL_ASKS, true);
+    }
+
+    private QuickRows(BenchMain.Call call, BenchReport report, List<Way> ways, boolean hasCpu) {
+        this.ways = ways;
+        this.hasCpu = hasCpu;
         this.call = call;
         this.report = report;
-        for (Way way : WAYS) {
+        for (Way way : ways) {
             List<Integer> host = List.of(way.host());
             for (RouterKind peer : List.of(
                     RouterKind.GROUP,
@@ -56,7 +73,7 @@ final class QuickRows {
                     RouterKind.BALANCING_POOL,
                     RouterKind.PULLING_1000)) {
                 boolean hasRate = isJudged(peer) && way.askEvery() > 1;
-                if (hasRate || (call.includes("cpu") && (way.host() == 0 || peer.worksBetweenNodes()))) {
+                if (hasRate || (hasCpu && (way.host() == 0 || peer.worksBetweenNodes()))) {
                     saturated.add(new Saturated(
                             way,
                             new RouterLane(way.name(), peer, 1, host, 1, RouterLane.Kind.QUICK),
@@ -75,21 +92,22 @@ final class QuickRows {
         return peer == RouterKind.SWELL || peer == RouterKind.GROUP;
     }
 
-    void run() {
+    public void run() {
         // The compiler's time is subtracted, so its threads must not end.
         try (BenchCluster cluster =
                 new BenchCluster(LaneNode.class, 768, List.of("-XX:-UseDynamicNumberOfCompilerThreads"))) {
             List<RouterLane> all = Stream.concat(saturated.stream().map(Saturated::lane), scaling.stream())
                     .toList();
-            LaneDriver lanes = new LaneDriver(cluster, List.of(Duration.ZERO, Duration.ZERO), all, lane -> 1);
+            int nodes = ways.stream().anyMatch(way -> way.host() > 0) ? 2 : 1;
+            LaneDriver lanes = new LaneDriver(cluster, Collections.nCopies(nodes, Duration.ZERO), all, lane -> 1);
             for (int round = 0; round < (call.quick() ? 1 : 3); round++) {
                 saturated.forEach(each -> each.run(lanes, isJudged(each.lane().peer()) && !call.quick() ? 2 : 0.4));
             }
-            if (call.includes("cpu")) {
+            if (hasCpu) {
                 measureCpu(cluster, lanes);
                 reportCpu();
             }
-            if (call.includes("rate")) {
+            if (!scaling.isEmpty()) {
                 measureRate(lanes);
             }
             lanes.requireCleanLogs();
@@ -112,7 +130,7 @@ final class QuickRows {
 
     private void reportCpu() {
         RouterTable table = new RouterTable(report, "Saturated", "CPU µs", "times group's", "messages/s");
-        for (Way way : WAYS) {
+        for (Way way : ways) {
             List<Saturated> peers =
                     saturated.stream().filter(each -> each.way().equals(way)).toList();
             Samples ofGroup = peers.get(0).micros();

@@ -30,14 +30,12 @@ public final class RouterBench implements Bench {
 
     @Override
     public BenchReport run(BenchMain.Call call) {
-        String only = call.options().getOrDefault("--only", String.join(",", ROWS));
-        BenchFailure.unless(
-                ROWS.containsAll(List.of(only.split(",", -1))), "--only must name some of " + ROWS + ", was: " + only);
+        call.requireOnlyOf(ROWS);
         List<Integer> sizes = call.options().containsKey("--jvms") ? List.of(call.number("--jvms", 0)) : List.of(1, 3);
         BenchFailure.unless(List.of(1, 3).containsAll(sizes), "--jvms must be 1 or 3, was: " + sizes.get(0));
         BenchReport report = new BenchReport(call.name());
         if (call.includes("cpu") || call.includes("rate")) {
-            new QuickRows(call, report).run();
+            QuickRows.ofRouters(call, report).run();
         }
         if (call.includes("trips")) {
             TripRows.run(call, report);
