@@ -22,11 +22,14 @@ import akka.pattern.BackoffSupervisor;
 import akka.pattern.Patterns;
 import com.typesafe.config.Config;
 import io.swell.stories.Message.Ask;
+import io.swell.stories.Message.BatchIsDue;
 import io.swell.stories.Message.Finished;
 import io.swell.stories.Message.Job;
 import io.swell.stories.Message.Question;
 import io.swell.stories.Message.RowIsDue;
+import io.swell.stories.Message.Written;
 import io.swell.stories.Story.Work;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +51,7 @@ final class ClassicClerk {
     private final ActorSystem<?> node;
     private final String name;
     private final RowWriter rows;
+    private final Backlog backlog;
     private final List<ActorRef> children = new ArrayList<>();
     private Optional<Job> awaited = Optional.empty();
     private int passedOn;
@@ -88,8 +92,11 @@ final class ClassicClerk {
         this.name = context.getSelf().path().toStringWithAddress(node.address());
         this.rows = new RowWriter(
                 side,
-                this::startTimer,
+                due -> startTimer(due, Story.ROW_DELAY),
                 number -> context.actorOf(Props.create(RowChild.class, () -> new RowChild(side, number))));
+        this.backlog = new Backlog(
+                side, due -> startTimer(due, Story.LINGER), write -> Patterns.pipe(write, context.getDispatcher())
+                        .to(context.getSelf()));
         side.ledger.started(name);
         while (side.story.kind().work() == Work.CHILDREN && children.size() < Story.CHILDREN) {
             children.add(context.actorOf(
@@ -97,9 +104,9 @@ final class ClassicClerk {
         }
     }
 
-    private void startTimer(RowIsDue due) {
+    private void startTimer(Message due, Duration delay) {
         ActorRef self = context.getSelf();
-        context.getSystem().scheduler().scheduleOnce(Story.ROW_DELAY, self, due, context.getDispatcher(), self);
+        context.getSystem().scheduler().scheduleOnce(delay, self, due, context.getDispatcher(), self);
     }
 
     private Receive receive(Runnable stash, Runnable unstashAll) {
@@ -107,6 +114,8 @@ final class ClassicClerk {
                 .match(Question.class, it -> onJob(new Ask(it.number(), Adapter.toTyped(context.getSender())), stash))
                 .match(Job.class, job -> onJob(job, stash))
                 .match(Finished.class, finished -> onFinished(finished, unstashAll))
+                .match(Written.class, written -> onWritten(written, unstashAll))
+                .match(BatchIsDue.class, backlog::onTimer)
                 .match(RowIsDue.class, rows::onTimer)
                 .build();
     }
@@ -118,7 +127,7 @@ final class ClassicClerk {
 
     private void onJob(Job job, Runnable stash) throws InterruptedException {
         side.ledger.received(name, job.number());
-        if (awaited.isPresent()) {
+        if (awaited.isPresent() || backlog.isClosed()) {
             stash.run();
             return;
         }
@@ -136,9 +145,17 @@ final class ClassicClerk {
             case RECEIVE -> side.work(job, node);
             case FUTURE, STASH ->
                 Patterns.pipe(side.workLater(job), context.getDispatcher()).to(context.getSelf());
+            case OWN_QUEUE, BATCHES, STASHED_BATCHES -> backlog.add(job);
             case CHILDREN -> children.get(passedOn++ % children.size()).forward(job, context);
         }
         awaited = work == Work.STASH ? Optional.of(job) : Optional.empty();
+    }
+
+    private void onWritten(Written written, Runnable unstashAll) {
+        backlog.onWritten(written, node);
+        if (side.story.kind().work().stashes()) {
+            unstashAll.run();
+        }
     }
 
     private void onFinished(Finished finished, Runnable unstashAll) {
@@ -201,7 +218,8 @@ final class ClassicClerk {
             super(new PriorityGenerator() {
                 @Override
                 public int gen(Object message) {
-                    return (Message) message instanceof Finished ? 0 : 1;
+                    Message known = (Message) message;
+                    return known instanceof Finished || known instanceof Written ? 0 : 1;
                 }
             });
         }

@@ -2,9 +2,7 @@ package io.swell.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.stories.Outcome.Fault;
 import io.swell.stories.Story.Caller;
-import io.swell.stories.Story.Trouble;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,42 +25,70 @@ class DrawnActorsTest {
     /** Whether each story plays behind a router and behind a handle. */
     private static final boolean HAS_TWINS = Boolean.getBoolean("stories.twins");
 
+    private static final boolean IS_FIXED = Boolean.getBoolean("stories.fixed");
+
+    /** How often a story is played again because the machine was overloaded. Its last outcome counts. */
+    private static final int MOST_REPEATS = Integer.getInteger("stories.repeats", 2);
+
     @Test
     void noActorFaresWorseThanBehindAGroupRouter() {
         long seed = Long.getLong("stories.seed", 1);
-        int atOnce = Integer.getInteger("stories.at-once", AT_ONCE);
-        List<Story> stories = chosen(seed);
+        List<Story> open = chosen(seed);
         System.out.println("stories.seed=" + seed);
         Stage.warmUp();
 
-        List<Outcome> failed = new ArrayList<>();
-        Map<Integer, Double> lostPoints = new TreeMap<>();
+        Map<Integer, Outcome> outcomes = new TreeMap<>();
+        int repeats = 0;
+        for (int round = 0; round <= MOST_REPEATS && !open.isEmpty(); round++) {
+            if (round > 0) {
+                repeats += open.size();
+                System.out.println("the machine was overloaded; repeating "
+                        + open.stream().map(Story::number).toList());
+            }
+            List<Outcome> played = play(open);
+            played.forEach(outcome -> outcomes.put(outcome.story().number(), outcome));
+            open = played.stream()
+                    .filter(Outcome::needsRepeat)
+                    .map(Outcome::story)
+                    .toList();
+        }
+
+        Summary summary = new Summary(seed, List.copyOf(outcomes.values()), repeats);
+        List<String> unequal = unequalTwins(outcomes);
+        String text = String.join("\n", summary.lines())
+                + (HAS_TWINS ? "\nsummary: handle and router lose over two points apart in " + unequal : "");
+        System.out.println(text);
+        assertThat(summary.unlisted()).withFailMessage(() -> text).isEmpty();
+        assertThat(unequal).withFailMessage(() -> text).isEmpty();
+    }
+
+    private static List<Outcome> play(List<Story> stories) {
+        int atOnce = Integer.getInteger("stories.at-once", AT_ONCE);
+        List<Outcome> outcomes = new ArrayList<>();
         for (int from = 0; from < stories.size(); from += atOnce) {
             List<Story> some = stories.subList(from, Math.min(from + atOnce, stories.size()));
             for (Outcome outcome : Stage.play(some, Duration.ofSeconds(5))) {
-                lostPoints.put(outcome.story().number(), outcome.lostPoints());
+                outcomes.add(outcome);
                 if (!outcome.faults().isEmpty()) {
-                    failed.add(outcome);
                     System.out.println(outcome.timeline() + "failed " + outcome);
+                } else if (outcome.story().kind().hasDatabase()
+                        || outcome.story().kind().work().writesBatches()) {
+                    // Its calls at once and its mean wait are shown, not judged.
+                    System.out.println("passed " + outcome);
                 }
             }
         }
-
-        failed.sort(Comparator.comparing(outcome -> outcome.story().number()));
-        List<String> unequal = unequalTwins(lostPoints);
-        String summary = summary(seed, stories, failed)
-                + (HAS_TWINS ? "\nsummary: handle and router lose over two points apart in " + unequal : "");
-        System.out.println(summary);
-        assertThat(failed).withFailMessage(() -> summary).isEmpty();
-        assertThat(unequal).withFailMessage(() -> summary).isEmpty();
+        return outcomes;
     }
 
-    private static List<String> unequalTwins(Map<Integer, Double> lostPoints) {
+    private static List<String> unequalTwins(Map<Integer, Outcome> outcomes) {
         List<String> unequal = new ArrayList<>();
-        lostPoints.forEach((number, ofRouter) -> {
-            Double ofHandle = lostPoints.get(number + MOST_DRAWN);
-            if (ofHandle != null && Math.abs(ofHandle - ofRouter) > 2) {
-                unequal.add("%d (%.0f %% and %.0f %%)".formatted(number, ofHandle, ofRouter));
+        outcomes.forEach((number, router) -> {
+            Outcome handle = outcomes.get(number + MOST_DRAWN);
+            if (handle != null
+                    && (Outcome.losesMore(handle.swell(), router.swell())
+                            || Outcome.losesMore(router.swell(), handle.swell()))) {
+                unequal.add("%d (%.0f %% and %.0f %%)".formatted(number, handle.lostPoints(), router.lostPoints()));
             }
         });
         return unequal;
@@ -70,12 +96,13 @@ class DrawnActorsTest {
 
     /** The longest come first, since stories that play together take as long as the longest of them. */
     private static List<Story> chosen(long seed) {
-        Integer only = Integer.getInteger("story");
+        List<Integer> only = Stage.named();
         Pattern wanted = Pattern.compile(System.getProperty("stories.with", ""));
-        List<Story> stories = (only == null ? IntStream.range(0, MOST_DRAWN) : IntStream.of(only))
-                .mapToObj(number -> StoryDraw.of(seed, number))
+        List<Story> stories = (only.isEmpty() ? IntStream.range(0, MOST_DRAWN).boxed() : only.stream())
+                .map(number -> StoryDraw.of(seed, number))
                 .filter(story -> wanted.matcher(story.toString()).find() && (!HAS_TWINS || story.suitsAHandle()))
-                .limit(Integer.getInteger("stories", AT_ONCE))
+                .limit(only.isEmpty() ? Integer.getInteger("stories", AT_ONCE) : only.size())
+                .map(story -> IS_FIXED ? story.fixed() : story)
                 .flatMap(story -> HAS_TWINS
                         ? Stream.of(
                                 story.behind(Caller.ROUTER, story.number()),
@@ -85,34 +112,5 @@ class DrawnActorsTest {
                 .toList();
         assertThat(stories).as("stories with %s", wanted).isNotEmpty();
         return stories;
-    }
-
-    /** A line for the losses without trouble, one for the late stories, and one for each other fault that occurred. */
-    private static String summary(long seed, List<Story> played, List<Outcome> failed) {
-        long untroubled =
-                played.stream().filter(story -> story.trouble() == Trouble.NONE).count();
-        List<String> losing = failed.stream()
-                .filter(outcome -> outcome.has(Fault.LOST_WITHOUT_TROUBLE))
-                .map(outcome -> outcome.story().number() + " (" + outcome.losses() + ")")
-                .toList();
-        List<String> late = failed.stream()
-                .filter(outcome -> outcome.has(Fault.LATE))
-                .map(outcome -> outcome.story().number() + " (" + outcome.lateness() + ")")
-                .toList();
-        List<String> lines = new ArrayList<>();
-        lines.add("summary: %d of %d stories without trouble of seed %d lost a message: %s"
-                .formatted(losing.size(), untroubled, seed, losing));
-        lines.add("summary: %d of %d stories of seed %d are over five points later than their control: %s"
-                .formatted(late.size(), played.size(), seed, late));
-        for (Fault fault : Fault.values()) {
-            List<Integer> numbers = failed.stream()
-                    .filter(outcome -> outcome.has(fault))
-                    .map(outcome -> outcome.story().number())
-                    .toList();
-            if (fault != Fault.LATE && fault != Fault.LOST_WITHOUT_TROUBLE && !numbers.isEmpty()) {
-                lines.add("summary: %d with %s: %s".formatted(numbers.size(), fault, numbers));
-            }
-        }
-        return String.join("\n", lines);
     }
 }

@@ -1,11 +1,9 @@
 package io.swell.stories;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -26,8 +24,6 @@ final class Ledger {
 
     private static final double NEVER = Double.POSITIVE_INFINITY;
 
-    private record Life(double from, double to) {}
-
     private final double[] sentAt;
     private final double[] doneAt;
     private final double[] work;
@@ -38,11 +34,11 @@ final class Ledger {
     private final Map<Integer, CompletableFuture<Boolean>> awaited = new HashMap<>();
     private final Map<String, Integer> latestByActor = new HashMap<>();
     private final Set<String> actors = new HashSet<>();
-    private final Map<String, Double> aliveSince = new HashMap<>();
-    private final List<Life> ended = new ArrayList<>();
+    private final Set<String> alive = new HashSet<>();
     private long startNanos = System.nanoTime();
     private double lastDoneAt;
     private double rowsDueAt;
+    private int mostAlive;
     private int sent;
     private int rejected;
     private int overtaken;
@@ -58,8 +54,6 @@ final class Ledger {
 
     synchronized void start() {
         startNanos = System.nanoTime();
-        aliveSince.replaceAll((actor, since) -> 0.0);
-        ended.clear();
     }
 
     /** What is not done by now counts as lost, though not as {@link #missing}. */
@@ -74,14 +68,12 @@ final class Ledger {
 
     synchronized void started(String actor) {
         actors.add(actor);
-        aliveSince.putIfAbsent(actor, now());
+        alive.add(actor);
+        mostAlive = Math.max(mostAlive, alive.size());
     }
 
     synchronized void stopped(String actor) {
-        Double since = aliveSince.remove(actor);
-        if (since != null) {
-            ended.add(new Life(since, now()));
-        }
+        alive.remove(actor);
     }
 
     /** Returns the number of the message that is sent now. */
@@ -195,6 +187,15 @@ final class Ledger {
                 .toArray();
     }
 
+    /** Of the messages that were done. */
+    synchronized double meanWait() {
+        return IntStream.range(0, sent)
+                .mapToDouble(this::waitOf)
+                .filter(Double::isFinite)
+                .average()
+                .orElse(0);
+    }
+
     private double waitOf(int number) {
         return doneAt[number] - sentAt[number] - work[number];
     }
@@ -220,12 +221,8 @@ final class Ledger {
         return latestByActor.size();
     }
 
-    /** From the start, as the actors themselves have counted. */
-    synchronized double replicaSeconds(double until) {
-        List<Life> all = new ArrayList<>(ended);
-        aliveSince.values().forEach(since -> all.add(new Life(since, NEVER)));
-        return all.stream()
-                .mapToDouble(life -> Math.max(0, Math.min(life.to(), until) - life.from()))
-                .sum();
+    /** With those that drain, as the actors themselves have counted. */
+    synchronized int mostActors() {
+        return mostAlive;
     }
 }

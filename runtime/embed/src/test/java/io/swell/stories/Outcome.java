@@ -4,14 +4,17 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
+import io.swell.shared.protocol.ClusterStatus.Performance;
 import io.swell.stories.Story.Caller;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** How a story went on both sides, and where Swell did worse than it may. A point is a hundredth of the messages. */
-record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
+/** How a story went on both sides, and where Swell did worse than it may. A point is a hundredth of the messages.
+ * A single message is never too many points, since in a small story it may be chance. */
+record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses, Delays delays) {
 
     enum Fault {
         /** Over two points more than in the control were not done when the story ended. */
@@ -20,10 +23,10 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
         LOST_WITHOUT_TROUBLE,
         /** Over five points more than in the control have waited longer than the {@link IdealPool} allows, or are lost. */
         LATE,
-        /** A handle's replicas have run for longer than the {@link IdealPool} allows. A router's idle actors may stay. */
-        COSTLY,
         /** The target was above {@code max-replicas}. */
         TOO_MANY,
+        /** The actors only wait, yet for some time one found no room, or they were taken to fill a CPU. Either would order a node. */
+        WANTS_NODE,
         DOUBLED,
         OVERTAKEN,
         /** Swell's counts of completed and failed messages disagree with the sender. */
@@ -36,10 +39,27 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
         /** Degraded before any trouble, although the goal was met by the sender's clock. */
         FALSE_ALARM,
         /** The metric or the sentence of the status contradicts its health. */
-        DISAGREED
+        DISAGREED;
+
+        /** Whether an overloaded machine can cause it. */
+        boolean dependsOnTime() {
+            return switch (this) {
+                case LOST_WITHOUT_TROUBLE, TOO_MANY, DOUBLED, OVERTAKEN -> false;
+                default -> true;
+            };
+        }
     }
 
-    record Seen(double at, DeploymentStatus status, boolean isDegradedByMetric) {}
+    record Seen(double at, DeploymentStatus status, boolean isDegradedByMetric) {
+
+        boolean wantsNode() {
+            return status.pending() > 0
+                    || status.performance()
+                            .flatMap(Performance::sizing)
+                            .filter(sizing -> sizing.cpu() >= 1)
+                            .isPresent();
+        }
+    }
 
     /** Swell's metrics on the sender's node. */
     record Counts(int completed, int failed, int late, int unexplained) {
@@ -87,8 +107,17 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
     /** A program's registry is refreshed within this time. */
     private static final double METRIC_SECONDS = 15;
 
-    static boolean losesMore(Side swell, Side control) {
-        return share(swell.ledger.lost(), swell) - share(control.ledger.lost(), control) > MORE_LOST;
+    /** Of the statuses, which come a second apart. A replica may be pending for a moment before it is placed. */
+    private static final int MOST_WANTING_A_NODE = 2;
+
+    static boolean losesMore(Side one, Side other) {
+        return hasMore(one, other, side -> side.ledger.lost(), MORE_LOST);
+    }
+
+    private static boolean hasMore(Side one, Side other, ToIntFunction<Side> messages, double allowedShare) {
+        int sent = one.ledger.sent();
+        double ofOther = (double) messages.applyAsInt(other) * sent / Math.max(1, other.ledger.sent());
+        return messages.applyAsInt(one) - ofOther > Math.max(1, allowedShare * sent);
     }
 
     /** Of what this side has sent, which differs if callers wait for their answers. */
@@ -108,6 +137,31 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
         return Stream.of(Fault.values()).filter(this::has).toList();
     }
 
+    /** Those that fail a test. */
+    List<Fault> unlistedFaults() {
+        return faults().stream()
+                .filter(fault -> KnownLimit.excusing(story(), fault).isEmpty())
+                .toList();
+    }
+
+    /** Those that excuse one of its faults. */
+    List<KnownLimit> limits() {
+        return faults().stream()
+                .flatMap(fault -> KnownLimit.excusing(story(), fault).stream())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Whether an overloaded machine may have decided the story: by causing a fault, or by hiding one behind a late control. A fault that
+     * no machine causes stands, since another try might not show it.
+     */
+    boolean needsRepeat() {
+        return delays.showOverload()
+                && (!faults().isEmpty() || lateShare(control) > MORE_LATE)
+                && unlistedFaults().stream().allMatch(Fault::dependsOnTime);
+    }
+
     boolean has(Fault fault) {
         int all = swell.ledger.sent();
         int lost = swell.ledger.lost();
@@ -115,16 +169,15 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
         return switch (fault) {
             case LOST -> losesMore(swell, control);
             case LOST_WITHOUT_TROUBLE -> story().trouble() == Story.Trouble.NONE && swell.ledger.missing() > 0;
-            case LATE -> lateShare(swell) - lateShare(control) > MORE_LATE;
-            case COSTLY ->
-                story().caller() == Caller.HANDLE
-                        && swell.ledger.replicaSeconds(story().load().seconds()) > swell.ideal.allowedReplicaSeconds();
+            case LATE -> hasMore(swell, control, Outcome::lateOrLost, MORE_LATE);
             case TOO_MANY -> statuses.stream().anyMatch(seen -> seen.status().target() > Story.MAX_REPLICAS);
+            case WANTS_NODE -> statuses.stream().filter(Seen::wantsNode).count() > MOST_WANTING_A_NODE;
             case DOUBLED -> swell.ledger.doubled() > 0;
             case OVERTAKEN -> story().caller() == Caller.ROUTER && swell.ledger.overtaken() > 0;
             // A message that is still open is in neither count.
             case MISCOUNTED_LOST ->
-                Math.max(counted.completed() - (all - failed), counted.failed() - failed) > MORE_LOST * all;
+                Math.max(counted.completed() - (all - failed), counted.failed() - failed)
+                        > Math.max(1, MORE_LOST * all);
             // A lost message may count as late or not, and so may one whose reply was held up.
             case MISCOUNTED_LATE ->
                 Math.max(
@@ -188,15 +241,15 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
         return side.ledger.lateOrLost(from, to, side.ideal::allowedWait);
     }
 
+    private static int lateOrLost(Side side) {
+        return lateOrLost(side, 0, side.ledger.sent());
+    }
+
     private static double lateShare(Side side) {
-        return share(lateOrLost(side, 0, side.ledger.sent()), side);
+        return share(lateOrLost(side), side);
     }
 
-    String losses() {
-        return "%d of %d, control %d".formatted(swell.ledger.missing(), swell.ledger.sent(), control.ledger.missing());
-    }
-
-    String lateness() {
+    private String lateness() {
         return "%.0f %% against %.0f %%".formatted(100 * lateShare(swell), 100 * lateShare(control));
     }
 
@@ -237,7 +290,11 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
                 .map(seen -> seen.status().detail())
                 .filter(it -> !it.isEmpty())
                 .reduce("", (earlier, later) -> later);
-        return "%s %s lost %d of %d (control %d of %d); for good %d; late %s; over the goal %d; %s; actors started %d; detail: %s"
+        String calls = story().kind().hasDatabase()
+                ? "; most calls at the database %d (control %d)"
+                        .formatted(swell.database.mostCalls(), control.database.mostCalls())
+                : "";
+        return "%s %s lost %d of %d (control %d of %d); for good %d; late %s; mean wait %.2fs (control %.2fs); over the goal %d; %s; actors started %d, at once %d%s%s; detail: %s"
                 .formatted(
                         story(),
                         faults(),
@@ -247,9 +304,14 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses) {
                         control.ledger.sent(),
                         swell.ledger.missing(),
                         lateness(),
+                        swell.ledger.meanWait(),
+                        control.ledger.meanWait(),
                         overGoal(0, swell.ledger.sent(), 0) - swell.ledger.lost(),
                         counted,
                         swell.ledger.actorsStarted(),
+                        swell.ledger.mostActors(),
+                        calls,
+                        delays.showOverload() ? "; overloaded: " + delays : "",
                         lastDetail);
     }
 }

@@ -8,6 +8,7 @@ import io.swell.stories.Story.Api;
 import io.swell.stories.Story.Caller;
 import io.swell.stories.Story.Kind;
 import io.swell.stories.Story.Load;
+import io.swell.stories.Story.Mailbox;
 import io.swell.stories.Story.Origin;
 import io.swell.stories.Story.Replies;
 import io.swell.stories.Story.Rows;
@@ -15,6 +16,7 @@ import io.swell.stories.Story.Sizes;
 import io.swell.stories.Story.Supervisor;
 import io.swell.stories.Story.Trouble;
 import io.swell.stories.Story.Work;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -24,28 +26,74 @@ class OutcomeTest {
 
     private static final Load LIGHT = new Load(720, 45, 0.04, Sizes.EVEN, 10, 1);
     private static final Load BATCH = new Load(new Shape.Batch(100, 0), 100, 90, 0.5, Sizes.EVEN, 10, 1);
+    private static final Delays IDLE = new Delays(Collections.nCopies(100, 0.002));
+    private static final Delays OVERLOADED = new Delays(Collections.nCopies(100, 0.4));
 
     @Test
-    void tenReplicasAreTooManyForAHandleWhereOneSuffices() {
-        for (Work work : Work.values()) {
-            Story story = story(work, LIGHT).behind(Caller.HANDLE, 0);
+    void oneLateOrLostMessageFailsNoStory() {
+        Story story = story(Work.RECEIVE, LIGHT);
 
-            assertThat(withActors(10, story).faults()).contains(Fault.COSTLY);
-            assertThat(withActors(3, story).faults()).doesNotContain(Fault.COSTLY);
-        }
+        assertThat(losing(1, story, IDLE).faults()).doesNotContain(Fault.LATE, Fault.LOST);
+        assertThat(losing(2, story, IDLE).faults()).contains(Fault.LATE, Fault.LOST);
     }
 
     @Test
-    void aRouterMayKeepAllItsActors() {
-        assertThat(withActors(10, story(Work.RECEIVE, LIGHT)).faults()).doesNotContain(Fault.COSTLY);
+    void onlyAnOverloadedMachineGetsAnotherTry() {
+        Story troubled =
+                new Story(0, 0, Caller.ROUTER, story(Work.RECEIVE, LIGHT).kind(), LIGHT, Trouble.HANG, 0);
+
+        assertThat(losing(2, troubled, OVERLOADED).needsRepeat()).isTrue();
+        assertThat(losing(2, troubled, IDLE).needsRepeat()).isFalse();
     }
 
     @Test
-    void aHandleMayKeepTheReplicasOfABatchForHalfAMinute() {
-        assertThat(new IdealPool(story(Work.RECEIVE, BATCH)).allowedReplicaSeconds())
-                .isEqualTo(35 * 12 + 55 * 3);
-        assertThat(new IdealPool(story(Work.FUTURE, BATCH)).allowedReplicaSeconds())
-                .isEqualTo(90 * 3);
+    void noOverloadExcusesALossWithoutTrouble() {
+        assertThat(losing(1, story(Work.RECEIVE, LIGHT), OVERLOADED).needsRepeat())
+                .isFalse();
+    }
+
+    @Test
+    void aKnownLimitExcusesOnlyItsFaultsInItsKindOfStory() {
+        assertThat(KnownLimit.excusing(withDatabase(4), Fault.NO_ALARM)).contains(KnownLimit.WAIT_IN_A_DATABASE);
+        assertThat(KnownLimit.excusing(withDatabase(4), Fault.DOUBLED)).isEmpty();
+        assertThat(KnownLimit.excusing(withDatabase(0), Fault.NO_ALARM)).doesNotContain(KnownLimit.WAIT_IN_A_DATABASE);
+    }
+
+    @Test
+    void theSummaryCountsAndNamesEachFailure() {
+        Outcome outcome = losing(2, story(Work.RECEIVE, LIGHT), IDLE);
+
+        assertThat(new Summary(7, List.of(outcome), 0).lines())
+                .contains(
+                        "summary: 1 late beyond their control [0]; of these, 1 without trouble [0]",
+                        "summary: 0 fail as listed []; 1 fail unlisted [0]")
+                .anyMatch(line -> line.endsWith(outcome.toString()));
+    }
+
+    @Test
+    void aFullDatabaseMakesCallsWaitInAnyPool() {
+        Database database = new Database(2);
+
+        assertThat(IntStream.range(0, 5).mapToObj(call -> database.call(0, begin -> 1)))
+                .containsExactly(1.0, 1.0, 2.0, 2.0, 3.0);
+        assertThat(database.call(10, begin -> 1)).isEqualTo(1);
+        assertThat(database.mostCalls()).isEqualTo(5);
+        assertThat(new IdealPool(withDatabase(4)).beginsAt(99)).isEqualTo(12);
+    }
+
+    @Test
+    void aJobMayWaitForOneWriteAndForItsBatchToFill() {
+        assertThat(new IdealPool(story(Work.BATCHES, BATCH)).allowedWait(99)).isCloseTo(0.5 + 0.3 + 0.5, within(1e-9));
+    }
+
+    @Test
+    void eachKindOfWorkAndADatabaseAreDrawn() {
+        List<Kind> kinds = IntStream.range(0, 300)
+                .mapToObj(number -> StoryDraw.of(1, number).kind())
+                .toList();
+
+        assertThat(kinds).extracting(Kind::work).contains(Work.values());
+        assertThat(kinds).anyMatch(Kind::hasDatabase);
     }
 
     @Test
@@ -59,7 +107,7 @@ class OutcomeTest {
 
     @Test
     void aStoryWithoutTroubleMayLoseNoMessage() {
-        Outcome outcome = withActors(1, story(Work.RECEIVE, LIGHT));
+        Outcome outcome = unplayed(story(Work.RECEIVE, LIGHT), IDLE);
         Ledger ledger = outcome.swell().ledger;
         IntStream.range(0, 500).forEach(each -> ledger.done(ledger.send()));
         ledger.send();
@@ -69,17 +117,18 @@ class OutcomeTest {
 
     @Test
     void aMessageThatIsDoneAfterTheEndIsOnlyLate() {
-        Outcome outcome = withActors(1, story(Work.RECEIVE, LIGHT));
-        int number = outcome.swell().ledger.send();
+        Outcome outcome = unplayed(story(Work.RECEIVE, LIGHT), IDLE);
+        Ledger ledger = outcome.swell().ledger;
+        List<Integer> numbers = List.of(ledger.send(), ledger.send());
         outcome.swell().hurry();
-        outcome.swell().ledger.done(number);
+        numbers.forEach(ledger::done);
 
         assertThat(outcome.faults()).contains(Fault.LATE).doesNotContain(Fault.LOST_WITHOUT_TROUBLE);
     }
 
     @Test
     void anAnsweredMessageIsLostWithoutItsRow() {
-        Outcome outcome = withActors(1, story(Work.RECEIVE, LIGHT));
+        Outcome outcome = unplayed(story(Work.RECEIVE, LIGHT), IDLE);
         Ledger ledger = outcome.swell().ledger;
         int number = ledger.send();
         ledger.owesRow(number);
@@ -110,7 +159,7 @@ class OutcomeTest {
 
     @Test
     void aStoryWithoutStatusesFails() {
-        assertThat(withActors(1, story(Work.RECEIVE, LIGHT)).faults()).containsExactly(Fault.SILENT);
+        assertThat(unplayed(story(Work.RECEIVE, LIGHT), IDLE).faults()).containsExactly(Fault.SILENT);
     }
 
     @Test
@@ -127,10 +176,33 @@ class OutcomeTest {
         return new Story(0, 0, Caller.ROUTER, kind, load, Trouble.NONE, 0);
     }
 
-    private static Outcome withActors(int actors, Story story) {
-        Side swell = new Side(story);
-        IntStream.range(0, actors).forEach(actor -> swell.ledger.started("actor-" + actor));
-        swell.ledger.start();
-        return new Outcome(swell, new Side(story), new Outcome.Counts(0, 0, 0, 0), List.of());
+    private static Story withDatabase(int connections) {
+        Kind kind = new Kind(
+                Api.TYPED,
+                Supervisor.NONE,
+                Work.FUTURE,
+                Replies.ALL,
+                Origin.THIS_NODE,
+                Mailbox.DEFAULT,
+                Rows.NONE,
+                connections);
+        return new Story(0, 0, Caller.ROUTER, kind, BATCH, Trouble.NONE, 0);
+    }
+
+    /** So many of ten messages, of which the control loses none. */
+    private static Outcome losing(int lost, Story story, Delays delays) {
+        Outcome outcome = unplayed(story, delays);
+        for (int number = 0; number < 10; number++) {
+            outcome.control().ledger.done(outcome.control().ledger.send());
+            outcome.swell().ledger.send();
+            if (number >= lost) {
+                outcome.swell().ledger.done(number);
+            }
+        }
+        return outcome;
+    }
+
+    private static Outcome unplayed(Story story, Delays delays) {
+        return new Outcome(new Side(story), new Side(story), new Outcome.Counts(0, 0, 0, 0), List.of(), delays);
     }
 }

@@ -16,7 +16,7 @@ class OverloadedActorsTest {
         long seed = Long.getLong("stories.seed", 1);
         System.out.println("stories.seed=" + seed);
         List<Story> stories = Stream.iterate(0, number -> number + 1)
-                .map(number -> StoryDraw.withoutCalm(seed, number))
+                .map(number -> StoryDraw.plain(seed, number))
                 .filter(story ->
                         story.kind().work() != Story.Work.FUTURE && story.kind().mailbox() == Story.Mailbox.DEFAULT)
                 .limit(8)

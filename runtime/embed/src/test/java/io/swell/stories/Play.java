@@ -34,7 +34,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
@@ -55,6 +57,8 @@ final class Play {
     private final ServiceKey<Message> key;
     private final List<Sender> senders = new ArrayList<>();
     private final List<Outcome.Seen> statuses = new ArrayList<>();
+    private final Queue<Double> delays = new ConcurrentLinkedQueue<>();
+    private volatile boolean hasStarted;
 
     Play(Story story) {
         this.story = story;
@@ -174,6 +178,7 @@ final class Play {
 
     void start(ScheduledExecutorService clock, Swell home) {
         senders.forEach(Sender::start);
+        hasStarted = true;
         if (story.trouble() == Trouble.DOWNSCALE) {
             Duration lasting = Duration.ofSeconds(
                     (long) Math.max(Story.TROUBLE_SECONDS, story.load().meanWork()));
@@ -193,6 +198,13 @@ final class Play {
         own(all).forEach(status -> statuses.add(new Outcome.Seen(swell.ledger.now(), status, isDegraded)));
     }
 
+    /** Of a probe that has just returned. It counts if it was due during the load. */
+    void noteDelay(double seconds) {
+        if (hasStarted && swell.ledger.now() - seconds < story.load().seconds()) {
+            delays.add(seconds);
+        }
+    }
+
     /** What is not done within {@code grace} of the time when all could have been is lost. */
     boolean isOver(Duration grace) {
         double overtime = swell.ledger.now() - Math.max(swell.dueAt(), control.dueAt());
@@ -205,7 +217,12 @@ final class Play {
     }
 
     Outcome outcome(MeterRegistry meters) {
-        return new Outcome(swell, control, Outcome.Counts.of(meters, story.deployment()), statuses);
+        return new Outcome(
+                swell,
+                control,
+                Outcome.Counts.of(meters, story.deployment()),
+                statuses,
+                new Delays(List.copyOf(delays)));
     }
 
     /** Ends the timing. Without trouble, the story goes on until it {@link #isFinal}. */

@@ -5,11 +5,13 @@ import akka.pattern.StatusReply;
 import io.swell.stories.Message.Ask;
 import io.swell.stories.Message.Finished;
 import io.swell.stories.Message.Job;
+import io.swell.stories.Message.Written;
 import io.swell.stories.Story.Arrival;
 import io.swell.stories.Story.Origin;
 import io.swell.stories.Story.Sizes;
 import io.swell.stories.Story.Trouble;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,6 +29,7 @@ final class Side {
     final List<Arrival> arrivals;
     final IdealPool ideal;
     final Ledger ledger;
+    final Database database;
 
     /** The first with work that begins at the trouble's time or later, also in the middle of a batch. */
     private final int badMessage;
@@ -40,6 +43,7 @@ final class Side {
         this.story = story;
         this.arrivals = story.arrivals();
         this.ledger = new Ledger(arrivals.size());
+        this.database = new Database(story.kind().connections());
         this.ideal = new IdealPool(story);
         this.badMessage = IntStream.range(0, arrivals.size())
                 .filter(number -> ideal.beginsAt(number) >= story.troubleAt()
@@ -70,7 +74,9 @@ final class Side {
         if (brings(job, Trouble.ERROR)) {
             throw new AssertionError("the trouble of " + story.deployment());
         }
-        if (brings(job, Trouble.EXCEPTION) || actor.equals(brokenActor) || restOf(Trouble.PARTNER_FAILS) > 0) {
+        if (brings(job, Trouble.EXCEPTION)
+                || actor.equals(brokenActor)
+                || restOf(Trouble.PARTNER_FAILS, ledger.now()) > 0) {
             throw new IllegalStateException("the trouble of " + story.deployment());
         }
         return !brings(job, Trouble.STOPS_ITSELF);
@@ -83,8 +89,16 @@ final class Side {
     }
 
     CompletionStage<Finished> workLater(Job job) {
-        return hurried.thenApply(now -> new Finished(job))
-                .completeOnTimeout(new Finished(job), timeOf(job).toNanos(), TimeUnit.NANOSECONDS);
+        return after(timeOf(job), new Finished(job));
+    }
+
+    /** A batch takes as long as its slowest job. */
+    CompletionStage<Written> writeLater(List<Job> jobs) {
+        return after(Collections.max(jobs.stream().map(this::timeOf).toList()), new Written(jobs));
+    }
+
+    private <T> CompletionStage<T> after(Duration time, T result) {
+        return hurried.thenApply(now -> result).completeOnTimeout(result, time.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     void finish(Job job, ActorSystem<?> node) {
@@ -124,22 +138,28 @@ final class Side {
     }
 
     private Duration timeOf(Job job) {
-        double seconds = arrivals.get(job.number()).work() + restOf(Trouble.PARTNER_STALLS);
+        double now = ledger.now();
+        double seconds =
+                story.kind().hasDatabase() ? database.call(now, begin -> workOf(job, begin)) : workOf(job, now);
+        return Duration.ofNanos((long) (seconds * 1e9));
+    }
+
+    private double workOf(Job job, double begin) {
+        double seconds = arrivals.get(job.number()).work() + restOf(Trouble.PARTNER_STALLS, begin);
         if (brings(job, Trouble.HANG)) {
             seconds = FOREVER;
         } else if (brings(job, Trouble.BLOCK)) {
             seconds = Story.TROUBLE_SECONDS;
         }
         ledger.takes(job.number(), seconds);
-        return Duration.ofNanos((long) (seconds * 1e9));
+        return seconds;
     }
 
     private boolean brings(Job job, Trouble trouble) {
         return story.trouble() == trouble && job.number() == badMessage;
     }
 
-    private double restOf(Trouble outage) {
-        double now = ledger.now();
+    private double restOf(Trouble outage, double now) {
         return story.trouble() == outage && now >= story.troubleAt() ? Math.max(0, story.calmFrom() - now) : 0;
     }
 }

@@ -24,13 +24,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /** Two real nodes in this JVM, on which stories play at the same time. Both run actors. */
@@ -65,46 +68,60 @@ final class Stage implements AutoCloseable {
     private final MeterRegistry meters = new SimpleMeterRegistry();
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final Map<Logger, Level> silenced = new HashMap<>();
+    private final Queue<Double> delays = new ConcurrentLinkedQueue<>();
+    private final Duration roundTrip;
 
-    /** If these come near {@link Ledger#LATE_SECONDS}, the machine was too busy to judge waits. */
-    private final List<Long> tripMillis = new CopyOnWriteArrayList<>();
-
-    private Stage(List<Story> stories) {
+    private Stage(List<Story> stories, Duration roundTrip) {
+        this.roundTrip = roundTrip;
         plays = stories.stream().map(Play::new).toList();
     }
 
     /**
-     * Plays the stories, or only the one that {@code -Dstory} names, which then prints its log and its timeline.
+     * Plays the stories, or only those that {@code -Dstory} names, which then print their timelines. A single one prints its log too.
      * {@code -Dstories.round-trip} puts so many milliseconds between the nodes.
      *
      * @param grace how long the last messages may wait
      */
     static List<Outcome> play(List<Story> stories, Duration grace) {
-        Integer only = Integer.getInteger("story");
-        try (Stage stage = new Stage(stories.stream()
-                .filter(it -> only == null || it.number() == only)
-                .toList())) {
+        List<Integer> only = named();
+        try (Stage stage = new Stage(
+                stories.stream()
+                        .filter(it -> only.isEmpty() || only.contains(it.number()))
+                        .toList(),
+                Duration.ofMillis(Long.getLong("stories.round-trip", 0)))) {
             assertThat(stage.plays).as("stories to play").isNotEmpty();
-            if (only == null) {
+            if (only.size() != 1) {
                 stage.silenceLogs();
             }
-            stage.startNodes(Duration.ofMillis(Long.getLong("stories.round-trip", 0)));
+            stage.startNodes();
             List<Outcome> outcomes = stage.run(grace);
-            if (only != null) {
+            if (!only.isEmpty()) {
                 outcomes.forEach(outcome -> System.out.println(outcome.timeline() + outcome));
             }
             return outcomes;
         }
     }
 
+    /** The numbers in {@code -Dstory=3,17}. */
+    static List<Integer> named() {
+        return Stream.of(System.getProperty("story", "").split(",", -1))
+                .map(String::strip)
+                .filter(number -> !number.isEmpty())
+                .map(Integer::valueOf)
+                .distinct()
+                .toList();
+    }
+
     /** Call it before waits are judged. A cold JVM would make the first stories late, on both sides. */
     static void warmUp() {
         Story.Load brief = new Story.Load(160, 8, 0.1, Story.Sizes.EVEN, 4, 1);
-        try (Stage stage = new Stage(IntStream.range(0, 12)
-                .mapToObj(number -> StoryDraw.withoutCalm(0, number).with(brief))
-                .toList())) {
+        try (Stage stage = new Stage(
+                IntStream.range(0, 12)
+                        .mapToObj(number -> StoryDraw.plain(0, number).with(brief))
+                        .toList(),
+                Duration.ZERO)) {
             stage.silenceLogs();
-            stage.startNodes(Duration.ZERO);
+            stage.startNodes();
             stage.run(Duration.ZERO);
         }
     }
@@ -118,7 +135,7 @@ final class Stage implements AutoCloseable {
         }
     }
 
-    private void startNodes(Duration roundTrip) {
+    private void startNodes() {
         List<Integer> bound = FreePorts.several(2);
         List<Integer> ports = bound;
         if (!roundTrip.isZero()) {
@@ -150,6 +167,7 @@ final class Stage implements AutoCloseable {
         plays.forEach(play -> play.prepare(nodes, clock));
         await().atMost(PATIENCE)
                 .until(this::statuses, all -> plays.stream().allMatch(play -> play.isReady(all, home.system())));
+        Future<?> probes = startProbes(home.system());
         Map<Play, Future<?>> starts = new HashMap<>();
         for (Play play : plays) {
             long delay = STARTS.toMillis() * starts.size() / plays.size();
@@ -160,7 +178,6 @@ final class Stage implements AutoCloseable {
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> {
                     List<DeploymentStatus> all = statuses();
-                    timeATrip(home.system());
                     List<Play> begun = starts.entrySet().stream()
                             .filter(start -> start.getValue().isDone())
                             .map(Map.Entry::getKey)
@@ -168,10 +185,8 @@ final class Stage implements AutoCloseable {
                     begun.forEach(play -> play.note(all, meters));
                     return begun.size() == plays.size() && plays.stream().allMatch(play -> play.isOver(grace));
                 });
-        var trips = tripMillis.stream().mapToLong(it -> it).summaryStatistics();
-        System.out.printf(
-                "played %d stories; a trip to the other node took %.0f ms, at most %d%n",
-                plays.size(), trips.getAverage(), trips.getMax());
+        probes.cancel(false);
+        System.out.printf("played %d stories; %s%n", plays.size(), new Delays(List.copyOf(delays)));
         List<Outcome> outcomes =
                 plays.stream().map(play -> play.outcome(meters)).toList();
         plays.forEach(Play::windUp);
@@ -184,11 +199,18 @@ final class Stage implements AutoCloseable {
         return node.classicSystem().actorSelection(node.settings().config().getString("stage.other-replier"));
     }
 
-    private void timeATrip(ActorSystem<?> home) {
-        long start = System.nanoTime();
-        otherReplier(home)
-                .resolveOne(PATIENCE)
-                .thenRun(() -> tripMillis.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start)));
+    private Future<?> startProbes(ActorSystem<?> home) {
+        long period = Delays.EVERY.toNanos();
+        AtomicLong nextDue = new AtomicLong(System.nanoTime());
+        return clock.scheduleAtFixedRate(() -> probe(home, nextDue.getAndAdd(period)), 0, period, TimeUnit.NANOSECONDS);
+    }
+
+    private void probe(ActorSystem<?> home, long dueNanos) {
+        otherReplier(home).resolveOne(PATIENCE).thenRun(() -> {
+            double seconds = (System.nanoTime() - dueNanos - roundTrip.toNanos()) / 1e9;
+            delays.add(seconds);
+            plays.forEach(play -> play.noteDelay(seconds));
+        });
     }
 
     /** Empty while the controller does not answer. */

@@ -36,11 +36,25 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
         FUTURE,
         /** One future at a time. */
         STASH,
-        CHILDREN;
+        CHILDREN,
+        /** One future at a time. The other jobs wait in a queue that is a field of the actor. */
+        OWN_QUEUE,
+        /** One future at a time writes a batch: when it is full, or after {@link Story#LINGER}. The actor goes on collecting. */
+        BATCHES,
+        /** The same, but the actor stashes its jobs while it writes. */
+        STASHED_BATCHES;
 
         /** How many messages count as one busy actor. */
         int atOnce() {
-            return this == CHILDREN ? Story.CHILDREN : 1;
+            return writesBatches() ? Story.BATCH : this == CHILDREN ? Story.CHILDREN : 1;
+        }
+
+        boolean writesBatches() {
+            return this == BATCHES || this == STASHED_BATCHES;
+        }
+
+        boolean stashes() {
+            return this == STASH || this == STASHED_BATCHES;
         }
     }
 
@@ -108,9 +122,26 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
         CHILD
     }
 
-    record Kind(Api api, Supervisor supervisor, Work work, Replies replies, Origin origin, Mailbox mailbox, Rows rows) {
+    /**
+     * How the actor is written, and what it calls.
+     *
+     * @param connections of the {@link Database} in which all actors do their work; 0 for none
+     */
+    record Kind(
+            Api api,
+            Supervisor supervisor,
+            Work work,
+            Replies replies,
+            Origin origin,
+            Mailbox mailbox,
+            Rows rows,
+            int connections) {
         Kind(Api api, Supervisor supervisor, Work work, Replies replies, Origin origin) {
-            this(api, supervisor, work, replies, origin, Mailbox.DEFAULT, Rows.NONE);
+            this(api, supervisor, work, replies, origin, Mailbox.DEFAULT, Rows.NONE, 0);
+        }
+
+        boolean hasDatabase() {
+            return connections > 0;
         }
     }
 
@@ -133,6 +164,10 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
     static final int CHILDREN = 2;
     static final int MAX_REPLICAS = 10;
     static final int BUFFERED_ROWS = 100;
+    static final int BATCH = 10;
+
+    /** How long the first job of a batch waits for more. It is within the goal. */
+    static final Duration LINGER = Duration.ofMillis(300);
 
     /** Longer than the 30 s for which a handle keeps an idle replica. */
     static final Duration ROW_DELAY = Duration.ofSeconds(45);
@@ -148,6 +183,18 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
 
     Story with(Load other) {
         return new Story(number, seed, caller, kind, other, trouble, troubleAt);
+    }
+
+    /** With {@code min-replicas = max-replicas}. */
+    Story fixed() {
+        return with(new Load(
+                load.shape(),
+                load.messages(),
+                load.seconds(),
+                load.meanWork(),
+                load.sizes(),
+                load.routees(),
+                MAX_REPLICAS));
     }
 
     List<Arrival> arrivals() {
@@ -199,13 +246,14 @@ record Story(int number, long seed, Caller caller, Kind kind, Load load, Trouble
 
     @Override
     public String toString() {
-        return "story %d: %s %s supervisor=%s work=%s mailbox=%s rows=%s %s %d messages in %.0fs, %s %.0fms min-replicas=%d replies=%s from=%s trouble=%s@%.0fs"
+        return "story %d: %s %s supervisor=%s work=%s%s mailbox=%s rows=%s %s %d messages in %.0fs, %s %.0fms min-replicas=%d replies=%s from=%s trouble=%s@%.0fs"
                 .formatted(
                         number,
                         kind.api(),
                         caller,
                         kind.supervisor(),
                         kind.work(),
+                        kind.hasDatabase() ? " database=" + kind.connections() : "",
                         kind.mailbox(),
                         kind.rows(),
                         load.shape(),

@@ -34,25 +34,51 @@ final class StoryDraw {
     /** So that the batches of all stories that share two nodes do not fill two CPUs. */
     private static final int LARGEST_BATCH = 600;
 
+    /** One story in so many has a queue of its own, batches or a full database. */
+    private static final int HIDDEN_WAITS_EVERY = 4;
+
+    private static final double LONGEST_WRITE = 1;
+
     private final SplittableRandom random;
     private final Work work;
+    private final int connections;
     private final double seconds;
 
-    private StoryDraw(SplittableRandom random) {
+    /** Where jobs wait out of Swell's sight. */
+    private enum HiddenWait {
+        NONE,
+        OWN_QUEUE,
+        BATCHES,
+        DATABASE
+    }
+
+    private StoryDraw(SplittableRandom random, HiddenWait hidden) {
         this.random = random;
-        this.work = any(Work.values());
+        this.work = switch (hidden) {
+            case NONE, DATABASE -> any(Work.RECEIVE, Work.FUTURE, Work.STASH, Work.CHILDREN);
+            case OWN_QUEUE -> Work.OWN_QUEUE;
+            case BATCHES -> any(Work.BATCHES, Work.STASHED_BATCHES);
+        };
+        this.connections = hidden == HiddenWait.DATABASE ? random.nextInt(3, 7) : 0;
         this.seconds = random.nextInt(15) == 0 ? LONG_SECONDS : SECONDS;
     }
 
     /** The same story for a seed and a number, whichever others are drawn. */
     static Story of(long seed, int number) {
-        SplittableRandom ofCalm = random(seed, number).split();
-        return ofCalm.nextInt(CALM_EVERY) == 0 ? new StoryDraw(ofCalm).calmStory(number) : withoutCalm(seed, number);
+        SplittableRandom root = random(seed, number);
+        SplittableRandom ofCalm = root.split();
+        SplittableRandom ofHidden = root.split();
+        HiddenWait hidden = ofHidden.nextInt(HIDDEN_WAITS_EVERY) == 0
+                ? HiddenWait.values()[ofHidden.nextInt(1, HiddenWait.values().length)]
+                : HiddenWait.NONE;
+        return ofCalm.nextInt(CALM_EVERY) == 0
+                ? new StoryDraw(ofCalm, hidden).calmStory(number)
+                : new StoryDraw(random(seed, number), hidden).story(number);
     }
 
-    /** Its actor writes no rows, so it suits any other load too. */
-    static Story withoutCalm(long seed, int number) {
-        return new StoryDraw(random(seed, number)).story(number);
+    /** Its actor writes no rows and has no hidden waits, so it suits any other load too. */
+    static Story plain(long seed, int number) {
+        return new StoryDraw(random(seed, number), HiddenWait.NONE).story(number);
     }
 
     private static SplittableRandom random(long seed, int number) {
@@ -60,18 +86,10 @@ final class StoryDraw {
     }
 
     private Story story(int number) {
-        Load load =
-                switch (random.nextInt(7)) {
-                    case 0 -> step();
-                    case 1 -> batch();
-                    case 2 -> bursts();
-                    case 3 -> callers();
-                    case 4 -> seconds == LONG_SECONDS ? jobsOfOverAMinute() : longJobs();
-                    default -> steady();
-                };
+        Load load = connections > 0 ? surge() : anyLoad();
         Api api = any(Api.values());
         // Only classic props choose a mailbox, and a classic stash needs its own.
-        boolean choosesMailbox = api == Api.CLASSIC && work != Work.STASH && random.nextInt(3) == 0;
+        boolean choosesMailbox = api == Api.CLASSIC && !work.stashes() && random.nextInt(3) == 0;
         Kind kind = new Kind(
                 api,
                 any(Supervisor.values()),
@@ -79,7 +97,8 @@ final class StoryDraw {
                 load.shape() instanceof Shape.Callers ? Replies.ALL : any(Replies.values()),
                 any(Origin.values()),
                 choosesMailbox ? any(Mailbox.PRIORITY, Mailbox.BOUNDED) : Mailbox.DEFAULT,
-                Rows.NONE);
+                Rows.NONE,
+                connections);
         return story(number, kind, load);
     }
 
@@ -94,7 +113,8 @@ final class StoryDraw {
                 replies,
                 any(Origin.values()),
                 Mailbox.DEFAULT,
-                rows);
+                rows,
+                connections);
         return rows == Rows.NONE
                 ? story(number, kind, calm(minReplicas()))
                 : new Story(number, random.nextLong(), Caller.ROUTER, kind, calm(1), Trouble.NONE, 0);
@@ -110,6 +130,22 @@ final class StoryDraw {
     private Trouble trouble(Load load) {
         Trouble trouble = random.nextInt(4) == 0 ? Trouble.NONE : any(Trouble.values());
         return trouble == Trouble.DOWNSCALE && !(load.shape() instanceof Shape.Steady) ? Trouble.NONE : trouble;
+    }
+
+    private Load anyLoad() {
+        return switch (random.nextInt(7)) {
+            case 0 -> step();
+            case 1 -> batch();
+            case 2 -> bursts();
+            case 3 -> callers();
+            case 4 -> work.writesBatches() ? surge() : seconds == LONG_SECONDS ? jobsOfOverAMinute() : longJobs();
+            default -> steady();
+        };
+    }
+
+    /** Fills all actors or their database for a while. */
+    private Load surge() {
+        return random.nextBoolean() ? batch() : bursts();
     }
 
     private Load steady() {
@@ -166,11 +202,13 @@ final class StoryDraw {
     }
 
     private Load load(Shape shape, double messages, double meanWork) {
-        return new Load(shape, (int) messages, seconds, meanWork, sizes(meanWork), Story.MAX_REPLICAS, minReplicas());
+        double bounded = work.writesBatches() ? Math.min(meanWork, LONGEST_WRITE) : meanWork;
+        return new Load(shape, (int) messages, seconds, bounded, sizes(bounded), Story.MAX_REPLICAS, minReplicas());
     }
 
+    /** Each batch takes the same time to write. */
     private Sizes sizes(double meanWork) {
-        return meanWork > MOST_UNEVEN_WORK
+        return meanWork > MOST_UNEVEN_WORK || work.writesBatches()
                 ? Sizes.EVEN
                 : any(Sizes.EVEN, Sizes.EVEN, Sizes.UNEVEN, Sizes.UNEVEN, Sizes.CACHED, Sizes.INVALID);
     }
@@ -186,7 +224,7 @@ final class StoryDraw {
     }
 
     private int capacity() {
-        return Story.MAX_REPLICAS * work.atOnce();
+        return connections > 0 ? connections : Story.MAX_REPLICAS * work.atOnce();
     }
 
     /** Each doubling is equally likely. */

@@ -12,9 +12,11 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.StashBuffer;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.swell.stories.Message.BatchIsDue;
 import io.swell.stories.Message.Finished;
 import io.swell.stories.Message.Job;
 import io.swell.stories.Message.RowIsDue;
+import io.swell.stories.Message.Written;
 import io.swell.stories.Story.Work;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,7 @@ final class TypedClerk extends AbstractBehavior<Message> {
     private final String name;
     private final StashBuffer<Message> stash;
     private final RowWriter rows;
+    private final Backlog backlog;
     private final List<ActorRef<Job>> children = new ArrayList<>();
     private Optional<Job> awaited = Optional.empty();
     private int passedOn;
@@ -59,6 +62,10 @@ final class TypedClerk extends AbstractBehavior<Message> {
                 side,
                 due -> timers.startSingleTimer(due, Story.ROW_DELAY),
                 number -> context.spawnAnonymous(rowChild(side, number)));
+        this.backlog = new Backlog(
+                side,
+                due -> timers.startSingleTimer(due, Story.LINGER),
+                write -> context.pipeToSelf(write, (written, never) -> written));
         this.name =
                 context.getSelf().path().toStringWithAddress(context.getSystem().address());
         side.ledger.started(name);
@@ -89,6 +96,8 @@ final class TypedClerk extends AbstractBehavior<Message> {
         return newReceiveBuilder()
                 .onMessage(Job.class, this::onJob)
                 .onMessage(Finished.class, this::onFinished)
+                .onMessage(Written.class, this::onWritten)
+                .onMessage(BatchIsDue.class, this::onBatchIsDue)
                 .onMessage(RowIsDue.class, this::onRowIsDue)
                 .onSignal(PreRestart.class, signal -> onEnd())
                 .onSignal(PostStop.class, signal -> onEnd())
@@ -106,9 +115,19 @@ final class TypedClerk extends AbstractBehavior<Message> {
         return this;
     }
 
+    private Behavior<Message> onBatchIsDue(BatchIsDue due) {
+        backlog.onTimer(due);
+        return this;
+    }
+
+    private Behavior<Message> onWritten(Written written) {
+        backlog.onWritten(written, getContext().getSystem());
+        return stash.unstashAll(this);
+    }
+
     private Behavior<Message> onJob(Job job) throws InterruptedException {
         side.ledger.received(name, job.number());
-        if (awaited.isPresent()) {
+        if (awaited.isPresent() || backlog.isClosed()) {
             stash.stash(job);
             return this;
         }
@@ -124,6 +143,7 @@ final class TypedClerk extends AbstractBehavior<Message> {
         switch (work) {
             case RECEIVE -> side.work(job, getContext().getSystem());
             case FUTURE, STASH -> getContext().pipeToSelf(side.workLater(job), (finished, never) -> finished);
+            case OWN_QUEUE, BATCHES, STASHED_BATCHES -> backlog.add(job);
             case CHILDREN -> children.get(passedOn++ % children.size()).tell(job);
         }
         awaited = work == Work.STASH ? Optional.of(job) : Optional.empty();
