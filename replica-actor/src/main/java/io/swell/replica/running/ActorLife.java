@@ -126,7 +126,8 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
             spawned = spawn(
                     context,
                     Supervisor.<Object, Restart>apply(
-                            Behaviors.intercept(() -> this, Behaviors.<Object>setup(own -> behaviorOf(own, number))),
+                            Behaviors.intercept(
+                                    () -> this, Behaviors.<Object>setup(own -> behaviorOf(own, deployment, number))),
                             SupervisorStrategy.restart().withLoggingEnabled(false),
                             ClassTag.apply(Restart.class)),
                     ActorNames.nameOf(ActorNames.TYPED, number));
@@ -140,13 +141,17 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
         return ready;
     }
 
-    private Behavior<Object> behaviorOf(ActorContext<Object> own, int number) {
+    private Behavior<Object> behaviorOf(ActorContext<Object> own, DeploymentId deployment, int number) {
         if (routee.props().isEmpty()) {
             return routee.behavior().unsafeCast();
         }
         ClassicTurns turns = new ClassicTurns(this, requireNonNull(inbox));
-        ClassicActor above =
-                new ClassicActor(own, routee.props().get(), ActorNames.nameOf(ActorNames.CLASSIC, number), turns);
+        // The parent has the deployment's name, by which the entries for the actor's children differ from those of
+        // other deployments.
+        String name = ActorNames.nameOf(ActorNames.CLASSIC, number);
+        PoolEntries.get(own.getSystem().classicSystem())
+                .applyBelow(own.getSelf().path().child(deployment.name()).child(name), deployment);
+        ClassicActor above = new ClassicActor(own, routee.props().get(), deployment.name(), name, turns);
         classic = new Classic(above, turns);
         turns.call(); // it may have started already, and its calls have gone to its predecessor
         return above;

@@ -68,9 +68,7 @@ public final class ActorMailbox implements MailboxType {
     static void prepare(ActorPath path, ActorSystem system) {
         Deploy found = deployerOf(system).lookup(path).getOrElse(() -> null);
         if (found != null && !found.mailbox().isEmpty() && !found.mailbox().equals(ID)) {
-            // Its first element is the guardian, and Akka refuses generated names.
-            String pattern =
-                    path.toStringWithoutAddress().replaceFirst("/\\w+", "").replaceAll("/\\$[^/]*", "/*");
+            String pattern = PoolEntries.patternOf(path);
             deployerOf(system)
                     .deploy(new Deploy(
                             pattern, found.config(), found.routerConfig(), found.scope(), found.dispatcher(), ID));

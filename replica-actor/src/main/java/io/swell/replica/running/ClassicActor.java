@@ -41,8 +41,12 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
     /** Why the actor could not be created. */
     private volatile @Nullable Throwable failedStart;
 
-    /** @param turns null outside of a replica */
-    ClassicActor(ActorContext<Object> context, Props props, String name, @Nullable ClassicTurns turns) {
+    /**
+     * @param parentName of the classic actor between this one and the user's
+     * @param turns null outside of a replica
+     */
+    ClassicActor(
+            ActorContext<Object> context, Props props, String parentName, String name, @Nullable ClassicTurns turns) {
         akka.actor.ActorContext own = Adapter.toClassic(context);
         String dispatcher = own.props().dispatcher();
         Props placed =
@@ -51,13 +55,13 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
         Props ofParent = Props.create(Parent.class, () -> new Parent(placed, name, turns, fits))
                 .withDispatcher(dispatcher);
         this.parent = turns == null || fits
-                ? own.actorOf(ofParent, "classic")
-                : ActorMailbox.actorOf(own, ofParent, "classic", turns);
+                ? own.actorOf(ofParent, parentName)
+                : ActorMailbox.actorOf(own, ofParent, parentName, turns);
         Adapter.watch(context, parent);
     }
 
     public static Behavior<Object> behavior(Props props) {
-        return Behaviors.setup(context -> new ClassicActor(context, props, ActorNames.CLASSIC, null));
+        return Behaviors.setup(context -> new ClassicActor(context, props, "classic", ActorNames.CLASSIC, null));
     }
 
     /** Completes when the classic actor has had the messages that were passed on so far. */

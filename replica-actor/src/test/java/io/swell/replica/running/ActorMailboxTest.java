@@ -56,7 +56,7 @@ final class ActorMailboxTest {
             insisting-threads { type = Dispatcher, mailbox-requirement = "%2$s" }
             small-stash { mailbox-type = akka.dispatch.UnboundedDequeBasedMailbox, stash-capacity = 2 }
             akka.actor.mailbox.requirements { "%2$s" = noting }
-            akka.actor.deployment { "/*/handler-3".mailbox = noting, "/*/handler-3/classic/actor-3".mailbox = noting }
+            akka.actor.deployment { "/*/handler-3".mailbox = noting, "/*/handler-3/*/actor-3".mailbox = noting }
             """
                     .formatted(Noting.class.getName(), Notes.class.getName());
 

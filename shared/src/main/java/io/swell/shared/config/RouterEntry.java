@@ -1,6 +1,7 @@
 package io.swell.shared.config;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.swell.shared.annotation.InternalApi;
@@ -108,6 +109,11 @@ public record RouterEntry(String path, ConfigObject settings) {
         return resolved.getObject(SECTION).containsKey(routeesPath());
     }
 
+    /** Whether an entry applies to the routees and to all actors below them. */
+    public boolean hasEntryForAllBelow(Config resolved) {
+        return resolved.getObject(SECTION).containsKey(routeesPath() + "*");
+    }
+
     /** What is written for the pool and its routees, but only serves a pool of Akka. */
     public List<String> withoutEffect(Config resolved) {
         List<String> keys = new ArrayList<>(new TreeMap<>(settings).keySet());
@@ -115,7 +121,21 @@ public record RouterEntry(String path, ConfigObject settings) {
         if (hasRouteesEntry(resolved)) {
             keys.add("the entry " + routeesPath());
         }
+        if (hasEntryForAllBelow(resolved)) {
+            keys.add("the entry " + routeesPath() + "* (except on the routees' children)");
+        }
+        new TreeMap<>(resolved.getObject(SECTION)).forEach((other, entry) -> {
+            if (entry instanceof ConfigObject group && routesToRoutees(group)) {
+                keys.add("the routees.paths of " + other + " that lie below it");
+            }
+        });
         return keys;
+    }
+
+    /** A group finds no actor there, since Swell's are not below the pool. */
+    private boolean routesToRoutees(ConfigObject group) {
+        return ConfigSection.find(group, "routees.paths").orElse(null) instanceof ConfigList paths
+                && paths.unwrapped().stream().anyMatch(it -> String.valueOf(it).startsWith("/user" + path + "/"));
     }
 
     /** @param declared the names under {@code swell.deployments} */

@@ -22,6 +22,7 @@ import io.swell.handle.SpawnedRouter;
 import io.swell.node.NodeMain;
 import io.swell.node.NodeRoles;
 import io.swell.node.ProcessParts;
+import io.swell.replica.running.PoolEntries;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.RouterEntry;
@@ -73,6 +74,7 @@ public final class ReplacedPools implements Extension {
     private final List<RouterEntry> entries;
     private final Map<String, AutoscalingConfig> scalings = new ConcurrentHashMap<>();
     private final Map<String, Registered> latest = new ConcurrentHashMap<>();
+    private final Set<String> paths = ConcurrentHashMap.newKeySet();
     private final Set<List<String>> warned = ConcurrentHashMap.newKeySet();
 
     private ReplacedPools(ExtendedActorSystem system) {
@@ -111,6 +113,7 @@ public final class ReplacedPools implements Extension {
         }
         // A mistake fails the system's creation, and does not end the JVM.
         List<DeploymentConfig> deployments = SwellSettings.fromConfig(config).deployments();
+        paths.addAll(config.getObject(RouterEntry.SECTION).keySet());
         for (RouterEntry entry : entries) {
             prepare(entry);
             deployments.stream()
@@ -135,7 +138,7 @@ public final class ReplacedPools implements Extension {
                             "The actors of {} run only on nodes whose code creates this pool, since it has router = swell.",
                             entry.path());
         }
-        if (entry.hasRouteesEntry(config)) { // it would apply to Swell's router
+        if (entry.hasRouteesEntry(config) || entry.hasEntryForAllBelow(config)) { // it would apply to Swell's router
             deploy(entry.path() + "/" + SwellPool.CHILD, defaults, NoRouter.getInstance());
         }
         List<String> unused = entry.withoutEffect(config);
@@ -162,6 +165,7 @@ public final class ReplacedPools implements Extension {
     }
 
     private void deploy(String path, Config settings, RouterConfig router) {
+        paths.add(path);
         deployer()
                 .deploy(new Deploy(
                         path,
@@ -214,6 +218,7 @@ public final class ReplacedPools implements Extension {
                             pool,
                             deployment);
         }
+        PoolEntries.get(system).replace(pool, new DeploymentId(deployment), paths);
         return Swell.node(system)
                 .actor(deployment, Object.class, routees)
                 .start()
@@ -247,7 +252,7 @@ public final class ReplacedPools implements Extension {
     }
 
     private Optional<RouterEntry> findEntry(ActorPath pool) {
-        String path = deployer().lookup(pool).map(Deploy::path).getOrElse(() -> "");
+        String path = PoolEntries.get(system).entryOf(pool).map(Deploy::path).orElse("");
         return entries.stream().filter(entry -> entry.path().equals(path)).findFirst();
     }
 }
