@@ -26,6 +26,8 @@ public final class LocalController implements Extension {
     private volatile Optional<ActorRef<ControllerCommand>> running = Optional.empty();
     private volatile CompletableFuture<Done> ended = CompletableFuture.completedFuture(Done.done());
 
+    private final CompletableFuture<ActorRef<ControllerCommand>> first = new CompletableFuture<>();
+
     private LocalController() {}
 
     public static LocalController get(ActorSystem<?> system) {
@@ -35,6 +37,11 @@ public final class LocalController implements Extension {
     /** Empty while it runs elsewhere, or has not begun to decide. */
     public Optional<ActorRef<ControllerCommand>> running() {
         return running;
+    }
+
+    /** Completes when a controller first begins to decide here, on its thread. */
+    public CompletionStage<ActorRef<ControllerCommand>> first() {
+        return first.minimalCompletionStage();
     }
 
     /** Completes when the controller that runs here has saved its state and ended; at once if none runs. */
@@ -47,6 +54,7 @@ public final class LocalController implements Extension {
             ended = new CompletableFuture<>();
         }
         running = Optional.of(controller);
+        first.complete(controller);
     }
 
     void ends() {

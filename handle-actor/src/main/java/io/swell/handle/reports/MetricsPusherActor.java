@@ -65,6 +65,9 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
     /** The process's replica directory has applied this update. If it is the same twice, a later one is missing. */
     public record NoteRouting(Term term, long version) implements PusherCommand.Local {}
 
+    /** Makes a report due at once, since the earlier ones found no controller. */
+    public record NoteController() implements PusherCommand.Local {}
+
     /** Requests the present handles of the process. */
     public record GetHandles(ActorRef<Handles> replyTo) implements PusherCommand.Local {}
 
@@ -163,6 +166,7 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
                         get -> tellHandles(
                                 get.replyTo(), handle -> handle.meter().ongoing() > 0))
                 .onMessage(TakeSample.class, this::onTakeSample)
+                .onMessage(NoteController.class, note -> onNoteController())
                 .onMessage(Leave.class, this::onLeave)
                 .onSignal(PostStop.class, stopped -> onPostStop())
                 .build();
@@ -186,6 +190,11 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
 
     private Behavior<PusherCommand> onNoteRouting(NoteRouting message) {
         return pushIfDue(reports.noteRouting(message.term(), message.version()));
+    }
+
+    private Behavior<PusherCommand> onNoteController() {
+        reports.controllerHasBegun(nanoTime.getAsLong());
+        return pushIfDue();
     }
 
     private Behavior<PusherCommand> onReading(ReadingsRelay.Reading reading) {

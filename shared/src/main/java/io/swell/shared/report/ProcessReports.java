@@ -148,6 +148,11 @@ public final class ProcessReports {
         return hurry();
     }
 
+    /** No controller has got the earlier reports, and one listens from now on: the next report is due at once. */
+    public void controllerHasBegun(long nowNanos) {
+        schedule.skipWait(nowNanos);
+    }
+
     /** Returns a sequence that is higher than those of all earlier reports. */
     public long nextSequence() {
         return session.nextSequence();

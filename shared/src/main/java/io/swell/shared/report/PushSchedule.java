@@ -58,6 +58,12 @@ final class PushSchedule {
         urgent = true;
     }
 
+    /** Makes a full report due now, even if one is in flight. */
+    void skipWait(long nowNanos) {
+        lastNanos = nowNanos - intervalNanos;
+        sentNanos = nowNanos - MOST_TIMEOUTS * ackTimeoutNanos;
+    }
+
     void wantShort() {
         wantsShort = true;
     }

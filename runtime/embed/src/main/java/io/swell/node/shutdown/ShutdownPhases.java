@@ -9,6 +9,7 @@ import akka.cluster.Cluster;
 import akka.cluster.MemberStatus;
 import io.swell.controller.ControllerSingleton;
 import io.swell.controller.cycle.cluster.ControllerHosts;
+import io.swell.node.LoneNode;
 import io.swell.node.Rejoining;
 import io.swell.node.RemovalExit;
 import io.swell.node.membership.ClusterFormation;
@@ -85,7 +86,7 @@ public final class ShutdownPhases {
                 () -> remaining == Remaining.HANDLES_AND_REPLICAS
                         ? awaitOthers(timeoutOf(system, exiting), others -> !others.areUp())
                         : DONE);
-        shutdown.addTask(exiting, "swell-leave-late", this::leaveIfJoinedLate);
+        shutdown.addTask(exiting, "swell-exit-alone", this::exitIfAlone);
         shutdown.addTask(exiting, "swell-last-controller", () -> stopLastController(timeoutOf(system, exiting)));
         // The stop of a replica may take longer than one of these phases.
         for (String phase : List.of(
@@ -129,7 +130,7 @@ public final class ShutdownPhases {
 
     private boolean isTerminatedAlone() {
         return leaving.isInProgramsSystem()
-                && Cluster.get(system).state().members().size() <= 1
+                && LoneNode.isAlone(system)
                 && shutdown.getShutdownReason()
                         .filter(CoordinatedShutdown.actorSystemTerminateReason()::equals)
                         .isPresent();
@@ -172,10 +173,11 @@ public final class ShutdownPhases {
      * Akka does not leave a cluster that the node is just forming, and then waits for its exit until the phase is over. The phase does
      * not wait for this task, since the node may never join.
      */
-    private CompletionStage<Done> leaveIfJoinedLate() {
+    private CompletionStage<Done> exitIfAlone() {
         if (isTerminatedAlone()) {
             Cluster cluster = Cluster.get(system);
             cluster.registerOnMemberUp(() -> cluster.leave(cluster.selfAddress()));
+            LoneNode.hurryExit(system);
         }
         return DONE;
     }

@@ -1,0 +1,65 @@
+package io.swell.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.AbstractActor;
+import akka.actor.ActorRef;
+import akka.actor.ActorSystem;
+import akka.actor.Props;
+import akka.pattern.Patterns;
+import akka.routing.FromConfig;
+import com.typesafe.config.ConfigFactory;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class LoneNodeTest {
+
+    static final class Echo extends AbstractActor {
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .matchAny(message -> getSender().tell(message, getSelf()))
+                    .build();
+        }
+    }
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private static final String SLOW_TIMERS =
+            """
+            include "swell-node.conf"
+            akka.remote.artery.canonical.port = 0
+            akka.cluster {
+              leader-actions-interval = 1h
+              periodic-tasks-initial-delay = 1h
+              singleton-proxy.singleton-identification-interval = 1h
+              singleton.hand-over-retry-interval = 1h
+              typed.receptionist.distributed-data.notify-subscribers-interval = 1h
+            }
+            akka.coordinated-shutdown.phases.cluster-exiting.timeout = 1h
+            swell.metrics-pusher.ack-timeout = 1h
+            akka.actor.deployment./echo.router = swell
+            swell.deployments.echo {}
+            """;
+
+    @Test
+    void answersAndEndsWithoutTheTimersOfACluster() {
+        try (LoggedLines log = new LoggedLines()) {
+            ActorSystem system = ActorSystem.create("lone", ConfigFactory.load(ConfigFactory.parseString(SLOW_TIMERS)));
+            try {
+                ActorRef pool = system.actorOf(FromConfig.getInstance().props(Props.create(Echo.class)), "echo");
+
+                assertThat(Patterns.ask(pool, "hello", PATIENCE)
+                                .toCompletableFuture()
+                                .join())
+                        .isEqualTo("hello");
+            } finally {
+                system.terminate();
+            }
+
+            assertThat(system.getWhenTerminated()).succeedsWithin(PATIENCE);
+            assertThat(log.all())
+                    .noneMatch(line -> line.contains("unhandled event") || line.contains("failed in phase"));
+        }
+    }
+}
