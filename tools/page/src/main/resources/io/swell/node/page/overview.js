@@ -37,8 +37,14 @@ const COLUMNS = [
   { name: "Why", key: "why", value: (row) => row.why },
 ];
 
-/** Order of the list: problems first, idle deployments last. */
-const RANKS = { trouble: 0, late: 1, held: 2, scaling: 2, steady: 2, idle: 3 };
+/** Order of the list: problems, deployments with requests, those that only have replicas, and idle ones. */
+const RANKS = { trouble: 0, late: 1, held: 2, scaling: 2, steady: 2, resting: 3, idle: 4 };
+
+/** @param {Row} row */
+export function rank(row) {
+  const rests = RANKS[row.state] === RANKS.steady && row.rate === 0 && row.ongoing === 0;
+  return RANKS[rests ? "resting" : row.state];
+}
 
 /** Shortest time between two orders of the rows: they could not be read if they moved with each change. */
 const SORT_MILLIS = 5000;
@@ -165,11 +171,6 @@ export function overview() {
       }
     });
     arrange();
-  }
-
-  /** @param {Row} row */
-  function rank(row) {
-    return RANKS[row.state];
   }
 
   function arrange() {
