@@ -40,7 +40,9 @@ import io.swell.controller.saved.Recall;
 import io.swell.controller.saved.SavedTexts;
 import io.swell.controller.saved.TermAcquisition;
 import io.swell.controller.saved.file.SavedEntry.Kind;
+import io.swell.shared.config.RouterEntry;
 import io.swell.shared.config.SwellSettings;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
@@ -195,6 +197,9 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
 
     private void begin(AppliedDeployments deployments, long nowMicros) {
         ActorContext<ControllerCommand> context = getContext();
+        for (RouterEntry pool : RouterEntry.allIn(context.getSystem().settings().config())) {
+            state.fleet().replacesPool(new DeploymentId(pool.deployment()), pool.path());
+        }
         state.fleet()
                 .runsController(ClusterWatch.processOf(
                         Cluster.get(context.getSystem()).selfMember().uniqueAddress()));

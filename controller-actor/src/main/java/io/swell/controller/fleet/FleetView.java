@@ -135,6 +135,9 @@ public record FleetView(
         if (deployment.isServer() && deployment.misfit().isEmpty()) {
             return missingNodes(deployment, arrival);
         }
+        if (!deployment.uncreatedPool().isEmpty()) {
+            return "no code has created the pool " + deployment.uncreatedPool();
+        }
         return joined(
                 arrival.isPresent() ? awaiting(deployment.pending(), arrival.getAsLong()) : pending(deployment),
                 forgone(deployment));

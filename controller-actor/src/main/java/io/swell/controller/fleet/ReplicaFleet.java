@@ -69,6 +69,7 @@ public final class ReplicaFleet {
     private final RandomGenerator random;
     private final Attention attention = new Attention();
     private final Map<DeploymentId, DeploymentState> deployments = new HashMap<>();
+    private final Map<DeploymentId, String> replacedPools = new HashMap<>();
     private final Map<DeploymentId, Integer> targetSizes = new HashMap<>();
     private final Spreading spreading = new Spreading();
 
@@ -291,6 +292,15 @@ public final class ReplicaFleet {
     /** Names this controller's process, which first starts avoid. */
     public void runsController(ProcessId process) {
         hosts.runsController(process);
+    }
+
+    /** Notes the path of a pool with {@code router = swell}. A node gets the deployment's actor by creating that pool. */
+    public void replacesPool(DeploymentId deployment, String path) {
+        replacedPools.put(deployment, path);
+        DeploymentState known = deployments.get(deployment);
+        if (known != null) {
+            known.replaces(path);
+        }
     }
 
     /** Notes a controller node before it reports. */
@@ -749,7 +759,10 @@ public final class ReplicaFleet {
     }
 
     private DeploymentState state(DeploymentId deployment) {
-        return deployments.computeIfAbsent(
-                deployment, id -> new DeploymentState(id, attention, new StartBackoff(timing, random)));
+        return deployments.computeIfAbsent(deployment, id -> {
+            DeploymentState state = new DeploymentState(id, attention, new StartBackoff(timing, random));
+            state.replaces(replacedPools.getOrDefault(id, ""));
+            return state;
+        });
     }
 }

@@ -46,6 +46,7 @@ final class BottleneckText {
         return switch (diagnosis.cause()) {
             case CALLEE -> "its calls wait for " + ChainText.awaited(diagnosis, diagnosis.part()) + hopeless;
             case CPU -> processors(diagnosis.evidence().hosts(), isServer, unit);
+            case DISPATCHER -> "they wait for " + diagnosis.part().awaited();
             case NETWORK -> "they wait for " + diagnosis.part().awaited() + hopeless;
             case STALLED -> "none succeeds" + hopeless;
             case NO_CONNECTIONS, LEAK, DATABASE, BEHIND_HANDLER -> behind + hopeless;

@@ -243,6 +243,8 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
                 "if it lasts, check in a thread dump what keeps " + part.words() + " busy; if nothing is slow there, "
                         + addNodes();
             case HEAP -> "give its JVMs a larger heap, or take a heap dump to see what fills it";
+            case DISPATCHER ->
+                "actors or futures block the threads of Akka's default dispatcher, such as the children of its actors: find them in a thread dump, and give them a dispatcher of their own";
             case NETWORK ->
                 "messages are lost or slow on their way, so more actors do not help: check that all nodes answer, and the network between them for resets and its bandwidth";
             case DATABASE, BALANCER, CALLEE, UNKNOWN ->

@@ -76,6 +76,19 @@ class RegisteredHandlersTest {
     }
 
     @Test
+    void aReplacedPoolThatNoCodeHasCreatedIsCalledThat() {
+        PooledCluster cluster = new PooledCluster(DEPLOYMENTS);
+        cluster.fleet.replacesPool(TAX, "/office/tax");
+        SimulatedHost host = add(cluster, "a", "shipping");
+
+        assertThat(cluster.scale("tax", 1).run(5).fleet.of(TAX).detail())
+                .isEqualTo("no code has created the pool /office/tax");
+
+        host.handlers = handlers("shipping", "tax");
+        assertThat(cluster.run(2).fleet.of(TAX).detail()).isEmpty();
+    }
+
+    @Test
     void aLeavingNodeDoesNotWaitForAPoolOrNodeWithoutTheHandler() {
         PooledCluster cluster = withRoles(ONE_POOL + "node-pools.shipping.min-nodes = 1");
         SimulatedHost tax = add(cluster, "a", "tax");

@@ -1,11 +1,13 @@
 package io.swell.replica.host;
 
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.swell.replica.gate.JobGate;
 import io.swell.replica.gate.JvmProbe;
 import io.swell.replica.heap.HeapGauge;
+import io.swell.replica.processors.DispatcherProbe;
 import io.swell.replica.processors.ProcessGauge;
 import io.swell.replica.processors.ServiceThreads;
 import io.swell.replica.running.ReplicaNews;
@@ -31,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import scala.concurrent.ExecutionContext;
 
 /**
  * Everything that a host measures: its heap, its CPU use, its pools, the warm-up of its code, and the metrics that its replicas record. It keeps
@@ -54,6 +58,7 @@ final class HostGauges {
     private final ReplicaHostSettings settings;
     private final ReplicaInventory inventory;
     private final UserDispatchers dispatchers;
+    private final DispatcherProbe defaultDispatcher;
     private final ControllerLink link;
     private final HostMetricsBook metrics;
     private final WarmUps warmUps;
@@ -79,6 +84,7 @@ final class HostGauges {
         this.inventory = inventory;
         this.dispatchers = new UserDispatchers(context.getSystem(), settings.dispatcher(), active::used);
         this.link = link;
+        this.defaultDispatcher = probeOf(context.getSystem());
         this.metrics = new HostMetricsBook(process, inventory, settings.reportInterval());
         this.warmUps = new WarmUps(inventory, settings.maxWarmUp());
     }
@@ -186,7 +192,7 @@ final class HostGauges {
                 .withCollectedHeap(memory.map(HostMemory::fill).orElse(0.0))
                 .withPauses(PauseWatch.share(), PauseWatch.longestMillis())
                 .withMemory(ProcessGauge.MEMORY_MIB);
-        use = withGates(use, hosted.keySet());
+        use = withThreads(withGates(use, hosted.keySet()), hosted);
         context.getSystem().eventStream().tell(new EventStream.Publish<>(use)); // for a recording
         tell(metrics.used(use));
         if (isHurried) {
@@ -197,6 +203,26 @@ final class HostGauges {
         if (memory.filter(HostMemory::check).isPresent()) {
             reports.changed();
         }
+    }
+
+    /** The dispatcher is probed only while routers' actors are busy. Tasks also wait for a CPU that is used up. */
+    private HostUse withThreads(HostUse use, Map<DeploymentId, List<HostedEntry>> hosted) {
+        Predicate<HostUse.Share> isOfRouters = share -> hosted.getOrDefault(share.deployment(), List.of()).stream()
+                .anyMatch(entry -> entry.gauge().isOfRouters());
+        if (use.usedUp() || use.deployments().stream().noneMatch(isOfRouters) || !defaultDispatcher.isFull()) {
+            return use;
+        }
+        return use.withDeployments(use.deployments().stream()
+                .map(share -> isOfRouters.test(share) ? share.lackingThreads() : share)
+                .toList());
+    }
+
+    private static DispatcherProbe probeOf(ActorSystem<?> system) {
+        return new DispatcherProbe(
+                system.executionContext(),
+                task -> system.scheduler()
+                        .scheduleOnce(Duration.ofMillis(1), task, ExecutionContext.parasitic$.MODULE$),
+                System::nanoTime);
     }
 
     private HostUse withGates(HostUse use, Set<DeploymentId> inUse) {

@@ -63,6 +63,7 @@ final class ReportedUse {
 
     private static boolean differs(HostUse.@Nullable Share before, HostUse.Share now) {
         return before == null
+                || before.lacksThreads() != now.lacksThreads()
                 || before.measuredSlots() != now.measuredSlots()
                 || differs(before.gate().orElse(GateState.OPEN), now.gate().orElse(GateState.OPEN))
                 || differs(before.actor().orElse(ActorUse.NONE), now.actor().orElse(ActorUse.NONE))

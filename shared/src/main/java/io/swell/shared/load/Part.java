@@ -26,6 +26,8 @@ public enum Part {
     CALLEE("a deployment that it calls"),
     /** A router's messages are held up or lost on their way. The controller concludes this too. */
     NETWORK("the network link to a node"),
+    /** Actors, such as the children of a routee, block all its threads. The controller concludes this too. */
+    DISPATCHER("Akka's default dispatcher"),
 
     /** A lock, another service, or a part that only a later version knows. */
     UNKNOWN("something that Swell does not measure");
@@ -52,6 +54,7 @@ public enum Part {
             case CONNECTIONS -> "a database connection or another pool";
             case DATABASE -> "a connection, probably since the database is full";
             case NETWORK -> "the network link to a node, or a node that does not answer";
+            case DISPATCHER -> "a thread of Akka's default dispatcher";
             case BALANCER -> "their node while others are idle";
             default -> words;
         };

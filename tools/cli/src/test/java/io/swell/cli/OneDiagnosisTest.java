@@ -113,6 +113,21 @@ class OneDiagnosisTest {
                     "",
                     "least requests",
                     seen -> seen.overloaded = Optional.of("a")),
+            new Row(
+                    Cause.DISPATCHER,
+                    "dispatcher",
+                    Nodes.HELP,
+                    "",
+                    "a dispatcher of their own",
+                    seen -> seen.hosts.add(
+                            1,
+                            new HostUse(
+                                    1,
+                                    0.1,
+                                    false,
+                                    0,
+                                    0,
+                                    List.of(new HostUse.Share(SHOP, 1, 0.1, false, 0).lackingThreads())))),
             new Row(Cause.CPU, "cpu", Nodes.HELP, "processors", "more CPU", seen -> seen.slowdown = Slowdown.CPU),
             new Row(
                     Cause.NETWORK,

@@ -74,6 +74,7 @@ public final class DeploymentState {
     private String misfit = "";
     private long withoutHandlerMicros = Micros.NEVER;
     private boolean lacksHandler;
+    private String replacedPool = "";
     private int roomOwed;
 
     public DeploymentState(DeploymentId id, Attention attention, StartBackoff backoff) {
@@ -473,6 +474,16 @@ public final class DeploymentState {
     /** Whether that has lasted longer than a program takes to register its handlers. */
     public boolean lacksHandler() {
         return lacksHandler;
+    }
+
+    /** Notes the path of the pool that it replaces. */
+    public void replaces(String pool) {
+        replacedPool = pool;
+    }
+
+    /** The path of the pool that it replaces, while no node has created that; otherwise empty. */
+    public String uncreatedPool() {
+        return withoutHandlerMicros == Micros.NEVER ? "" : replacedPool;
     }
 
     /** When {@link #lacksHandler} becomes true. */

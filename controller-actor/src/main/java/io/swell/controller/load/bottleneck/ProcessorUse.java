@@ -18,6 +18,7 @@ public final class ProcessorUse {
     private int hosts;
     private int replicas;
     private int starved;
+    private int withoutThreads;
     private int onBusyHosts;
     private int measured;
     private double cpu;
@@ -79,6 +80,7 @@ public final class ProcessorUse {
                 measured += share.replicas();
                 cpu += share.cpu();
                 starved += share.starved() ? count : 0;
+                withoutThreads += share.lacksThreads() ? count : 0;
                 slotLimit += share.slotLimit();
             }
         }
@@ -91,6 +93,11 @@ public final class ProcessorUse {
     /** Whether the threads of most replicas compute much, and wait for a processor. */
     public boolean isStarved() {
         return starved > 0 && 2 * starved >= replicas;
+    }
+
+    /** Whether the hosts of most replicas have a full default dispatcher. */
+    public boolean lacksThreads() {
+        return withoutThreads > 0 && 2 * withoutThreads >= replicas;
     }
 
     /** Whether threads that Swell cannot assign, such as a handler's own pool, use up the hosts of most replicas. */

@@ -16,6 +16,9 @@ public enum Cause {
 
     /** One node has a queue while others are idle. That node's CPU may well be full. */
     UNEVEN(Relief.UNLIKELY),
+
+    /** Akka's default dispatcher has no free thread. Its waits look like those for a CPU or the network. */
+    DISPATCHER(Relief.LIKELY),
     CPU(Relief.LIKELY),
 
     /** Messages are held up or lost on their way to a node. */
@@ -70,6 +73,7 @@ public enum Cause {
         return switch (this) {
             case HEAP -> seen.hosts().isLimitedByHeap() || seen.arePausesEnoughForMisses();
             case UNEVEN -> seen.server().flatMap(Symptoms.Server::overloaded).isPresent();
+            case DISPATCHER -> seen.hosts().lacksThreads();
             case CPU ->
                 !seen.isHalted()
                         && (seen.isCpuSaturated()
@@ -99,6 +103,7 @@ public enum Cause {
         return switch (this) {
             case HEAP -> Part.HEAP;
             case UNEVEN -> Part.BALANCER;
+            case DISPATCHER -> Part.DISPATCHER;
             case CPU -> Part.CPU;
             case NETWORK -> Part.NETWORK;
             case NO_CONNECTIONS, LEAK -> Part.CONNECTIONS;

@@ -176,6 +176,7 @@ public record HostUse(
      * @param waitingForPool of the calls, those that wait for a connection
      * @param actor empty unless the handler is an actor
      * @param gate empty from a host of 0.11
+     * @param lacksThreads whether its actors' messages pass a default dispatcher that has no free thread, while the CPU has room
      */
     public record Share(
             DeploymentId deployment,
@@ -188,10 +189,39 @@ public record HostUse(
             int measuredSlots,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) double waitingForPool,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ActorUse> actor,
-            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<GateState> gate) {
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<GateState> gate,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean lacksThreads) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Share {}
+
+        /** With free threads. */
+        public Share(
+                DeploymentId deployment,
+                int replicas,
+                double cpu,
+                boolean starved,
+                int slotLimit,
+                double calls,
+                double waitingForCpu,
+                int measuredSlots,
+                double waitingForPool,
+                Optional<ActorUse> actor,
+                Optional<GateState> gate) {
+            this(
+                    deployment,
+                    replicas,
+                    cpu,
+                    starved,
+                    slotLimit,
+                    calls,
+                    waitingForCpu,
+                    measuredSlots,
+                    waitingForPool,
+                    actor,
+                    gate,
+                    false);
+        }
 
         /** Without its gate. */
         public Share(
@@ -268,7 +298,8 @@ public record HostUse(
                     measuredSlots,
                     waiting,
                     actor,
-                    gate);
+                    gate,
+                    lacksThreads);
         }
 
         public Share withActor(ActorUse use) {
@@ -283,7 +314,8 @@ public record HostUse(
                     measuredSlots,
                     waitingForPool,
                     Optional.of(use).filter(it -> it.isKnown() || it.hasWindow()),
-                    gate);
+                    gate,
+                    lacksThreads);
         }
 
         public Share withGate(GateState state) {
@@ -298,7 +330,24 @@ public record HostUse(
                     measuredSlots,
                     waitingForPool,
                     actor,
-                    Optional.of(state));
+                    Optional.of(state),
+                    lacksThreads);
+        }
+
+        public Share lackingThreads() {
+            return new Share(
+                    deployment,
+                    replicas,
+                    cpu,
+                    starved,
+                    slotLimit,
+                    calls,
+                    waitingForCpu,
+                    measuredSlots,
+                    waitingForPool,
+                    actor,
+                    gate,
+                    true);
         }
 
         /** Without calls. */

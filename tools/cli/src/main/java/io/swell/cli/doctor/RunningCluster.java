@@ -197,6 +197,10 @@ public final class RunningCluster {
         if (detail.contains("may leak: ")) {
             return "take a heap dump or a thread dump of that node, and restart it unless a pool replaces it";
         }
+        if (detail.contains("no code has created the pool ")) {
+            return "if the program never creates it, remove its entries from akka.actor.deployment and swell.deployments;"
+                    + " otherwise compare that path with the pool's";
+        }
         boolean lacksNodes = detail.contains("on no node");
         Optional<Cure> current = currentCure(deployment)
                 .filter(cure -> !deployment.health().equals(DeploymentView.UNHEALTHY))

@@ -132,6 +132,20 @@ class RunningClusterTest {
     }
 
     @Test
+    void advisesNoNodesForAPoolThatNoCodeHasCreated() throws IOException {
+        String status =
+                """
+        {"deployments": [{"name": "old", "health": "unhealthy", "reason": "holds 1", "detail": "no code has created the pool /old"}]}
+        """;
+
+        assertThat(RunningCluster.findings(new JsonMapper().readValue(status, DeploymentsView.class), List.of()))
+                .singleElement()
+                .asString()
+                .contains("/old", "remove its entries")
+                .doesNotContain("nodes");
+    }
+
+    @Test
     void aPastFindingATipForSavingAndALimitWithinTheGoalAreOnlyNotes() throws IOException {
         DeploymentsView status = new JsonMapper()
                 .findAndRegisterModules()
