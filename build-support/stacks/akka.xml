@@ -24,6 +24,8 @@
 
   <dependencies>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.10</version></dependency>
+    <!-- The oldest that Swell supports. Your own build does not need this line. -->
+    <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId><version>1.4.0</version></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster-typed_2.13</artifactId><version>2.6.21</version></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-http-core_2.13</artifactId><version>10.2.10</version></dependency>
     <dependency>
@@ -41,6 +43,14 @@
       <id>with-swell</id>
       <dependencies>
         <dependency><groupId>io.swell</groupId><artifactId>swell</artifactId><version>0.12.0-SNAPSHOT</version></dependency>
+      </dependencies>
+    </profile>
+    <!-- The oldest versions of further libraries that a program may have pinned. -->
+    <profile>
+      <id>links</id>
+      <dependencies>
+        <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>1.9.17</version></dependency>
+        <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.36</version></dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -28,5 +28,13 @@
         <dependency><groupId>io.swell</groupId><artifactId>swell-pekko</artifactId><version>0.12.0-SNAPSHOT</version></dependency>
       </dependencies>
     </profile>
+    <!-- The oldest versions of further libraries that a program may have pinned. -->
+    <profile>
+      <id>links</id>
+      <dependencies>
+        <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>1.9.17</version></dependency>
+        <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.36</version></dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

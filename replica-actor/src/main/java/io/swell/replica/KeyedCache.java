@@ -145,7 +145,7 @@ public final class KeyedCache<K, V> implements AutoCloseable {
         var unused = lease(key, SpareThreads.of(replica))
                 .handle((lease, failure) ->
                         thread.get(() -> failure == null ? own.complete(lease) : own.completeExceptionally(failure)));
-        return own.minimalCompletionStage();
+        return own.copy();
     }
 
     private CompletableFuture<Lease<V>> lease(K key, Executor threads) {

@@ -77,7 +77,7 @@ public final class ControllerAbsence implements Extension {
 
     /** Completes when a controller has a report of this node, on a thread that must not block. */
     public CompletionStage<Void> firstAnswer() {
-        return firstAnswer.minimalCompletionStage();
+        return firstAnswer.copy();
     }
 
     /** Empty while a controller answers. */

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.lang.ArchRule;
 import io.swell.controller.decision.Autoscaler;
@@ -36,6 +37,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,6 +138,20 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .haveSimpleNameEndingWith("Scheduler")
+                .check(ALL);
+    }
+
+    /** Some versions of Scala, such as 2.13.12, ask each stage whether it is done. A minimal stage throws then. */
+    @Test
+    void noMethodReturnsAMinimalStage() {
+        noClasses()
+                .should()
+                .callMethodWhere(DescribedPredicate.describe(
+                        "a minimal stage may be returned",
+                        call -> call.getName().matches("completedStage|failedStage")
+                                || (call.getName().equals("minimalCompletionStage")
+                                        && call.getOrigin().getRawReturnType().isAssignableTo(CompletionStage.class)
+                                        && !call.getOrigin().getModifiers().contains(JavaModifier.PRIVATE))))
                 .check(ALL);
     }
 

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 public record LibraryVersions(String toolkit, String toolkitVersion, String http, String jackson, String scala) {
 
     private static final String MISSING = "none";
+    private static final String PAGE = " (docs/reference/builds.md#supported-versions)";
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
     /**
@@ -25,6 +26,7 @@ public record LibraryVersions(String toolkit, String toolkitVersion, String http
      * @throws IllegalStateException with all that has to change
      */
     public static void require(Config config) {
+        requireConfigLibrary();
         Config ofScala = ConfigFactory.parseResources(LibraryVersions.class.getClassLoader(), "library.properties");
         new LibraryVersions(
                         Toolkit.OWN,
@@ -36,6 +38,23 @@ public record LibraryVersions(String toolkit, String toolkitVersion, String http
                 .ifPresent(problem -> {
                     throw new IllegalStateException(problem);
                 });
+    }
+
+    /**
+     * Checks the library that reads the configuration, which the other checks need. It looks for a method of 1.4, since a merged jar
+     * has lost the library's version.
+     *
+     * @throws IllegalStateException if it is too old
+     */
+    public static void requireConfigLibrary() {
+        try {
+            ConfigFactory.class.getMethod("defaultReferenceUnresolved");
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(
+                    "Swell needs com.typesafe:config 1.4.0 or newer, but has an older one: declare such a version"
+                            + PAGE,
+                    e);
+        }
     }
 
     /** Only the management port needs it. A wrong value of that key is reported later, with the other settings. */
@@ -70,8 +89,7 @@ public record LibraryVersions(String toolkit, String toolkitVersion, String http
         }
         return needs.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Swell needs " + String.join(". It needs ", needs)
-                        + " (docs/reference/builds.md#supported-versions)");
+                : Optional.of("Swell needs " + String.join(". It needs ", needs) + PAGE);
     }
 
     private static boolean isBefore(String version, int... limit) {

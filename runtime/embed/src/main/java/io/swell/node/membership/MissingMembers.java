@@ -24,7 +24,7 @@ public final class MissingMembers implements Extension {
 
     private final ActorSystem<?> system;
     private volatile Function<Set<String>, CompletionStage<Optional<String>>> platform =
-            members -> CompletableFuture.completedStage(Optional.empty());
+            members -> CompletableFuture.completedFuture(Optional.empty());
 
     private MissingMembers(ActorSystem<?> system) {
         this.system = system;

@@ -20,7 +20,7 @@ public final class PortExposure implements Extension {
         }
     };
 
-    private static final CompletionStage<Optional<String>> NONE = CompletableFuture.completedStage(Optional.empty());
+    private static final CompletionStage<Optional<String>> NONE = CompletableFuture.completedFuture(Optional.empty());
 
     private final Config artery;
     private volatile IntFunction<CompletionStage<Optional<String>>> platform = port -> NONE;

@@ -105,7 +105,7 @@ public record ValueType<T>(String rule, T standIn, Function<ConfigValue, T> pars
         if (HUGE_EXPONENT.matcher(text).find()) {
             throw new IllegalArgumentException("no size");
         }
-        return value.atKey("it").getMemorySize("it").toBytesBigInteger().doubleValue();
+        return value.atKey("it").getMemorySize("it").toBytes();
     }
 
     /** Also accepts what HOCON accepts, such as negative durations and exponents. */
