@@ -18,6 +18,7 @@ import io.swell.node.checks.LibraryVersions;
 import io.swell.node.health.NodeHealth;
 import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.remoting.OwnMessages;
+import io.swell.node.shutdown.JvmExit;
 import io.swell.node.shutdown.SystemEnd;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.RequestHandlerFactory;
@@ -374,8 +375,8 @@ public final class NodeBuilder {
      * or the configuration includes {@code swell-node.conf}; others join by {@code akka.cluster.seed-nodes}, by discovery, or when
      * the program joins them to a cluster.
      *
-     * <p>If this fails, an actor system that Swell has made ends. With the program's own, the process ends with exit code 1, unless
-     * {@code akka.coordinated-shutdown.exit-jvm} is off.
+     * <p>If this fails, an actor system that Swell has made ends. With the program's own, the process ends with exit code 1, if
+     * {@code akka.coordinated-shutdown.exit-jvm} or {@code swell.cluster.exit-jvm} says so, as with {@code swell-node.conf}.
      *
      * @throws InvalidConfiguration if what is under {@code swell} is wrong, a handler has no deployment there, or the seed nodes
      *     have the name of another actor system
@@ -504,7 +505,7 @@ public final class NodeBuilder {
      * cluster with Swell's roles, but without Swell, and no supervisor would restart it.
      */
     private void endProcess(ActorSystem<?> system) {
-        if (config.getBoolean("akka.coordinated-shutdown.exit-jvm")) {
+        if (JvmExit.isOn(config)) {
             CoordinatedShutdown.get(system).run(new StartFailed(), Optional.empty()); // Pekko 2 has no runAll
         }
     }

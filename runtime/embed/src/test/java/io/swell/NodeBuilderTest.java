@@ -109,7 +109,7 @@ class NodeBuilderTest {
         assertThatThrownBy(() -> Swell.node(system).start())
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("Swell needs a node of an Akka cluster: begin application.conf with the line include"
-                        + " \"swell-node.conf\" (akka.actor.provider must be cluster, was: local)");
+                        + " \"swell-node.conf\"");
     }
 
     @Test

@@ -43,6 +43,8 @@ final class RenameRules {
                 new Rule("<(akka[-a-z]*\\.version)>.*</\\1>", ""),
                 new Rule("\\bAkka 2\\.8(\\.\\d+)?", "Pekko 1.7"),
                 new Rule("(?<=Jackson |<version>)2\\.13\\.5", "2.19.2"), // the oldest Jackson that each of them brings
+                new Rule("com\\.typesafe\\.play", "org.playframework"),
+                new Rule("\\bplay\\.libs\\.akka", "play.libs.pekko"),
                 // Classes, packages and loggers. Settings have no capital letter, or a hyphen before it.
                 new Rule("\\bakka(?=(\\.[a-z][a-z0-9]*)*\\.@?[A-Z]|\\.\\.|\\.\")", "org.apache.pekko"),
                 new Rule("(^import (static )?|logger (name=\")?)akka\\b", "$1org.apache.pekko"),

@@ -25,6 +25,8 @@ class RenameRulesTest {
                     <logger name="akka" level="$AKKA_LEVEL"/>  | <logger name="org.apache.pekko" level="$PEKKO_LEVEL"/>
                     An Akka cluster needs Akka 2.8.5.          | A Pekko cluster needs Pekko 1.7.
                     com.typesafe.akka:akka-stream_2.13         | org.apache.pekko:pekko-stream_2.13
+                    com.typesafe.play:play-akka-http-server    | org.playframework:play-pekko-http-server
+                    import play.libs.akka.AkkaGuiceSupport;    | import play.libs.pekko.PekkoGuiceSupport;
                     <artifactId>swell</artifactId>             | <artifactId>swell-pekko</artifactId>
                     add io.swell:swell-page, and `swell-bom`   | add io.swell:swell-pekko-page, and `swell-pekko-bom`
                     cp target/swell-node-*.jar                 | cp target/swell-pekko-node-*.jar

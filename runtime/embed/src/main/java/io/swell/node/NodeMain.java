@@ -9,6 +9,7 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import io.swell.Swell;
 import io.swell.controller.ControllerSingleton;
 import io.swell.controller.nodes.providers.NodeProviders;
@@ -59,11 +60,14 @@ public final class NodeMain {
     }
 
     static Config withDefaults(Config operators, Map<String, String> environment) {
+        LibraryVersions.requireConfigLibrary();
         MergedJar.requireDefaults();
         Config overrides = ConfigFactory.defaultOverrides();
         Config platform = PlatformFile.read(environment);
         Config configured = overrides.withFallback(platform).withFallback(operators);
         Config defaults = ConfigFactory.parseResources("swell-node.conf")
+                .withValue(
+                        "akka.coordinated-shutdown.exit-jvm", ConfigValueFactory.fromAnyRef(true, "Swell's defaults"))
                 .withFallback(ConfigFactory.defaultReferenceUnresolved());
         Config resolved = configured.withFallback(defaults).resolve();
         LibraryVersions.require(resolved);

@@ -28,6 +28,7 @@ import io.swell.handle.reports.MetricsPusherActor;
 import io.swell.handle.reports.ReadingsRelay;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.node.checks.DifferingFile;
+import io.swell.node.checks.MissingCluster;
 import io.swell.node.checks.MissingRoles;
 import io.swell.node.checks.OtherToolkitWatch;
 import io.swell.node.entities.EntityLog;
@@ -176,12 +177,10 @@ public final class ProcessParts implements HandleRegistry {
     }
 
     private static void requireCluster(ActorSystem<?> system) {
-        String provider = system.settings().config().getString("akka.actor.provider");
         if (!Adapter.toClassic(system).settings().ProviderClass().equals(CLUSTER_PROVIDER)) {
-            throw new IllegalStateException(
-                    "Swell needs a node of an Akka cluster: begin application.conf with the line"
-                            + " include \"swell-node.conf\" (akka.actor.provider must be cluster, was: " + provider
-                            + ")" + includeHint(System.getProperty("config.file", "")));
+            throw new IllegalStateException("Swell needs a node of an Akka cluster: "
+                    + MissingCluster.cure(system.settings().config())
+                    + includeHint(System.getProperty("config.file", "")));
         }
     }
 

@@ -3,10 +3,13 @@ package io.swell.node;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.CoordinatedShutdown.Reason;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
+import io.swell.node.shutdown.JvmExit;
 import io.swell.shared.annotation.InternalApi;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** Takes the exit after a removal away from Akka, whose settings are fixed before {@link Rejoining} knows whether it is needed. */
 @InternalApi
@@ -42,10 +45,26 @@ public final class RemovalExit {
 
     /** Does what Akka would have done with this configuration. */
     static void exitAsConfigured(Config config, Reason reason) {
-        Config settings =
-                config.getConfig(overrides(reason.getClass().getName())).withFallback(config.getConfig(SHUTDOWN));
-        if (settings.getBoolean("exit-jvm") && !isJvmExiting()) {
-            System.exit(settings.getInt("exit-code"));
+        exitCode(config, reason, JvmExit.isOn(config)).ifPresent(RemovalExit::exit);
+    }
+
+    /**
+     * Empty if the JVM goes on after a shutdown for this reason.
+     *
+     * @param exits counts if {@code reason-overrides} does not say
+     */
+    public static OptionalInt exitCode(Config config, Reason reason, boolean exits) {
+        String path = overrides(reason.getClass().getName());
+        Config own = config.hasPath(path) ? config.getConfig(path) : ConfigFactory.empty();
+        return (own.hasPath("exit-jvm") ? own.getBoolean("exit-jvm") : exits)
+                ? OptionalInt.of(own.withFallback(config.getConfig(SHUTDOWN)).getInt("exit-code"))
+                : OptionalInt.empty();
+    }
+
+    /** Does nothing if the JVM is ending already, since {@link System#exit} would block then. */
+    public static void exit(int code) {
+        if (!isJvmExiting()) {
+            System.exit(code);
         }
     }
 

@@ -81,6 +81,7 @@ public record ClusterSettings(
 
     /** Reads the content of {@code swell.cluster}. */
     static Optional<ClusterSettings> read(ConfigSection section) {
+        section.read("exit-jvm", ValueType.TRUTH); // only checked: it is needed before Swell starts
         ConfigSection times = section.section("remove-after");
         Optional<Removal> removal = times.build(() ->
                 new Removal(times.duration("dead"), times.duration("silent"), times.duration("silent-controller")));

@@ -47,6 +47,7 @@ final class ClusterSettingsTest {
         "size, many, must be a whole number",
         "remove-after.silent, 0, must be at least 1ms",
         "join-itself, maybe, must be true or false",
+        "exit-jvm, maybe, must be true or false",
         "state-folder, [], must be the path of a file",
     })
     void refuses(String key, String value, String rule) {

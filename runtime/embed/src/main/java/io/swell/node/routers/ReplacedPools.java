@@ -22,6 +22,8 @@ import io.swell.handle.SpawnedRouter;
 import io.swell.node.NodeMain;
 import io.swell.node.NodeRoles;
 import io.swell.node.ProcessParts;
+import io.swell.node.checks.LibraryVersions;
+import io.swell.node.checks.MissingCluster;
 import io.swell.replica.running.PoolEntries;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
@@ -105,13 +107,15 @@ public final class ReplacedPools implements Extension {
         if (!system.settings().HasCluster()) {
             if (!NodeRoles.hasOneOfSwell(config)) {
                 throw new IllegalStateException(entries.get(0).path()
-                        + " has router = swell, which needs a node of an Akka cluster: begin application.conf with the"
-                        + " line include \"swell-node.conf\"");
+                        + " has router = swell, which needs a node of an Akka cluster: " + MissingCluster.cure(config));
             }
-            log().warn("router = swell gives round-robin pools here, since akka.actor.provider is not cluster.");
+            log().warn(
+                            "Swell is off, and router = swell gives round-robin pools. To turn it on, {}.",
+                            MissingCluster.cure(config));
             return;
         }
         // A mistake fails the system's creation, and does not end the JVM.
+        LibraryVersions.require(config);
         List<DeploymentConfig> deployments = SwellSettings.fromConfig(config).deployments();
         paths.addAll(config.getObject(RouterEntry.SECTION).keySet());
         for (RouterEntry entry : entries) {

@@ -333,6 +333,18 @@ class SwellPoolTest {
     }
 
     @Test
+    void theWarningNamesTheLineThatKeepsSwellOff() {
+        long line = (NODE + ONE_POOL).lines().count() + 1;
+        try (LoggedLines log = new LoggedLines()) {
+            system(NODE + ONE_POOL + "akka.actor.provider = local");
+
+            assertThat(log.all())
+                    .anyMatch(it ->
+                            it.contains("write akka.actor.provider = cluster in place of local (String:" + line + ")"));
+        }
+    }
+
+    @Test
     void missingSettingsFailTheSystemsCreationAndAreNamed() {
         assertThatThrownBy(() -> system(ONE_POOL)).hasMessageContaining("include \"swell-node.conf\"");
         assertThatThrownBy(() -> system(NODE + "akka.actor.deployment./clerks.router = swell"))

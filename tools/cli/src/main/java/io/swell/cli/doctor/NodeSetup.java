@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.node.Joining;
 import io.swell.node.NodeMain;
 import io.swell.node.NodeRoles;
+import io.swell.node.checks.MissingCluster;
 import io.swell.node.membership.SwellDowningProvider;
 import io.swell.node.remoting.ClusterPort;
 import io.swell.node.remoting.IdleQuarantine;
@@ -76,8 +77,8 @@ public record NodeSetup(Config config, Optional<String> system) {
     public List<String> findings() {
         String provider = config.getString(PROVIDER);
         if (!provider.equals("cluster") && !provider.endsWith(".ClusterActorRefProvider")) {
-            return List.of(PROVIDER + " must be cluster in a service, was: " + provider
-                    + "; begin the file with include \"swell-node.conf\"");
+            return List.of(
+                    PROVIDER + " must be cluster in a service, was: " + provider + "; " + MissingCluster.cure(config));
         }
         List<String> findings = new ArrayList<>(seedNodes());
         findings.addAll(roleFindings());

@@ -80,7 +80,7 @@ class DoctorCommandTest {
             delimiter = '|',
             textBlock =
                     """
-            akka.actor.provider = local                                     | begin the file with include "swell-node.conf"
+            akka.actor.provider = local                                     | write akka.actor.provider = cluster in place of local
             akka.cluster.seed-nodes = ["akka://shop@127.0.0.1:1"]           | write akka://swell@127.0.0.1:1
             akka.cluster.seed-nodes = ["127.0.0.1:1"]                       | must be such as akka://swell@HOST:PORT
             akka.cluster.seed-nodes = ["akka://swell@node1.invalid:1"]      | set akka.remote.artery.canonical.hostname
