@@ -12,9 +12,11 @@ import io.swell.shared.input.NearestKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,12 +143,15 @@ public record RouterEntry(String path, ConfigObject settings) {
     /** @param declared the names under {@code swell.deployments} */
     static List<ConfigProblem> problemsIn(Config resolved, Set<String> declared) {
         List<RouterEntry> all = allIn(resolved);
+        Map<String, List<RouterEntry>> byDeployment =
+                all.stream().collect(Collectors.groupingBy(RouterEntry::deployment));
         return all.stream()
-                .flatMap(entry -> entry.problem(resolved, all, declared).stream())
+                .flatMap(entry -> entry.problem(resolved, byDeployment, declared).stream())
                 .toList();
     }
 
-    private Optional<ConfigProblem> problem(Config resolved, List<RouterEntry> all, Set<String> declared) {
+    private Optional<ConfigProblem> problem(
+            Config resolved, Map<String, List<RouterEntry>> byDeployment, Set<String> declared) {
         String name = deployment();
         boolean isWritten = settings.containsKey(DEPLOYMENT);
         String key = SECTION + ".\"" + path + "\"." + DEPLOYMENT;
@@ -175,11 +180,8 @@ public record RouterEntry(String path, ConfigObject settings) {
             return Optional.of(new ConfigProblem(DeploymentsReader.DEPLOYMENTS + "." + name, rule, "", origin));
         }
         // Pools that only happen to have the same name would get each other's actors.
-        return all.stream()
-                .filter(other -> !isWritten
-                        && !other.path.equals(path)
-                        && !other.settings.containsKey(DEPLOYMENT)
-                        && other.deployment().equals(name))
+        return byDeployment.getOrDefault(name, List.of()).stream()
+                .filter(other -> !isWritten && !other.path.equals(path) && !other.settings.containsKey(DEPLOYMENT))
                 .findFirst()
                 .map(other -> new ConfigProblem(
                         key, "must be set, since " + other.path + " would have the same deployment", "", origin));

@@ -66,7 +66,7 @@ public final class RoutePublisher {
             unhealthy.remove(routes.deployment());
         } else if (unhealthy.add(routes.deployment())) {
             log.warn(
-                    "Deployment is unhealthy. Fix its code or configuration; its replicas' nodes log the stack trace. deployment={} why={}",
+                    "Deployment is unhealthy. Fix its code or configuration; if a replica has failed, its node logs the stack trace. deployment={} why={}",
                     routes.deployment(),
                     routes.detail());
         }
