@@ -1,4 +1,4 @@
-/** What Swell adds to a program that replaces its pools: threads, time to start and end, and CPU time. */
+/** Internal. What Swell adds to a program that replaces its pools: threads, time to start and end, and CPU time. */
 @NullMarked
 package io.swell.bench.guest;
 
