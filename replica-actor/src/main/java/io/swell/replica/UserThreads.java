@@ -10,6 +10,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,13 +37,13 @@ final class UserThreads extends ExecutorServiceConfigurator {
 
     @Override
     public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threads) {
-        ThreadFactory named =
-                threads instanceof MonitorableThreadFactory akkas ? akkas.withName(akkas.name() + "-" + id) : threads;
-        return () -> virtual ? virtual(id, most, named) : new ThreadsOnDemand(most, named);
+        String name = threads instanceof MonitorableThreadFactory akkas ? akkas.name() + "-" + id : id;
+        Supplier<ExecutorService> platform = () -> new ThreadsOnDemand(most, name, threads);
+        return () -> virtual ? virtual(id, platform) : platform.get();
     }
 
     /** By reflection, since they came with Java 21. */
-    private static ExecutorService virtual(String id, int most, ThreadFactory platform) {
+    private static ExecutorService virtual(String id, Supplier<ExecutorService> platform) {
         try {
             Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
             Class<?> type = Class.forName("java.lang.Thread$Builder");
@@ -55,7 +56,7 @@ final class UserThreads extends ExecutorServiceConfigurator {
             LOG.warn(
                     "virtual-threads needs Java 21 or later; uses ordinary threads. Upgrade Java, or turn the key off. dispatcher={}",
                     id);
-            return new ThreadsOnDemand(most, platform);
+            return platform.get();
         } catch (InvocationTargetException e) {
             throw new IllegalStateException("virtual threads cannot be used", e);
         }

@@ -67,12 +67,23 @@ public final class Guest implements Bench {
                 }
                 if (call.includes("idle")) {
                     Rig.sleep(Duration.ofSeconds(call.quick() ? 2 : 10));
+                    JsonNode before = jvm.ask("threads");
                     CpuUse idle =
                             CpuUse.during(List.of(jvm), () -> Rig.sleep(Duration.ofSeconds(call.quick() ? 5 : 30)));
                     idlePercent.add(idle.micros() / 1e4 / idle.seconds());
+                    if (call.has("--verbose")) {
+                        printMillisSince(before, jvm.ask("threads"));
+                    }
                 }
                 jvm.requireCleanLog();
             }
+        }
+
+        private static void printMillisSince(JsonNode before, JsonNode after) {
+            after.fieldNames()
+                    .forEachRemaining(name -> System.out.printf(
+                            "%6.0f ms idle: %s%n",
+                            (after.path(name).asLong() - before.path(name).asLong()) / 1e6, name));
         }
 
         /** As many lives go before, to warm the JVM. */

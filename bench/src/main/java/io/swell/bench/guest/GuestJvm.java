@@ -11,6 +11,9 @@ import java.util.TreeMap;
 /** A JVM that runs a {@link PoolProgram} for {@link Guest}. Its arguments are whether it has Swell, and the number of pools. */
 public final class GuestJvm {
 
+    /** At first the code is so slow that the load is not even: it comes as a backlog. */
+    private static final int SETTLING_SECONDS = 10;
+
     private GuestJvm() {}
 
     public static void main(String[] arguments) {
@@ -38,8 +41,9 @@ public final class GuestJvm {
 
     private static Map<String, ?> load(PoolProgram program, JsonNode command) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        threads.resetPeakThreadCount();
         int perSecond = command.path("perSecond").asInt();
+        program.ask(perSecond * SETTLING_SECONDS, 1_000_000_000L / perSecond);
+        threads.resetPeakThreadCount();
         program.ask(perSecond * command.path("seconds").asInt(), 1_000_000_000L / perSecond);
         Map<String, Integer> byName = new TreeMap<>();
         Thread.getAllStackTraces()

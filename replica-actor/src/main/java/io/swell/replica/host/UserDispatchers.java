@@ -9,10 +9,10 @@ import akka.dispatch.ExecutorServiceConfigurator;
 import akka.dispatch.ExecutorServiceFactory;
 import akka.dispatch.MessageDispatcher;
 import akka.dispatch.MessageDispatcherConfigurator;
-import akka.dispatch.MonitorableThreadFactory;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.swell.replica.processors.ThreadGauge;
+import io.swell.replica.threads.SharedThreads;
 import io.swell.replica.threads.ThreadsOnDemand;
 import io.swell.shared.config.hocon.Origins;
 import io.swell.shared.id.DeploymentId;
@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Chooses the dispatcher for user code. With Swell's default, each deployment has its own threads, so that replicas
+ * Chooses the dispatcher for user code. With Swell's default, each deployment has its own pool of {@link SharedThreads}, so that replicas
  * that block do not affect other deployments. All deployments share a dispatcher that an operator configured.
  *
  * <p>Akka cannot unregister a dispatcher. So they are registered under numbers, and a deployment has a number only while it has replicas.
@@ -36,7 +36,6 @@ final class UserDispatchers {
 
     private static final String DEFAULT = "swell.replica-host.user-code-dispatcher";
 
-    private static final String SWELLS_EXECUTOR = "io.swell.replica.UserThreads";
     private static final String LIMIT = "thread-pool-executor.fixed-pool-size";
     private static final AtomicLong REGISTERED = new AtomicLong();
 
@@ -65,22 +64,25 @@ final class UserDispatchers {
     private final Config template;
     private final boolean isCopied;
     private final boolean isLimitWritten;
-    private final Consumer<DeploymentId> threadStarts;
+    private final Consumer<DeploymentId> threadArrives;
+    private final SharedThreads shared;
     private final Map<DeploymentId, Own> byDeployment = new HashMap<>();
     private final Queue<Registration> free = new ArrayDeque<>();
 
     /**
      * @param configured path of a dispatcher
-     * @param threadStarts is told of each measured thread, on that thread
+     * @param threadArrives is told of each thread that begins to work for a deployment, on that thread
      */
-    UserDispatchers(ActorSystem<?> system, String configured, Consumer<DeploymentId> threadStarts) {
+    UserDispatchers(ActorSystem<?> system, String configured, Consumer<DeploymentId> threadArrives) {
         this.dispatchers = Adapter.toClassic(system).dispatchers();
         this.configured = configured;
         this.template = dispatchers.config(DEFAULT);
         this.isCopied = configured.equals(DEFAULT) && template.getString("type").equals("Dispatcher");
         this.isLimitWritten = template.hasPath(LIMIT)
                 && !Origins.isReference(template.getValue(LIMIT).origin());
-        this.threadStarts = threadStarts;
+        this.threadArrives = threadArrives;
+        this.shared = new SharedThreads(
+                ThreadGauge.ofMovingThreads(dispatchers.prerequisites().threadFactory()));
     }
 
     /** The dispatcher of a deployment that has so many replicas here. Each can block a thread of its own, unless the user has written a limit. */
@@ -123,7 +125,7 @@ final class UserDispatchers {
         return registration;
     }
 
-    /** Its threads are named after the deployment. */
+    /** Threads are named after the deployment while it has them. */
     private DispatcherConfigurator measured(Config dispatcher, DeploymentId deployment, Own own) {
         DispatcherPrerequisites prerequisites = dispatchers.prerequisites();
         return new DispatcherConfigurator(dispatcher, prerequisites) {
@@ -135,24 +137,15 @@ final class UserDispatchers {
                     @Override
                     public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threads) {
                         String name = DEFAULT + "-" + deployment;
-                        if (!dispatcher.getString("executor").equals(SWELLS_EXECUTOR)) {
-                            // A fork-join pool takes Akka's factory only.
-                            return plain.createExecutorServiceFactory(name, threads);
-                        }
-                        ThreadFactory measured = own.gauge.measuring(
-                                threads instanceof MonitorableThreadFactory akkas
-                                        ? akkas.withName(akkas.name() + "-" + name)
-                                        : threads);
-                        ExecutorServiceFactory pools = plain.createExecutorServiceFactory(
-                                name,
-                                life -> measured.newThread(() -> {
-                                    threadStarts.accept(deployment);
-                                    life.run();
-                                }));
+                        ExecutorServiceFactory pools = plain.createExecutorServiceFactory(name, threads);
                         return () -> {
                             ExecutorService pool = pools.createExecutorService();
                             if (pool instanceof ThreadsOnDemand onDemand) {
                                 onDemand.raiseLimitBy(own.furtherThreads::get);
+                                onDemand.borrowFrom(shared, wakingNanos -> {
+                                    own.gauge.takeThisThread(wakingNanos);
+                                    threadArrives.accept(deployment);
+                                });
                             }
                             return pool;
                         };

@@ -26,6 +26,9 @@ public final class ThreadGauge {
     /** Waits are read only above this many processors, since that opens a file for each thread. */
     private static final double NOTABLE_CPU = 0.02;
 
+    /** A thread that moves on sooner takes its wait along, since reading that takes microseconds. */
+    private static final long SHORTEST_STAY_NANOS = 1_000_000;
+
     private static final long UNKNOWN = -1;
 
     private static final Path THIS_THREAD = Path.of("/proc/thread-self");
@@ -56,6 +59,12 @@ public final class ThreadGauge {
         long cpuNanos;
         long waitedNanos;
 
+        /** What it had allocated when it came to its present gauge. */
+        long bytesBefore;
+
+        /** When it last read its own wait. */
+        long waitReadNanos = System.nanoTime();
+
         /** Used only by the thread itself. */
         @Nullable
         ThreadGauge adopter;
@@ -68,31 +77,68 @@ public final class ThreadGauge {
         return own;
     });
 
+    /** Set for the threads of {@link #ofMovingThreads}. */
+    private static final ThreadLocal<Measured> MOVING = new ThreadLocal<>();
+
     private final Set<Measured> threads = ConcurrentHashMap.newKeySet();
 
-    /** Of the factory's threads that have ended: the CPU time that is not read yet, and all that they have allocated. */
-    private long endedCpuNanos;
+    /** Of the threads that have ended or moved on: the times that are not read yet, and all that they have allocated here. */
+    private long goneCpuNanos;
 
-    private long endedBytes;
+    private long goneWaitedNanos;
+    private long goneBytes;
 
-    /** A factory whose threads are measured. */
-    public ThreadFactory measuring(ThreadFactory factory) {
+    /** A factory whose threads can go from gauge to gauge, by {@link #takeThisThread}. */
+    public static ThreadFactory ofMovingThreads(ThreadFactory factory) {
         return task -> factory.newThread(() -> {
             Measured own = new Measured();
-            threads.add(own);
+            MOVING.set(own);
             try {
                 task.run();
             } finally {
-                ends(own);
+                if (own.adopter != null) {
+                    own.adopter.release(own, 0);
+                }
             }
         });
     }
 
-    private synchronized void ends(Measured own) {
+    /**
+     * Measures the calling thread from now on. What it has used so far stays with its former gauge.
+     *
+     * @param wakingNanos for how long this gauge has waited for it. So much of its wait for a CPU is not the former one's
+     */
+    public void takeThisThread(long wakingNanos) {
+        Measured own = MOVING.get();
+        if (own.adopter != null) {
+            own.adopter.release(own, wakingNanos);
+        }
+        own.adopter = this;
+        threads.add(own);
+    }
+
+    /** On the thread itself. */
+    private synchronized void release(Measured own, long wakingNanos) {
         threads.remove(own);
-        endedBytes += allocatedBy(own);
+        long bytes = allocatedBy(own);
+        goneBytes += bytes;
+        own.bytesBefore += bytes;
         if (THREADS.isThreadCpuTimeSupported()) {
-            endedCpuNanos += Math.max(0, THREADS.getCurrentThreadCpuTime() - own.cpuNanos);
+            long cpuNanos = Math.max(own.cpuNanos, THREADS.getCurrentThreadCpuTime());
+            goneCpuNanos += cpuNanos - own.cpuNanos;
+            own.cpuNanos = cpuNanos;
+        }
+        long nowNanos = System.nanoTime();
+        if (own.schedstat != null && nowNanos - own.waitReadNanos > SHORTEST_STAY_NANOS) {
+            own.waitReadNanos = nowNanos;
+            long total = WaitGauge.waitOfThisThread();
+            if (own.waitedNanos == UNKNOWN || total == UNKNOWN) {
+                own.waitedNanos = total;
+            } else {
+                long waitedHere = Math.max(0, total - own.waitedNanos - wakingNanos);
+                goneWaitedNanos += waitedHere;
+                own.waitedNanos += waitedHere;
+            }
         }
     }
 
@@ -121,13 +167,13 @@ public final class ThreadGauge {
 
     /** What its threads have allocated so far, garbage included. */
     public synchronized long allocatedBytes() {
-        return endedBytes + threads.stream().mapToLong(ThreadGauge::allocatedBy).sum();
+        return goneBytes + threads.stream().mapToLong(ThreadGauge::allocatedBy).sum();
     }
 
     @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
     private static long allocatedBy(Measured measured) {
         return THREADS instanceof com.sun.management.ThreadMXBean counting
-                ? Math.max(0, counting.getThreadAllocatedBytes(measured.thread.getId()))
+                ? Math.max(0, counting.getThreadAllocatedBytes(measured.thread.getId()) - measured.bytesBefore)
                 : 0;
     }
 
@@ -151,12 +197,14 @@ public final class ThreadGauge {
      */
     @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
     public synchronized Reading read(double seconds, boolean isProcessBusy) {
-        if ((threads.isEmpty() && endedCpuNanos == 0) || !THREADS.isThreadCpuTimeSupported()) {
+        if ((threads.isEmpty() && goneCpuNanos == 0) || !THREADS.isThreadCpuTimeSupported()) {
             return Reading.IDLE;
         }
         threads.removeIf(each -> !each.thread.isAlive());
-        long cpuNanos = endedCpuNanos;
-        endedCpuNanos = 0;
+        long cpuNanos = goneCpuNanos;
+        double waited = goneWaitedNanos / 1e9 / seconds;
+        goneCpuNanos = 0;
+        goneWaitedNanos = 0;
         List<Measured> ran = new ArrayList<>();
         for (Measured each : threads) {
             long now = THREADS.getThreadCpuTime(each.thread.getId());
@@ -171,7 +219,6 @@ public final class ThreadGauge {
             ran.forEach(each -> each.waitedNanos = UNKNOWN);
             return new Reading(cpu, 0);
         }
-        double waited = 0;
         int runnable = 0;
         for (Measured each : ran) {
             if (each.schedstat != null) {

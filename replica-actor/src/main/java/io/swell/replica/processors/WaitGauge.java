@@ -169,7 +169,7 @@ public final class WaitGauge {
     }
 
     /** A stream, since a channel would fail on a thread that is interrupted. */
-    private static long waitOfThisThread() {
+    static long waitOfThisThread() {
         try (InputStream in = new FileInputStream("/proc/thread-self/schedstat")) {
             byte[] line = new byte[64];
             return ThreadGauge.waitIn(new String(line, 0, Math.max(0, in.read(line)), US_ASCII));

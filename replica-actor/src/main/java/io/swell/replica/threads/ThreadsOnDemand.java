@@ -10,14 +10,14 @@ import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A pool for tasks that may block. A thread runs short tasks one after the other, since waking a second one takes longer
- * than they do. Another thread is started, up to a limit, if queued tasks would probably wait longer than that, or if
- * one has waited for a millisecond because something blocks. {@link CachedThreads} says when threads end.
+ * than they do. Another thread is borrowed, up to a limit, if queued tasks would probably wait longer than that, or if
+ * one has waited for a millisecond because something blocks. The threads are {@link SharedThreads}.
  *
  * <p>Unlimited tasks neither count towards the limit nor wait because of it.
  */
@@ -29,26 +29,26 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
     /** After this time, threads that still run the same tasks are believed to block. */
     private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** The same if a further thread must be started in a crowded JVM. That costs more than most calls, and a busy CPU delays any task for milliseconds. */
-    private static final long SCARCE_PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-
     private static final long LONGEST_GUESS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A task's share in the average is one in this many. */
     private static final int AVERAGED = 8;
 
-    private static final ThreadLocal<ThreadsOnDemand> CURRENT = new ThreadLocal<>();
+    /** What queued tasks need beside the threads that are busy. */
+    private enum Need {
+        NOTHING,
+        WATCH,
+        FIRST_THREAD,
+        FURTHER_THREAD
+    }
+
+    private static final ThreadLocal<@Nullable ThreadsOnDemand> CURRENT = new ThreadLocal<>();
 
     private final int most;
     private volatile IntSupplier further = () -> 0;
-    private final CachedThreads threads;
-
-    private final Runnable worker = this::work;
-
-    private final Runnable watcher = this::watch;
-
-    /** Stands in for the watcher while threads are scarce, so that a deployment with few and short calls needs only one. */
-    private final Runnable timer = this::startIfStillWaiting;
+    private final String name;
+    private volatile SharedThreads.Borrower threads;
+    private volatile boolean isShutdown;
 
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private final Queue<Runnable> waitingUnlimited = new ArrayDeque<>();
@@ -57,7 +57,7 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
 
     private int runningLimited;
     private int runningUnlimited;
-    /** Whether one more thread waits to see if the busy ones go on. */
+    /** Whether a timer will look if the busy threads go on. */
     private boolean isWatched;
 
     private long taken;
@@ -65,12 +65,20 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
     /** How long tasks take, on average. */
     private long typicalNanos;
 
-    public ThreadsOnDemand(int most, ThreadFactory factory) {
+    /** @param name of its threads, before their numbers */
+    public ThreadsOnDemand(int most, String name, ThreadFactory factory) {
         this.most = most;
-        this.threads = new CachedThreads(life -> factory.newThread(() -> {
-            CURRENT.set(this);
-            life.run();
-        }));
+        this.name = name;
+        this.threads = new SharedThreads(factory).new Borrower(name, waking -> {}, this::work);
+    }
+
+    /**
+     * Uses these threads instead of the factory's. To be called before the first task.
+     *
+     * @param arrives runs on each thread that is new or comes from another pool, with the nanoseconds that this one has waited for it
+     */
+    public void borrowFrom(SharedThreads shared, LongConsumer arrives) {
+        threads = shared.new Borrower(name, arrives, this::work);
     }
 
     /** The number is asked for each time that the limit is checked. */
@@ -106,105 +114,68 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
         if (isShutdown()) {
             throw new RejectedExecutionException("the pool has been shut down");
         }
-        Runnable missing;
+        Need need;
         synchronized (waiting) {
             queue.add(task);
-            missing = missingThread();
+            need = need();
         }
-        if (!start(missing)) {
-            synchronized (waiting) {
-                if (busy == 0 && queue.remove(task)) {
-                    throw new RejectedExecutionException("the system has no thread for it");
-                }
-            }
-        }
+        meet(need);
     }
 
-    /** The thread that queued tasks need in addition to those there are; null for none. Needs the lock. */
-    private @Nullable Runnable missingThread() {
-        boolean isAtLimit = busy - runningUnlimited + (isWatched ? 1 : 0) >= limit();
-        int tasks = waitingUnlimited.size() + (isAtLimit ? 0 : waiting.size());
+    /** The caller must {@link #meet} it. Needs the lock. */
+    private Need need() {
+        int tasks = startableTasks();
         if (tasks == 0) {
-            return null;
+            return Need.NOTHING;
         }
-        boolean isScarce = threads.isScarceBeyond(busy);
-        if (busy == 0 || tasks * typicalNanos > busy * (isScarce ? SCARCE_PATIENCE_NANOS : WAKING_NANOS)) {
-            busy++;
-            return worker;
+        if (busy == 0 || tasks * typicalNanos > busy * WAKING_NANOS) {
+            return busy++ == 0 ? Need.FIRST_THREAD : Need.FURTHER_THREAD;
         }
         if (isWatched) {
-            return null;
+            return Need.NOTHING;
         }
         isWatched = true;
         takenBeforeWatch = taken;
-        return isScarce ? timer : watcher;
+        return Need.WATCH;
     }
 
-    /** Returns false if the system has no more threads: then those that are busy run all tasks. */
-    private boolean start(@Nullable Runnable missing) {
-        try {
-            if (missing == timer) {
-                CachedThreads.later(timer, SCARCE_PATIENCE_NANOS);
-            } else if (missing != null) {
-                threads.execute(missing);
-            }
-            return true;
-        } catch (RejectedExecutionException | OutOfMemoryError e) {
-            synchronized (waiting) {
-                if (missing == worker) {
-                    busy--;
-                } else {
-                    isWatched = false;
-                }
-            }
-            return false;
+    /** The queued tasks that a further thread could begin. Needs the lock. */
+    private int startableTasks() {
+        return waitingUnlimited.size() + (busy - runningUnlimited >= limit() ? 0 : waiting.size());
+    }
+
+    private void meet(Need need) {
+        if (need == Need.WATCH) {
+            SharedThreads.later(this::borrowIfStillWaiting, PATIENCE_NANOS);
+        } else if (need != Need.NOTHING) {
+            threads.borrow(need == Need.FIRST_THREAD);
         }
     }
 
-    private void watch() {
-        synchronized (waiting) {
-            takenBeforeWatch = taken;
-        }
-        LockSupport.parkNanos(PATIENCE_NANOS);
-        if (needsWorkerAfterWatch(PATIENCE_NANOS)) {
-            work();
-        }
-    }
-
-    private void startIfStillWaiting() {
-        synchronized (waiting) {
-            // A worker that has not begun lacks a CPU, as another would. It looks at the queue with its first task.
-            if (busy > runningLimited + runningUnlimited) {
-                isWatched = false;
-                return;
-            }
-            // The estimate doubles while all threads block, or half of a burst would start one task at a time.
-            long blockedNanos = Math.max(SCARCE_PATIENCE_NANOS, Math.min(LONGEST_GUESS_NANOS, 2 * typicalNanos));
-            if (!needsWorkerAfterWatch(blockedNanos)) {
-                return;
-            }
-        }
-        start(worker);
-    }
-
-    /** @param blockedNanos how long tasks are believed to take if none was taken meanwhile */
-    private boolean needsWorkerAfterWatch(long blockedNanos) {
+    private void borrowIfStillWaiting() {
         synchronized (waiting) {
             isWatched = false;
-            if (waiting.isEmpty() && waitingUnlimited.isEmpty()) {
-                return false;
+            // A thread that has not begun lacks a CPU, as another would. It looks at the queue with its first task.
+            if (startableTasks() == 0 || busy > runningLimited + runningUnlimited) {
+                return;
             }
             if (taken == takenBeforeWatch) {
-                typicalNanos = Math.max(typicalNanos, blockedNanos);
+                // The estimate doubles while all threads block, or half of a burst would start one task at a time.
+                typicalNanos = Math.max(PATIENCE_NANOS, Math.min(LONGEST_GUESS_NANOS, 2 * typicalNanos));
             }
             busy++;
-            return true;
         }
+        meet(Need.FURTHER_THREAD);
     }
 
     /** An agent would give all tasks of a thread the context of the one that has woken it. */
     private void work() {
-        ThreadContext.NONE.run(this::runTasks);
+        CURRENT.set(this);
+        try {
+            ThreadContext.NONE.run(this::runTasks);
+        } finally {
+            CURRENT.set(null);
+        }
     }
 
     private void runTasks() {
@@ -212,7 +183,7 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
         long tookNanos = 0;
         while (true) {
             Runnable task;
-            Runnable missing;
+            Need need;
             synchronized (waiting) {
                 if (source != null) {
                     countRunning(source, -1);
@@ -222,13 +193,16 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
                 task = source.poll();
                 if (task == null) {
                     busy--;
+                    if (isShutdown) {
+                        waiting.notifyAll();
+                    }
                     return;
                 }
                 countRunning(source, 1);
                 taken++;
-                missing = missingThread();
+                need = need();
             }
-            start(missing);
+            meet(need);
             tookNanos = run(task);
         }
     }
@@ -256,13 +230,18 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
 
     @Override
     public void shutdown() {
-        threads.shutdown();
+        synchronized (waiting) {
+            isShutdown = true;
+            waiting.notifyAll();
+        }
+        threads.close();
     }
 
     @Override
     public List<Runnable> shutdownNow() {
+        shutdown();
         synchronized (waiting) {
-            threads.shutdownNow(); // with the lock, since interrupted threads would take the next tasks
+            threads.interrupt(); // with the lock, since interrupted threads would take the next tasks
             List<Runnable> neverBegun = new ArrayList<>(waiting);
             neverBegun.addAll(waitingUnlimited);
             waiting.clear();
@@ -273,16 +252,24 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
 
     @Override
     public boolean isShutdown() {
-        return threads.isShutdown();
+        return isShutdown;
     }
 
     @Override
     public boolean isTerminated() {
-        return threads.isTerminated();
+        synchronized (waiting) {
+            return isShutdown && busy == 0;
+        }
     }
 
     @Override
     public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-        return threads.awaitTermination(timeout, unit);
+        long endNanos = System.nanoTime() + unit.toNanos(timeout);
+        synchronized (waiting) {
+            while (!isTerminated() && endNanos - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(waiting, endNanos - System.nanoTime());
+            }
+            return isTerminated();
+        }
     }
 }

@@ -1,4 +1,4 @@
-/** Internal. The threads on which user code runs. {@code CachedThreads} ends those of an idle deployment. */
+/** Internal. The threads on which user code runs. Each deployment has a pool, which borrows {@code SharedThreads}. */
 @NullMarked
 package io.swell.replica.threads;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each deployment has threads of its own, so blocking code does not delay other deployments. */
+/** Each deployment has a pool of its own, so blocking code does not delay other deployments. */
 final class UserDispatchersTest {
 
     private static final String DEFAULT = "swell.replica-host.user-code-dispatcher";

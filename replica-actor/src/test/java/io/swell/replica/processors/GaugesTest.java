@@ -20,11 +20,13 @@ class GaugesTest {
         assumeTrue(Files.exists(Path.of("/proc/thread-self/schedstat")), "only Linux counts the wait");
         int threads = 2 * Runtime.getRuntime().availableProcessors();
         ThreadGauge gauge = new ThreadGauge();
-        ExecutorService pool = Executors.newFixedThreadPool(threads, gauge.measuring(Executors.defaultThreadFactory()));
+        ExecutorService pool =
+                Executors.newFixedThreadPool(threads, ThreadGauge.ofMovingThreads(Executors.defaultThreadFactory()));
         CountDownLatch done = new CountDownLatch(threads);
         try {
             for (int i = 0; i < threads; i++) {
                 pool.execute(() -> {
+                    gauge.takeThisThread(0);
                     computeUntil(50);
                     done.countDown();
                 });
@@ -45,7 +47,8 @@ class GaugesTest {
     void aThreadThatHasEndedCountsOnce() throws InterruptedException {
         ThreadGauge gauge = new ThreadGauge();
         List<byte[]> kept = new ArrayList<>();
-        Thread thread = gauge.measuring(Thread::new).newThread(() -> {
+        Thread thread = ThreadGauge.ofMovingThreads(Thread::new).newThread(() -> {
+            gauge.takeThisThread(0);
             kept.add(new byte[1_000_000]);
             computeUntil(50);
         });
@@ -55,6 +58,27 @@ class GaugesTest {
         assertThat(gauge.allocatedBytes()).isGreaterThan(kept.get(0).length);
         assertThat(gauge.read(1, false).cpu()).isGreaterThanOrEqualTo(0.05);
         assertThat(gauge.read(1, false).cpu()).isZero();
+    }
+
+    @Test
+    void aThreadThatMovesLeavesItsUseWithEachGauge() throws InterruptedException {
+        ThreadGauge first = new ThreadGauge();
+        ThreadGauge second = new ThreadGauge();
+        List<byte[]> kept = new ArrayList<>();
+        Thread thread = ThreadGauge.ofMovingThreads(Thread::new).newThread(() -> {
+            first.takeThisThread(0);
+            kept.add(new byte[5_000_000]);
+            computeUntil(300);
+            second.takeThisThread(0);
+            computeUntil(400);
+        });
+        thread.start();
+        thread.join();
+
+        assertThat(first.allocatedBytes()).isGreaterThan(kept.get(0).length);
+        assertThat(second.allocatedBytes()).isLessThan(first.allocatedBytes());
+        assertThat(first.read(1, false).cpu()).isGreaterThanOrEqualTo(0.3);
+        assertThat(second.read(1, false).cpu()).isStrictlyBetween(0.0, 0.3);
     }
 
     @Test

@@ -4,16 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +19,9 @@ final class ThreadsOnDemandTest {
 
     private final AtomicInteger threads = new AtomicInteger();
     private final CountDownLatch release = new CountDownLatch(1);
+    private final CountDownLatch wasRefused = new CountDownLatch(1);
     private volatile boolean isExhausted;
-    private final ThreadsOnDemand pool = new ThreadsOnDemand(MOST, this::thread);
+    private final ThreadsOnDemand pool = new ThreadsOnDemand(MOST, "pool", this::thread);
 
     @AfterEach
     void close() {
@@ -42,61 +39,6 @@ final class ThreadsOnDemandTest {
         pool.execute(done::countDown);
 
         await(done);
-    }
-
-    @Test
-    void idleThreadsEndWhenManyOtherPoolsWereUsedAndBusyOnesGoOn() throws Exception {
-        Future<Boolean> busy = pool.submit(() -> release.await(1, TimeUnit.MINUTES));
-        List<ThreadsOnDemand> others = Stream.generate(() -> new ThreadsOnDemand(1, Thread::new))
-                .limit(CachedThreads.MOST_POOLS + 1)
-                .toList();
-        try {
-            List<Thread> used = new ArrayList<>();
-            for (ThreadsOnDemand other : others) {
-                used.add(other.submit(Thread::currentThread).get());
-            }
-
-            used.get(0).join(30_000);
-            assertThat(used.get(0).isAlive()).isFalse();
-            assertThat(used.get(used.size() - 1).isAlive()).isTrue();
-            assertThat(others.get(0).submit(() -> "again").get()).isEqualTo("again");
-            assertThat(pool.submit(() -> "beside").get(30, TimeUnit.SECONDS)).isEqualTo("beside");
-            release.countDown();
-            assertThat(busy.get()).isTrue();
-        } finally {
-            others.forEach(ThreadsOnDemand::shutdown);
-        }
-    }
-
-    @Test
-    void amongManyPoolsEachKeepsAtMostOneIdleThread() throws Exception {
-        List<ThreadsOnDemand> others = Stream.generate(() -> new ThreadsOnDemand(1, Thread::new))
-                .limit(CachedThreads.MOST_POOLS / 2)
-                .toList();
-        try {
-            for (ThreadsOnDemand other : others) {
-                other.submit(() -> {}).get();
-            }
-            CyclicBarrier together = new CyclicBarrier(MOST);
-            Callable<Thread> meet = () -> {
-                together.await();
-                return Thread.currentThread();
-            };
-            List<Thread> used = new ArrayList<>();
-            for (Future<Thread> each : pool.invokeAll(Collections.nCopies(MOST, meet))) {
-                used.add(each.get());
-            }
-
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-            while (used.stream().filter(Thread::isAlive).count() > 1 && System.nanoTime() - deadline < 0) {
-                for (Thread each : used) {
-                    each.join(50);
-                }
-            }
-            assertThat(used.stream().filter(Thread::isAlive).count()).isLessThanOrEqualTo(1);
-        } finally {
-            others.forEach(ThreadsOnDemand::shutdown);
-        }
     }
 
     @Test
@@ -187,12 +129,14 @@ final class ThreadsOnDemandTest {
     }
 
     @Test
-    void aTaskIsRefusedIfTheSystemCannotCreateAnyThread() throws Exception {
+    void aTaskWaitsUntilTheSystemCanCreateAThread() throws Exception {
         isExhausted = true;
-        assertThatThrownBy(() -> pool.execute(() -> {})).isInstanceOf(RejectedExecutionException.class);
+        Future<String> task = pool.submit(() -> "done");
+        await(wasRefused);
 
         isExhausted = false;
-        blockThread();
+
+        assertThat(task.get(10, TimeUnit.SECONDS)).isEqualTo("done");
     }
 
     @Test
@@ -243,6 +187,7 @@ final class ThreadsOnDemandTest {
     private Thread thread(Runnable task) {
         threads.incrementAndGet();
         if (isExhausted) {
+            wasRefused.countDown();
             throw new OutOfMemoryError("unable to create native thread");
         }
         Thread thread = new Thread(task);
