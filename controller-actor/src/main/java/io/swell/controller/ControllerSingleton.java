@@ -18,7 +18,7 @@ import io.swell.controller.saved.ControllerData;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.ControllerCommand;
 import java.time.Duration;
-import java.util.random.RandomGenerator;
+import java.util.SplittableRandom;
 
 /** Runs the controller as a cluster singleton. */
 public final class ControllerSingleton {
@@ -51,7 +51,7 @@ public final class ControllerSingleton {
         }
         ControllerHosts.startHistory(system);
         Behavior<ControllerCommand> controller = Behaviors.supervise(
-                        ControllerActor.create(settings, System::nanoTime, RandomGenerator.getDefault()))
+                        ControllerActor.create(settings, System::nanoTime, new SplittableRandom()))
                 .onFailure(SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(5), 0.2));
         return ClusterSingleton.get(system)
                 .init(SingletonActor.of(SingletonName.guard(controller, name), name)

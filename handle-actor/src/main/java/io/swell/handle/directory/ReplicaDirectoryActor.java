@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
@@ -97,7 +98,7 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
      */
     private static final Duration KEPT_UNUSED = Duration.ofSeconds(5);
 
-    private static final RandomGenerator RANDOM = RandomGenerator.getDefault();
+    private static final RandomGenerator RANDOM = new SplittableRandom();
 
     private final TimerScheduler<DirectoryCommand> timers;
     private final Duration deathGrace;

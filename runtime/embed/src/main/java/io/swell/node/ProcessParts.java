@@ -90,10 +90,10 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and connects the actors of one process, once per actor system. Its roles decide which there are. */
@@ -223,7 +223,7 @@ public final class ProcessParts implements HandleRegistry {
                         directory,
                         System::nanoTime,
                         () -> new PreciseTimer(system.name() + "-swell-metrics-pusher"),
-                        RandomGenerator.getDefault()),
+                        new SplittableRandom()),
                 "swell-metrics-pusher");
         laterPusher.set(pusher); // nothing is routed before the pusher has reported
         this.host = Cluster.get(system).selfMember().hasRole(REPLICA_ROLE)
@@ -342,8 +342,7 @@ public final class ProcessParts implements HandleRegistry {
     }
 
     private Behavior<HandleCommand> handleBehavior(HandleId id) {
-        return HandleActor.create(
-                id, settings.handle(), directory, this, System::nanoTime, RandomGenerator.getDefault());
+        return HandleActor.create(id, settings.handle(), directory, this, System::nanoTime, new SplittableRandom());
     }
 
     private HandleId nextHandle(DeploymentId deployment) {
