@@ -41,7 +41,7 @@ public final class LocalController implements Extension {
 
     /** Completes when a controller first begins to decide here, on its thread. */
     public CompletionStage<ActorRef<ControllerCommand>> first() {
-        return first.minimalCompletionStage();
+        return first.copy();
     }
 
     /** Completes when the controller that runs here has saved its state and ended; at once if none runs. */

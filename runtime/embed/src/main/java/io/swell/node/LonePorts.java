@@ -2,6 +2,7 @@ package io.swell.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import io.swell.node.checks.LibraryVersions;
 import io.swell.node.remoting.ClusterPort;
 import io.swell.node.remoting.PortClaim;
 import io.swell.shared.annotation.InternalApi;
@@ -36,6 +37,7 @@ public final class LonePorts {
 
     /** The same for the program's own actor system, of which tests start several at once. Wrong settings are left to Swell's start. */
     public static Config chooseForProgram(Config config, PortClaim claim) {
+        LibraryVersions.requireConfigLibrary(); // Swell reads its settings here first
         try {
             boolean isTcp = config.getString("akka.remote.artery.transport").endsWith("tcp");
             return isTcp && isDefault(config, CLUSTER_PORT) ? choose(config, claim::take) : config;

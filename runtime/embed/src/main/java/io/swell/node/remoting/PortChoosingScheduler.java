@@ -9,7 +9,6 @@ import akka.remote.RemoteTransportException;
 import com.typesafe.config.Config;
 import io.swell.node.LonePorts;
 import io.swell.node.NodeMain;
-import io.swell.node.checks.LibraryVersions;
 import java.lang.reflect.Field;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
@@ -75,7 +74,6 @@ public final class PortChoosingScheduler extends LightArrayRevolverScheduler {
 
     @SuppressWarnings("ReferenceEquality")
     private static void prepare(ActorSystem.Settings settings, PortClaim claim) throws ReflectiveOperationException {
-        LibraryVersions.requireConfigLibrary(); // Swell reads its settings here first
         Config chosen = NodeMain.hasCreated(settings)
                 ? settings.config()
                 : LonePorts.chooseForProgram(settings.config(), claim);
