@@ -262,13 +262,15 @@ public final class StatusBoard {
         }
         FleetView view = fleet.of(deployment);
         boolean tellsWhy = view.health() == DeploymentHealth.UNHEALTHY || (view.running() == 0 && view.pending() > 0);
+        List<Located> located = located(deployment);
         return new PublishedRoutes(
                 deployment,
                 DeploymentStatuses.availability(view),
                 tellsWhy ? view.detail() : "",
                 specs.limits(config, autoscaler.of(deployment).slots().present())
-                        .withMostBusyActors(autoscaler.of(deployment).outlook().mostBusyActors()),
-                located(deployment));
+                        .withMostBusyActors(autoscaler.of(deployment).outlook().mostBusyActors())
+                        .withAtMaximum(located.size() >= config.autoscaling().maxReplicas()),
+                located);
     }
 
     private List<Located> located(DeploymentId deployment) {

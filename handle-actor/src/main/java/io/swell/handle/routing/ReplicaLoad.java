@@ -153,6 +153,10 @@ public final class ReplicaLoad {
         return window.pace().state().takesMessages();
     }
 
+    boolean isOccupied() {
+        return window.pace().occupied();
+    }
+
     boolean isStuckInStash() {
         return window.pace().stuckInStash();
     }

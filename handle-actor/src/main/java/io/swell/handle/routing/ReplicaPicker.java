@@ -36,6 +36,9 @@ final class ReplicaPicker {
     /** A call waits beside a free cold slot for at most this part of its timeout. */
     private static final int TIMEOUT_DIVISOR = 50;
 
+    /** If no further actor has come within this time, none may come soon, and a message goes to an occupied one. */
+    private static final long OWN_ACTOR_NANOS = 1_000_000_000;
+
     private final RunningReplicas running;
     private final Call call;
     private final long nowNanos;
@@ -250,7 +253,26 @@ final class ReplicaPicker {
         }
         return replica.hasRoom(max, call.rank(), nowNanos)
                 && mayUse(replica)
+                && (!replica.isOccupied() || mayWaitIn(replica))
                 && (!replica.isSuspect() || mayHaveMore(replica));
+    }
+
+    /** As in a pool, a message gets an actor of its own while there can be one, and the rest go round evenly. */
+    private boolean mayWaitIn(ReplicaLoad occupied) {
+        MessageOrder order = call.order();
+        if (call.addressee() != null
+                || (order != null && order.keeperOf(call) == occupied)
+                || call.ageNanos(nowNanos) >= OWN_ACTOR_NANOS) {
+            return true;
+        }
+        boolean areAllThere = running.limits().atMaximum()
+                || candidates.size() < running.replicas().size();
+        return areAllThere
+                && candidates.stream()
+                        .noneMatch(it -> it.reserved() < occupied.reserved()
+                                && it.isUsable()
+                                && it.takesMessages()
+                                && isSound(it));
     }
 
     private @Nullable ReplicaLoad reserve(List<ReplicaLoad> replicas, Predicate<ReplicaLoad> fits) {

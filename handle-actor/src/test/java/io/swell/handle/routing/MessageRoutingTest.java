@@ -2,6 +2,7 @@ package io.swell.handle.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.hosts.ServingState;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -299,6 +301,34 @@ class MessageRoutingTest {
         }
     }
 
+    private static Story withOccupiedActors(boolean atMaximum) {
+        ReplicaPace occupied = new ReplicaPace(ServingState.SERVING, 0, 16, true, false, 0, true);
+        ReplicaPace slowToTell = new ReplicaPace(ServingState.SERVING, 0, 2, true, false, 0, true);
+        return new Story(occupied, slowToTell).with(limits -> limits.withAtMaximum(atMaximum));
+    }
+
+    @Test
+    void aMessageWaitsASecondForAnActorOfItsOwnBeforeItGoesToAnOccupiedOne() {
+        Story story = withOccupiedActors(false);
+
+        story.send(1);
+        story.dispatcher.dispatch(SECOND - MILLI);
+        assertThat(story.sent).isEmpty();
+        assertThat(story.dispatcher.nextDue().orElseThrow()).isLessThan(SECOND + 100 * MILLI);
+
+        story.dispatcher.dispatch(SECOND);
+        assertThat(story.sent).hasSize(1);
+    }
+
+    @Test
+    void atTheMaximumMessagesGoRoundOccupiedActorsEvenly() {
+        Story story = withOccupiedActors(true);
+
+        story.send(10);
+
+        assertThat(story.got).containsExactly(3, 2);
+    }
+
     @Test
     void aQuickActorThatRepliesIsNoSuspect() {
         assertThat(new Story(serving(50 * MILLI), serving(1_000)).play(1, 1_000, 0).got[0])
@@ -368,13 +398,17 @@ class MessageRoutingTest {
         }
 
         Story limitedTo(int mostBusy) {
+            return with(limits -> limits.withMostBusyActors(mostBusy));
+        }
+
+        Story with(UnaryOperator<RoutingLimits> change) {
             RunningReplicas all = ongoing.replicas();
             route(
                     new RunningReplicas(
                             2,
                             all.availability(),
                             "",
-                            all.limits().withMostBusyActors(mostBusy),
+                            change.apply(all.limits()),
                             replicas,
                             all.line(),
                             all.history(),

@@ -26,8 +26,11 @@ public final class ActorPace {
 
     private static final int TURNS = 64;
 
-    /** Enough open replies to show a stash. Once replies overlap, so many times their number may be open. */
-    private static final int CREDIT = 8;
+    /** Enough open replies to show a queue, or to fill a small batch. Once replies overlap, half as many times their number may be open. */
+    private static final int CREDIT = 16;
+
+    /** An actor whose test has waited gets the next one after so many replies. That keeps the late ones below a twentieth. */
+    private static final int TEST_EVERY = 25;
 
     final StashPace stash = new StashPace();
     final ChildPace children = new ChildPace();
@@ -39,6 +42,8 @@ public final class ActorPace {
     private boolean isUncapped;
 
     private boolean leavesOpen;
+    private boolean hasOverlapped;
+    private int repliesSinceTest;
     private boolean hasNamedReplies;
     private int mostNamed;
 
@@ -78,9 +83,11 @@ public final class ActorPace {
     long replied(InnerQueue.@Nullable Request request, int open, long tookNanos, long nestedNanos, long nowNanos) {
         laterReply.add((double) tookNanos);
         long waitedNanos = request == null ? 0 : queue().replied(request, nestedNanos, nowNanos);
+        hasOverlapped |= queue().hasSeenOverlaps();
+        repliesSinceTest = Math.min(TEST_EVERY, repliesSinceTest + 1);
         if (lanes() > 0) {
             credit = Math.max(CREDIT, 4 * lanes());
-        } else if (request == null || (queue().hasSeenOverlaps() && credit < CREDIT * open)) {
+        } else if (request == null || (queue().hasSeenOverlaps() && credit < CREDIT / 2 * open)) {
             credit = Math.min(MOST_OPEN, credit + 2); // as TCP's slow start
         }
         return waitedNanos;
@@ -95,7 +102,7 @@ public final class ActorPace {
 
     /** As from a cache. To hold messages back from it would mostly delay those that need not wait. */
     private boolean answersMostAtOnce() {
-        return turn.samples() >= CREDIT && answeredShare.value() > 0.5;
+        return turn.samples() >= CREDIT / 2 && answeredShare.value() > 0.5;
     }
 
     private int lanes() {
@@ -116,18 +123,40 @@ public final class ActorPace {
         return !stash.isQueue() && (lanes() > 0 || !queue().hasSeenOverlaps());
     }
 
-    /** Whether its work goes on after its turns, and no reply has shown on how many messages it works at a time. */
     boolean mayWorkOnOne() {
+        return leavesOpen && isUntested();
+    }
+
+    /** Whether its work may go on after its turns, and nothing has shown on how many messages it works at a time. */
+    boolean isUntested() {
         boolean worksLater = hasLaterReplies()
                 ? laterReply.value() > Math.max(AHEAD_NANOS, turn.value())
                 : turn.value() < ReplicaPace.MOST_AHEAD_NANOS;
-        return leavesOpen
+        return !hasOverlapped
                 && !answersMostAtOnce()
                 && worksLater
                 && !stash.isQueue()
-                && children.lanes() == 0
-                && lanes() == 0
-                && !queue().hasSeenOverlaps();
+                && children.lanes() + lanes() == 0;
+    }
+
+    /** A test is a message beside an open one. It shows something only once the time of a reply is known. */
+    boolean needsTest() {
+        return repliesSinceTest >= (queue().seemsSerial() ? TEST_EVERY : 1);
+    }
+
+    void testBegins() {
+        repliesSinceTest = 0;
+    }
+
+    /** Whether the first reply to such a message is awaited like the end of a first turn. That ends once an actor is full of them. */
+    boolean awaitsFirstReply(Visit.Until until) {
+        return isUncapped && until != Visit.Until.POSSIBLE_REPLY && credit == CREDIT && isUntested();
+    }
+
+    /** Otherwise a message that is unanswered after its turn is not answered here. */
+    boolean mayReplyLater(Habits ofClass, Visit.Until until, long nowNanos) {
+        long patience = awaitsFirstReply(until) ? ReplicaState.FIRST_TURN_NANOS : Habits.FIRST_REPLY_NANOS;
+        return ofClass.hasRepliedLater() || nowNanos - ofClass.firstNanos < patience;
     }
 
     boolean hasLaterReplies() {
@@ -197,7 +226,8 @@ public final class ActorPace {
             return new ActorUse(
                     Kind.INNER_QUEUE, lanes * depthFor(lanes * openNanos()), openNanos() / 1e9, isUncapped, lanes);
         }
-        ActorUse use = useWith(nanos).withLanes(stash.isQueue() || answersInItsTurn() ? 1 : lanes());
+        ActorUse use = useWith(nanos)
+                .withLanes(stash.isQueue() || stash.isPresumedQueue() || answersInItsTurn() ? 1 : lanes());
         boolean isBounded = hasNamedReplies && isUncapped && use.kind() == Kind.MANY && !answersInItsTurn();
         return new ActorUse(
                 use.kind(),
@@ -214,7 +244,7 @@ public final class ActorPace {
         if (stash.isQueue()) {
             return ActorUse.of(Kind.INNER_QUEUE, stash.limit(), Math.max(nanos, queueNanos()));
         }
-        if (answersInItsTurn()) {
+        if (answersInItsTurn() && !stash.isPresumedQueue()) {
             return nanos < SLOW_NANOS
                     ? ActorUse.of(Kind.MANY, 0, nanos)
                     : ActorUse.of(Kind.LONG_TURNS, depthFor(nanos), nanos);
@@ -224,7 +254,9 @@ public final class ActorPace {
             int slots = behind.lanes() * depthFor(nanos + behind.requestNanos());
             return ActorUse.of(Kind.INNER_QUEUE, slots, Math.max(nanos, behind.laneNanos() / behind.lanes()));
         }
-        Kind kind = (behind.hasSeenOverlaps() || (answersMostAtOnce() && nanos < SLOW_NANOS)) && !hasBusyChildren
+        Kind kind = (behind.hasSeenOverlaps() || (answersMostAtOnce() && nanos < SLOW_NANOS))
+                        && !hasBusyChildren
+                        && !stash.isPresumedQueue()
                 ? Kind.MANY
                 : Kind.UNKNOWN;
         return ActorUse.of(kind, 0, nanos);

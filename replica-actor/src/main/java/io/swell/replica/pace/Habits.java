@@ -3,7 +3,7 @@ package io.swell.replica.pace;
 /** What an actor usually does with one class of message. Guarded by the lock of its {@link ActorPace}; times are in nanoseconds. */
 final class Habits {
 
-    /** For so long a first reply is awaited. A burst thus stays out of a stash, and messages without replies are held up only once. */
+    /** For so long a first reply is awaited, unless its message occupies the actor. Messages without replies are held up only once. */
     static final long FIRST_REPLY_NANOS = 1_000_000_000;
 
     /** A turn has collapsed if it is this many times quicker than usual. */
@@ -36,11 +36,6 @@ final class Habits {
 
     boolean hasRepliedLater() {
         return laterReply.samples() > 0;
-    }
-
-    /** Otherwise a message that is unanswered after its turn is not answered here. */
-    boolean mayReplyLater(long nowNanos) {
-        return hasRepliedLater() || nowNanos - firstNanos < FIRST_REPLY_NANOS;
     }
 
     boolean oftenLacksReplies() {

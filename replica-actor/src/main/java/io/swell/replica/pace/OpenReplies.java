@@ -32,9 +32,6 @@ final class OpenReplies {
     /** A child that is done within this time may only have waited for its thread. */
     private static final long WAKING_NANOS = 5_000_000;
 
-    /** A shorter pause may be the trip of a message that has waited. */
-    private static final long IDLE_NANOS = 100_000_000;
-
     final Streak silence = new Streak(3);
 
     private final ActorPace pace;
@@ -46,8 +43,6 @@ final class OpenReplies {
     private final Set<Visit> overdue = new LinkedHashSet<>();
     private long repliedNanos;
     private long widenedNanos;
-    private long busySinceNanos;
-    private long closedNanos;
     private long longestNanos;
 
     /** When the turn of the latest message ended that has its reply. */
@@ -65,26 +60,28 @@ final class OpenReplies {
     private boolean endsAtChildren;
     private boolean hasNamed;
     private boolean hasCalls;
+    private boolean isDraining;
 
     OpenReplies(ActorPace pace, Terms terms, long nowNanos) {
         this.pace = pace;
         this.terms = terms;
         this.repliedNanos = nowNanos;
         this.widenedNanos = nowNanos;
-        this.closedNanos = nowNanos - IDLE_NANOS;
         this.overtakerNanos = nowNanos;
     }
 
     /** Takes a visit at the end of its turn. Returns false if no reply is expected. */
     boolean add(Visit visit, long nowNanos) {
         Habits habits = requireNonNull(visit.habits);
-        if (visit.until == Until.FOUND_REPLY && !visit.isAtChild && !habits.mayReplyLater(nowNanos)) {
+        if (visit.until.isFound() && !visit.isAtChild && !pace.mayReplyLater(habits, visit.until, nowNanos)) {
             doubt(habits, nowNanos);
             return false;
         }
         hasNamed |= visit.until.isNamed();
         hasCalls |= visit.until == Until.RESPONSE;
-        busySinceNanos = isIdle(nowNanos) ? nowNanos : busySinceNanos;
+        if (!open.isEmpty()) {
+            pace.testBegins();
+        }
         widenedNanos = open.isEmpty() ? nowNanos : widenedNanos;
         visit.afterTurn = line.begin(visit.until != Until.RESPONSE, nowNanos);
         open.add(visit);
@@ -120,7 +117,6 @@ final class OpenReplies {
                 habits.usuallyRepliesLater() || endsAtChildren ? 1 : 1 + habits.missing.share() * (unansweredStay - 1);
         repliedNanos = nowNanos;
         widenedNanos = nowNanos;
-        closedNanos = nowNanos;
         longestNanos = Math.max(longestNanos, tookNanos);
         overtakerNanos += Math.max(0, visit.turnEndedNanos - overtakerNanos);
         int together = open.size();
@@ -168,7 +164,6 @@ final class OpenReplies {
             if (isOverdue(visit, nowNanos)) {
                 all.remove();
                 overdue.add(visit);
-                closedNanos = nowNanos;
                 if (visit.becomes(missed(visit, nowNanos))) {
                     judged.add(visit);
                 }
@@ -204,7 +199,9 @@ final class OpenReplies {
 
     private boolean isOverdue(Visit visit, long nowNanos) {
         Habits habits = requireNonNull(visit.habits);
-        long firstNanos = visit.isAtChild ? ReplicaState.FIRST_TURN_NANOS : Habits.FIRST_REPLY_NANOS;
+        boolean occupies =
+                !isDraining && visit.endangeredBy == null && !isOvertaken(visit) && pace.awaitsFirstReply(visit.until);
+        long firstNanos = visit.isAtChild || occupies ? ReplicaState.FIRST_TURN_NANOS : Habits.FIRST_REPLY_NANOS;
         return waitOf(visit, nowNanos)
                 > (habits.hasRepliedLater() ? Overdue.after(pace.replyNanos(habits)) : firstNanos);
     }
@@ -225,7 +222,8 @@ final class OpenReplies {
         }
         return switch (visit.until) {
             case RESPONSE, NAMED_REPLY -> terms.isCapped() ? Verdict.HOLDS_ITS_SLOT : Verdict.SET_ASIDE;
-            case FOUND_REPLY, END_OF_TURN -> habits.usuallyRepliesLater() ? Verdict.SET_ASIDE : Verdict.DONE;
+            case POSSIBLE_REPLY, FOUND_REPLY, END_OF_TURN ->
+                habits.usuallyRepliesLater() ? Verdict.SET_ASIDE : Verdict.DONE;
         };
     }
 
@@ -252,13 +250,17 @@ final class OpenReplies {
         return open.size();
     }
 
-    private boolean isIdle(long nowNanos) {
-        return open.isEmpty() && nowNanos - closedNanos >= IDLE_NANOS;
+    /** A message must not fail only because its end is not seen. */
+    void drain() {
+        isDraining = true;
     }
 
-    /** For how long messages have been open without a pause. */
-    long busyNanos(long nowNanos) {
-        return isIdle(nowNanos) ? 0 : nowNanos - busySinceNanos;
+    /** Whether a further message may have to wait for the open ones. One alone that may be no ask says too little. */
+    boolean occupy() {
+        return !open.isEmpty()
+                && pace.isUntested()
+                && !pace.needsTest()
+                && (open.size() > 1 || pace.hasLaterReplies() || open.iterator().next().until != Until.POSSIBLE_REPLY);
     }
 
     /** Whether the oldest open message is of a class that hardly ever lacks its reply. */

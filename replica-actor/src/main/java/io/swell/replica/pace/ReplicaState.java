@@ -52,14 +52,8 @@ public final class ReplicaState {
     /** Makes up for the time between two reviews. */
     private static final long SAVED_REST_NANOS = 200_000_000;
 
-    /** For a report, a decision and the start of actors. */
-    private static final long SHARING_NANOS = 150_000_000;
-
     /** A substitute starts within this time, and takes the messages that a failing actor would lose. */
-    private static final long FIRST_REST_NANOS = 3 * SHARING_NANOS;
-
-    /** With only one, a message that is never answered, such as a broadcast, would hold up the next. */
-    private static final int FIRST_OF_BURST = 2;
+    private static final long FIRST_REST_NANOS = 450_000_000;
 
     private static final int FEW_TURNS = 8;
 
@@ -71,7 +65,7 @@ public final class ReplicaState {
 
     private final Mean ownTurn = new Mean(64);
     private final Mean childTurn = new Mean(16);
-    private final Streak exceptions = new Streak(5);
+    private final Streak exceptions = new Streak(2);
 
     /** Exceptions, and errors as replies. */
     private final Streak failures = new Streak(5);
@@ -120,6 +114,11 @@ public final class ReplicaState {
         progressNanos = isAwaited || isRestarting || isHeld ? progressNanos : nowNanos;
         isAwaited = true;
         pending += messages;
+    }
+
+    /** The replica is about to end, so its messages no longer occupy the actor. */
+    public void drain() {
+        replies.drain();
     }
 
     /** So many will have no turn. */
@@ -171,7 +170,7 @@ public final class ReplicaState {
         visit.begunNanos = nowNanos;
         progressNanos = nowNanos;
         computedNanos = 0;
-        return until == Until.FOUND_REPLY ? habits.mayReplyLater(nowNanos) : until != Until.END_OF_TURN;
+        return until.isFound() ? pace.mayReplyLater(habits, until, nowNanos) : until != Until.END_OF_TURN;
     }
 
     /** The thread of the present turn computes. However long that takes, it is load. */
@@ -183,7 +182,7 @@ public final class ReplicaState {
     public void passedToChild(Visit visit, boolean isAsk, long nowNanos) {
         visit.isAtChild = true;
         if (!isAsk) {
-            if (visit.until == Until.FOUND_REPLY) { // the child may pass it on, and answer much later
+            if (visit.until.isFound()) { // the child may pass it on, and answer much later
                 replies.doubt(requireNonNull(visit.habits), nowNanos);
             }
             visit.habits = pace.habitsOf(Visit.class, false, nowNanos);
@@ -214,7 +213,7 @@ public final class ReplicaState {
             pace.children.took(tookNanos, nowNanos);
         }
         visit.isAtChild = false;
-        visit.isLeftUnanswered = visit.until == Until.FOUND_REPLY
+        visit.isLeftUnanswered = visit.until.isFound()
                 && visit.hasHadTurn
                 && !visit.endsAtChild
                 && habits.oftenLacksReplies()
@@ -520,7 +519,17 @@ public final class ReplicaState {
 
     /** Whether the messages that await their turns should go back. They were let in while the actor seemed to finish each at once. */
     public boolean hasTakenTooMany(long nowNanos) {
-        return pending > 0 && (belowCap() <= 0 || stashed.isFull(nowNanos) || isResting(nowNanos));
+        return pending > 0
+                && (belowCap() <= 0
+                        || stashed.isFull(nowNanos)
+                        || isResting(nowNanos)
+                        || (open() == 1 && isOccupied()));
+    }
+
+    /** Whether routers should prefer a further actor, as a pool of {@code max-replicas} would have one. */
+    private boolean isOccupied() {
+        return !terms.isCapped()
+                && (pace.stash.isPresumedQueue() ? open() > 0 : stashed.size() == 0 && replies.occupy());
     }
 
     private int open() {
@@ -531,17 +540,8 @@ public final class ReplicaState {
         boolean stashes = stashed.size() > 0 || pace.stash.isQueue();
         int most =
                 stashes ? open() + stashed.room(replies.isOneDue() || work.isDue(), nowNanos) : replies.most(nowNanos);
-        most = isFirstOfBurst(nowNanos) ? Math.min(FIRST_OF_BURST, most) : most;
         int lanes = pace.children.lanes();
         return Math.min(allowed, lanes == 0 ? most : Math.min(most, open() + lanes - replies.atChildren()));
-    }
-
-    /**
-     * An actor that may have an unseen queue takes few messages at the start of a burst. Further actors have started before it takes
-     * more, and get their share.
-     */
-    private boolean isFirstOfBurst(long nowNanos) {
-        return pace.mayWorkOnOne() && replies.busyNanos(nowNanos) < SHARING_NANOS;
     }
 
     private static int ahead(double nanosOfEach) {
@@ -554,8 +554,9 @@ public final class ReplicaState {
             return Math.max(turnNanos(), pace.stash.messageNanos());
         }
         boolean isUnknown = stashed.size() > 0
-                || (!pace.hasLaterReplies()
-                        && (replies.size() > 0 || pace.mayWorkOnOne() || pace.children.lanes() > 0));
+                || pace.stash.isPresumedQueue()
+                || pace.mayWorkOnOne()
+                || (!pace.hasLaterReplies() && (replies.size() > 0 || pace.children.lanes() > 0));
         return isUnknown ? 0 : Math.max(turnNanos(), pace.openNanos());
     }
 
@@ -567,7 +568,9 @@ public final class ReplicaState {
      */
     public ReplicaPace pace(int allowed, int streams, long nowNanos) {
         boolean endsInTurn = pace.answersInItsTurn() && stashed.size() == 0 && !pace.stash.isQueue();
-        double turns = endsInTurn || turnNanos() == 0 || pace.mayWorkOnOne() ? 1 : 1 + BURST_NANOS / turnNanos();
+        double turns = endsInTurn || turnNanos() == 0 || (pace.mayWorkOnOne() && !isOccupied())
+                ? 1
+                : 1 + BURST_NANOS / turnNanos();
         int lanes = (int) Math.max(1, Math.min(mostOpen(allowed, nowNanos), open() + turns));
         ServingState state = state(nowNanos);
         return new ReplicaPace(
@@ -576,7 +579,8 @@ public final class ReplicaState {
                 lanes + streams + Math.max(0, holdSlots.value - open()),
                 turnsWithoutReply < FEW_TURNS,
                 state == ServingState.STUCK && !isRestarting && turnOvertimeNanos(nowNanos) < 0,
-                terms.cap());
+                terms.cap(),
+                isOccupied());
     }
 
     /** The time for which turns have gone on after their responses, since the last call. */

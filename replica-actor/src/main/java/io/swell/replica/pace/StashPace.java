@@ -36,6 +36,17 @@ final class StashPace {
     /** What a stash may hold that is not known to be a queue. */
     private int credit = FIRST_CREDIT;
 
+    private boolean isPresumed;
+
+    /** Whether a first message waits behind one that the actor has begun, and none has left the stash since. */
+    boolean isPresumedQueue() {
+        return isPresumed;
+    }
+
+    void endPresumption() {
+        isPresumed = false;
+    }
+
     boolean isQueue() {
         return evidence > 0;
     }
@@ -54,19 +65,17 @@ final class StashPace {
                 && sinceStashed < TRUSTED_MESSAGES;
     }
 
-    /** Whether no stash has given up more than a message at a time. */
-    boolean isUntried() {
-        return !isQueue() && credit == FIRST_CREDIT;
-    }
-
-    void hasStashed(@Nullable Habits ofClass) {
+    /** @param isBehindOne whether the actor has begun a message of that class without stashing it */
+    void hasStashed(@Nullable Habits ofClass, boolean isBehindOne) {
+        isPresumed |= isBehindOne && evidence == 0 && credit == FIRST_CREDIT;
         sinceStashed = 0;
         stashedClass = ofClass;
     }
 
     /** Whether a message of that class keeps the next one in the stash for a time that matters. */
     boolean awaitsWorkFor(@Nullable Habits ofClass) {
-        return isQueue() && step == 1 && ofClass == stashedClass && spacing.value() > ActorPace.AHEAD_NANOS;
+        return ofClass == stashedClass
+                && (isPresumed || (isQueue() && step == 1 && spacing.value() > ActorPace.AHEAD_NANOS));
     }
 
     /** Otherwise the actor often does the work within its turn, or below a supervisor that hides its messages. */
@@ -94,7 +103,9 @@ final class StashPace {
 
     /** The time without progress after which the stash gets more. */
     long overdueNanos() {
-        return isQueue() ? Overdue.after(step * spacing.value()) : Habits.FIRST_REPLY_NANOS;
+        return isQueue()
+                ? Overdue.after(step * spacing.value())
+                : isPresumed ? ReplicaState.FIRST_TURN_NANOS : Habits.FIRST_REPLY_NANOS;
     }
 
     /**
@@ -104,6 +115,7 @@ final class StashPace {
      */
     void left(int messages, int remaining, boolean wereBehindOne, long afterNanos) {
         double nanos = withoutHang(afterNanos);
+        isPresumed = false;
         if (remaining > 0 || (evidence == 0 && messages == 1 && wereBehindOne && afterNanos > ActorPace.AHEAD_NANOS)) {
             evidence = Math.min(MOST_EVIDENCE, evidence + 1);
             step = messages;
@@ -127,6 +139,7 @@ final class StashPace {
 
     /** A message has passed others of its class, as in a stash that has one line for each key. */
     void wasOvertaken() {
+        isPresumed = false;
         evidence = Math.max(OVERTAKING * MOST_EVIDENCE, evidence + OVERTAKING);
     }
 }

@@ -42,7 +42,7 @@ final class StashedVisits {
         waitingSinceNanos = size() == 0 ? nowNanos : waitingSinceNanos;
         stashedNanos = nowNanos;
         stashedClass = visit.habits;
-        pace.hasStashed(visit.habits);
+        pace.hasStashed(visit.habits, isBehindOne());
         visits.add(visit);
     }
 
@@ -99,7 +99,7 @@ final class StashedVisits {
         if (pace.isQueue() || !isOverdue(nowNanos)) {
             return List.of();
         }
-
+        pace.endPresumption();
         waitingSinceNanos = nowNanos;
         List<Visit> all = List.copyOf(visits);
         released += all.size();
@@ -107,10 +107,13 @@ final class StashedVisits {
         return all;
     }
 
-    /** A stash that is no known queue may hold twice as much after each release, since its actor may be waiting for a further message. */
-    private int limit() {
-        int usual = pace.isUntried() && isBehindOne() ? 1 : pace.limit();
-        return pace.isQueue() ? usual : Math.max(usual, 1 + 2 * released);
+    /** A stash that is no known queue may hold twice as much each second, since its actor may be waiting for a further message. */
+    private int limit(long nowNanos) {
+        if (pace.isPresumedQueue()) {
+            long seconds = size() == 0 ? 0 : (nowNanos - waitingSinceNanos) / Habits.FIRST_REPLY_NANOS;
+            return (int) Math.min(ActorPace.MOST_OPEN, 1L << Math.min(Integer.SIZE, seconds));
+        }
+        return pace.isQueue() ? pace.limit() : Math.max(pace.limit(), 1 + 2 * released);
     }
 
     /** Whether a further message would only wait in it behind others, while another actor could begin that message. */
@@ -131,7 +134,7 @@ final class StashedVisits {
     int room(boolean isWorking, long nowNanos) {
         boolean wouldWait =
                 isWorking && pace.isSlowQueue() && nowNanos - begunNanos < NEARLY_DONE * pace.messageNanos();
-        int room = (wouldWait ? 0 : limit()) - size();
+        int room = (wouldWait ? 0 : limit(nowNanos)) - size();
         return pace.isQueue() && isOverdue(nowNanos) ? Math.max(1, room) : room;
     }
 

@@ -8,12 +8,18 @@ public class Visit {
     /** What ends it, apart from a failure. */
     public enum Until {
         END_OF_TURN,
-        /** A reply to a reference that Swell has found in the message. There may never be one. */
+        /** A reply to a classic sender. Most messages have one, whether or not they are asks. */
+        POSSIBLE_REPLY,
+        /** A reply to a reference that Swell has found in the message, or to an ask. There may never be one. */
         FOUND_REPLY,
         /** A reply to a reference that the program has named. */
         NAMED_REPLY,
         /** The reply to a call, which has a deadline of its own. */
         RESPONSE;
+
+        boolean isFound() {
+            return this == POSSIBLE_REPLY || this == FOUND_REPLY;
+        }
 
         boolean isNamed() {
             return this == NAMED_REPLY || this == RESPONSE;

@@ -155,6 +155,12 @@ final class ActorInbox {
         callActor();
     }
 
+    void drain() {
+        synchronized (pace) {
+            state.drain();
+        }
+    }
+
     boolean hasSurplus() {
         return hasSurplus;
     }

@@ -75,6 +75,10 @@ final class ActorWatch {
         }
     }
 
+    void drain() {
+        inbox.drain();
+    }
+
     /** Ends the messages of a request that have not finished. */
     void abort(Delivery delivery, Throwable why) {
         inbox.abort(delivery, why);

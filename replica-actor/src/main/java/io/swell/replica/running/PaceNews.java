@@ -48,12 +48,11 @@ final class PaceNews {
         readers.put(handle.path().address(), new Reader(handle, pace, nowNanos));
     }
 
-    /** Fewer lanes can wait for an answer, since the replica refuses what is too much. */
     void publish(ReplicaPace pace, long nowNanos) {
-        if (latest == null || pace.state() != latest.state() || pace.lanes() > latest.lanes()) {
+        if (latest == null || isNews(pace, latest)) {
             forgetSilent(nowNanos);
             readers.replaceAll((process, reader) -> {
-                if (pace.state() == reader.told.state() && pace.lanes() <= reader.told.lanes()) {
+                if (!isNews(pace, reader.told)) {
                     return reader;
                 }
                 send.accept(reader.handle, pace);
@@ -61,6 +60,11 @@ final class PaceNews {
             });
         }
         latest = pace;
+    }
+
+    /** Fewer lanes can wait for an answer, since the replica refuses what is too much. */
+    private static boolean isNews(ReplicaPace pace, ReplicaPace told) {
+        return pace.state() != told.state() || pace.lanes() > told.lanes() || pace.occupied() != told.occupied();
     }
 
     private void forgetSilent(long nowNanos) {

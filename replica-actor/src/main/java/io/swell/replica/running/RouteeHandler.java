@@ -182,10 +182,13 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         if (sender != null) {
             // Classic code gives every message a sender, so without a cap only its replies show which ones are asks.
             boolean isNamed = routee.repliesToSender() && actor.inbox().isCapped();
+            boolean isAsk = hasReplyTo
+                    || routee.repliesToSender()
+                    || sender.path().parent().name().equals("temp");
             return new Letter(
                     new ClassicActor.Sent(watched, WatchedReplyTo.of(sender, way, onReply)),
                     sent,
-                    isNamed ? Until.NAMED_REPLY : Until.FOUND_REPLY);
+                    isNamed ? Until.NAMED_REPLY : isAsk ? Until.FOUND_REPLY : Until.POSSIBLE_REPLY);
         }
         return new Letter(watched, sent, hasReplyTo && copy != null ? Until.FOUND_REPLY : Until.END_OF_TURN);
     }

@@ -459,6 +459,9 @@ final class ServedCalls implements Work {
     public void drain() {
         isDraining = true;
         gate.leave();
+        if (actor != null) {
+            actor.drain();
+        }
         door.drain(hasBegun);
         timers.cancel(Signal.HOLD_IS_OVER);
         useFreeSlots();

@@ -13,10 +13,11 @@ final class StashedVisitsTest {
 
     private static final long MILLI = 1_000_000;
     private static final int ANY = Integer.MAX_VALUE;
+    private static final ReplicaState.Terms TERMS = new ReplicaState.Terms(0, 200, 60_000 * MILLI, 0);
 
     private final ActorPace pace = new ActorPace();
     private long now = -7_000 * MILLI;
-    private final ReplicaState state = new ReplicaState(pace, new ReplicaState.Terms(0, 200, 60_000 * MILLI, 0), now);
+    private ReplicaState state = new ReplicaState(pace, TERMS, now);
 
     private Visit deliver(boolean isStashed) {
         Visit visit = new Visit();
@@ -139,7 +140,7 @@ final class StashedVisitsTest {
 
         pass(Habits.FIRST_REPLY_NANOS / MILLI + 1);
 
-        assertThat(fillStash()).isGreaterThan(1);
+        assertThat(fillStash()).isPositive();
     }
 
     @Test
@@ -164,14 +165,20 @@ final class StashedVisitsTest {
     }
 
     @Test
-    void aStashThatHangsOpensNoOtherStash() {
+    void aFirstMessageThatWaitsBehindAnotherOccupiesTheActorUntilItsWorkEnds() {
         deliver(false);
-        for (int second = 0; second < 6; second++) {
-            fillStash();
-            pass(1_100);
-        }
+        Visit waiting = deliver(true);
+        pass(30_000);
+        assertThat(waiting.verdict()).isEqualTo(Verdict.HOLDS_ITS_SLOT);
+        assertThat(state.pace(ANY, 0, now).occupied()).isTrue();
 
-        assertThat(pace.stash.isUntried()).isTrue();
+        ReplicaState sibling = state;
+        state = new ReplicaState(pace, TERMS, now);
+        assertThat(deliver(false).verdict()).isEqualTo(Verdict.HOLDS_ITS_SLOT);
+        assertThat(state.pace(ANY, 0, now).occupied()).isTrue();
+        state.hadOwnMessage(now);
+        assertThat(state.pace(ANY, 0, now).occupied()).isFalse();
+        assertThat(sibling.mayReply(now)).isTrue();
     }
 
     @Test

@@ -273,7 +273,7 @@ final class WindowTest {
         pass(30_000);
 
         assertThat(state.mayReply(now)).isTrue();
-        pass(60_000);
+        pass(61_000);
         assertThat(state.mayReply(now)).as("the wait has an end").isFalse();
     }
 
@@ -288,16 +288,39 @@ final class WindowTest {
         assertThat(state.mayReply(now)).isTrue();
     }
 
+    private boolean isOccupied() {
+        return state.pace(ANY, 0, now).occupied();
+    }
+
     @Test
-    void anActorThatRepliesLaterLeavesTheStartOfItsFirstBurstToOthers() {
-        leaveOpen(Until.FOUND_REPLY);
-        assertThat(state.room(ANY, now)).isOne();
-        leaveOpen(Until.FOUND_REPLY);
-        assertThat(state.room(ANY, now)).isZero();
+    void anOpenReplyOccupiesTheActorUntilTestsHaveOverlapped() {
+        Visit first = leaveOpen(Until.FOUND_REPLY);
+        pass(8_000);
+        assertThat(first.verdict()).isEqualTo(Verdict.HOLDS_ITS_SLOT);
+        assertThat(isOccupied()).isTrue();
+        state.ends(first, false, 0, now);
 
-        pass(200);
+        for (int test = 0; test < 3; test++) {
+            Visit earlier = leaveOpen(Until.FOUND_REPLY);
+            assertThat(isOccupied()).as("a test is due").isFalse();
+            Visit later = leaveOpen(Until.FOUND_REPLY);
+            assertThat(isOccupied()).isTrue();
+            state.ends(earlier, false, 0, now += 8_000 * MILLI);
+            state.ends(later, false, 0, now);
+        }
 
-        assertThat(state.room(ANY, now)).isGreaterThan(1);
+        leaveOpen(Until.FOUND_REPLY);
+        leaveOpen(Until.FOUND_REPLY);
+        assertThat(isOccupied()).isFalse();
+    }
+
+    @Test
+    void aDrainDoesNotLetAMessageFailForWantOfItsFirstReply() {
+        Visit unanswered = leaveOpen(Until.FOUND_REPLY);
+        state.drain();
+        pass(1_100);
+
+        assertThat(unanswered.verdict()).isEqualTo(Verdict.DONE);
     }
 
     @Test
@@ -346,12 +369,13 @@ final class WindowTest {
     }
 
     @Test
-    void aClassWithoutRepliesSoonHoldsNothing() {
-        Visit first = leaveOpen(Until.FOUND_REPLY);
+    void aClassicSenderWithoutRepliesSoonHoldsNothing() {
+        Visit first = leaveOpen(Until.POSSIBLE_REPLY);
+        assertThat(isOccupied()).isFalse();
         pass(1_100);
 
         assertThat(first.verdict()).isEqualTo(Verdict.DONE);
-        assertThat(leaveOpen(Until.FOUND_REPLY).verdict()).isEqualTo(Verdict.DONE);
+        assertThat(leaveOpen(Until.POSSIBLE_REPLY).verdict()).isEqualTo(Verdict.DONE);
         assertThat(state.mayReply(now)).as("it may be a long job").isTrue();
 
         pass(130_000);

@@ -81,24 +81,32 @@ public sealed interface DirectoryCommand {
      * @param maxQueuedRequests per handle; -1 for no limit
      * @param sloWait requests that wait longer count as late
      * @param mostBusyActors that may have messages of routers at a time; 0 for no limit
+     * @param atMaximum whether {@code max-replicas} run, so that no message should wait for a further one
      */
     record RoutingLimits(
             int maxOngoingRequests,
             int maxQueuedRequests,
             Optional<Duration> sloWait,
             RoutingConfig routing,
-            int mostBusyActors) {
+            int mostBusyActors,
+            boolean atMaximum) {
 
         /** Limits under which all actors may be busy. */
         public RoutingLimits(
                 int maxOngoingRequests, int maxQueuedRequests, Optional<Duration> sloWait, RoutingConfig routing) {
-            this(maxOngoingRequests, maxQueuedRequests, sloWait, routing, 0);
+            this(maxOngoingRequests, maxQueuedRequests, sloWait, routing, 0, false);
         }
 
         public RoutingLimits withMostBusyActors(int most) {
             return most == mostBusyActors
                     ? this
-                    : new RoutingLimits(maxOngoingRequests, maxQueuedRequests, sloWait, routing, most);
+                    : new RoutingLimits(maxOngoingRequests, maxQueuedRequests, sloWait, routing, most, atMaximum);
+        }
+
+        public RoutingLimits withAtMaximum(boolean is) {
+            return is == atMaximum
+                    ? this
+                    : new RoutingLimits(maxOngoingRequests, maxQueuedRequests, sloWait, routing, mostBusyActors, is);
         }
 
         /** Limits with the default routing. */

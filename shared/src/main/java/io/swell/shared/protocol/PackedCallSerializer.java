@@ -202,6 +202,7 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
             out.text(failure.error());
         });
         out.number(pace.cap());
+        out.flag(pace.occupied());
     }
 
     private static RunReceipt readReceipt(PackedInput in) {
@@ -215,8 +216,9 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         List<RunReceipt.FailedMessage> failures =
                 in.list(() -> new RunReceipt.FailedMessage((int) in.number(), in.text(), in.text()));
         int cap = (int) in.number();
+        boolean occupied = in.hasMore() && in.flag();
         return new RunReceipt(
-                new ReplicaPace(state, turnNanos, lanes, replies, false, cap), heldNanos, taken, failures);
+                new ReplicaPace(state, turnNanos, lanes, replies, false, cap, occupied), heldNanos, taken, failures);
     }
 
     private void writeRef(ActorRef<?> ref, PackedOutput out) {

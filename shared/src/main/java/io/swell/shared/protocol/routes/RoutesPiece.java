@@ -46,7 +46,7 @@ public final class RoutesPiece {
      *
      * @param hedgePercentile 0 for none
      * @param batchSize 0 for none
-     * @param mostBusyActors 0 for no limit; nodes of 0.11 ignore it
+     * @param mostBusyActors 0 for no limit; nodes of 0.11 ignore it, and {@code atMaximum}
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Trailer(
@@ -57,7 +57,8 @@ public final class RoutesPiece {
             int batchSize,
             long batchWaitNanos,
             boolean http,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) int mostBusyActors) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) int mostBusyActors,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean atMaximum) {
 
         static Trailer of(RoutingLimits limits) {
             RoutingConfig routing = limits.routing();
@@ -69,7 +70,8 @@ public final class RoutesPiece {
                     routing.batch().maxSize().orElse(0),
                     routing.batch().maxWait().toNanos(),
                     routing.http(),
-                    limits.mostBusyActors());
+                    limits.mostBusyActors(),
+                    limits.atMaximum());
         }
 
         RoutingConfig routing() {
@@ -113,7 +115,10 @@ public final class RoutesPiece {
             for (int row = 0; row < added.size(); row++) {
                 warming.set(row, added.get(row).warming());
             }
-            if (!limits.routing().equals(RoutingConfig.DEFAULT) || limits.mostBusyActors() > 0 || !warming.isEmpty()) {
+            if (!limits.routing().equals(RoutingConfig.DEFAULT)
+                    || limits.mostBusyActors() > 0
+                    || limits.atMaximum()
+                    || !warming.isEmpty()) {
                 CBOR.writeValue(bytes, Trailer.of(limits));
             }
             if (!warming.isEmpty()) {
@@ -139,7 +144,9 @@ public final class RoutesPiece {
                     columns,
                     trailer == null
                             ? columns.limits(RoutingConfig.DEFAULT)
-                            : columns.limits(trailer.routing()).withMostBusyActors(trailer.mostBusyActors()),
+                            : columns.limits(trailer.routing())
+                                    .withMostBusyActors(trailer.mostBusyActors())
+                                    .withAtMaximum(trailer.atMaximum()),
                     values.nextToken() == null ? new BitSet() : BitSet.valueOf(values.getBinaryValue()));
         } catch (IOException e) {
             throw new IllegalArgumentException("routes cannot be read", e);

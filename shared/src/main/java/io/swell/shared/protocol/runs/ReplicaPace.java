@@ -15,6 +15,7 @@ import io.swell.shared.protocol.hosts.ServingState;
  * @param stuckInStash whether it is stuck only because its stash does not move. Its actor still receives, and a message may free it. A
  *     receipt between nodes lacks this
  * @param cap the most messages that may be open, by a written {@code max-ongoing-requests}; 0 for no limit
+ * @param occupied whether it has open work, and has not shown that a further message need not wait for that. Nodes of 0.11 ignore it
  */
 public record ReplicaPace(
         ServingState state,
@@ -22,13 +23,19 @@ public record ReplicaPace(
         int lanes,
         boolean replies,
         @JsonInclude(Include.NON_DEFAULT) boolean stuckInStash,
-        @JsonInclude(Include.NON_DEFAULT) int cap) {
+        @JsonInclude(Include.NON_DEFAULT) int cap,
+        @JsonInclude(Include.NON_DEFAULT) boolean occupied) {
 
     /** A replica refuses a message that would wait longer in its actor's mailbox. */
     public static final long MOST_AHEAD_NANOS = 125_000_000;
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public ReplicaPace {}
+
+    /** Of an actor that is not occupied. */
+    public ReplicaPace(ServingState state, long turnNanos, int lanes, boolean replies, boolean stuckInStash, int cap) {
+        this(state, turnNanos, lanes, replies, stuckInStash, cap, false);
+    }
 
     /** Without a cap. */
     public ReplicaPace(ServingState state, long turnNanos, int lanes, boolean replies, boolean stuckInStash) {

@@ -35,8 +35,9 @@ class RoutesPieceTest {
     }
 
     @Test
-    void carriesTheMostBusyActors() {
-        RoutingLimits limits = new RoutingLimits(7, -1, Optional.empty()).withMostBusyActors(5);
+    void carriesTheLimitsOfActors() {
+        RoutingLimits limits =
+                new RoutingLimits(7, -1, Optional.empty()).withMostBusyActors(5).withAtMaximum(true);
         RoutesPiece piece =
                 RoutesPiece.of(new DeploymentId("echo"), Availability.DEPLOYED, "", limits, true, List.of(), List.of());
 
