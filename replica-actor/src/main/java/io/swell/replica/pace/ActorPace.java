@@ -52,8 +52,6 @@ public final class ActorPace {
     private @Nullable InnerQueue queue;
     private long turnsSinceReading;
     private long nanosSinceReading;
-    /** They work on few requests at a time, though those overlap. */
-    private boolean hasBusyChildren;
 
     void limitBy(ReplicaState.Terms terms) {
         isUncapped = !terms.isCapped();
@@ -202,19 +200,6 @@ public final class ActorPace {
         return answeredShare.value() > 0.9;
     }
 
-    /**
-     * Takes in what sampling has seen of the children of one replica's actor.
-     *
-     * @param busy the most that were inside their {@code receive} at a time
-     * @param hadQueue whether a message has waited for one of those
-     */
-    public synchronized void childrenHaveWorked(int busy, boolean hadQueue) {
-        hasBusyChildren |= busy > 0;
-        if (hadQueue) {
-            queue().suspect(busy);
-        }
-    }
-
     /** To be called about once a second. An actor that replies later gets no limit for its turns, since it may wait for a batch to fill. */
     public synchronized ActorUse read() {
         // The last second is quicker to show a change, and one pause in it weighs no more than it has taken.
@@ -254,11 +239,10 @@ public final class ActorPace {
             int slots = behind.lanes() * depthFor(nanos + behind.requestNanos());
             return ActorUse.of(Kind.INNER_QUEUE, slots, Math.max(nanos, behind.laneNanos() / behind.lanes()));
         }
-        Kind kind = (behind.hasSeenOverlaps() || (answersMostAtOnce() && nanos < SLOW_NANOS))
-                        && !hasBusyChildren
-                        && !stash.isPresumedQueue()
-                ? Kind.MANY
-                : Kind.UNKNOWN;
+        Kind kind =
+                (behind.hasSeenOverlaps() || (answersMostAtOnce() && nanos < SLOW_NANOS)) && !stash.isPresumedQueue()
+                        ? Kind.MANY
+                        : Kind.UNKNOWN;
         return ActorUse.of(kind, 0, nanos);
     }
 }

@@ -172,11 +172,6 @@ final class InnerQueue {
             return score >= enoughScore() && twiceHeld == 2 && spacing.value() >= 1 - 0.5 / (count + 1);
         }
 
-        /** Enough for a number that is suspected for another reason. */
-        boolean isPlausible() {
-            return score >= 0 && spacing.samples() >= FEWEST_SAMPLES && spacing.value() > 0.8 && spacing.value() < 1.5;
-        }
-
         void doubt() {
             score = Math.min(0, score);
             twiceHeld = 0;
@@ -191,7 +186,6 @@ final class InnerQueue {
     private final List<Lanes> candidates = new ArrayList<>(List.of(new Lanes(1, new Mean(SAMPLES))));
 
     private @Nullable Lanes found;
-    private int suspected;
     private final Mean inLane = new Mean(4 * SAMPLES);
 
     private static @Nullable Request at(@Nullable Request[] ahead, int index) {
@@ -228,22 +222,11 @@ final class InnerQueue {
         return waitedNanos;
     }
 
-    /** So many children were seen to work while a message waited for one. Replies must still agree: that may be no request's message. */
-    void suspect(int lanes) {
-        suspected = Math.max(suspected, lanes);
-        judge();
-    }
-
     private void judge() {
-        Lanes seen = suspected > 0 && suspected <= candidates.size() ? candidates.get(suspected - 1) : null;
-        if (seen != null && seen != found && seen.isPlausible()) {
-            seen.score = Math.max(seen.score, seen.enoughScore());
-            found = seen;
-        } else if (found != null && found.isRefuted()) {
+        if (found != null && found.isRefuted()) {
             found = null;
-            suspected = 0;
             candidates.forEach(Lanes::doubt); // the same replies have spoken for multiples of it
-        } else if (found == null || found != seen) {
+        } else {
             for (int i = (found == null ? candidates.size() : found.count - 1) - 1; i >= 0; i--) {
                 found = candidates.get(i).isProven() ? candidates.get(i) : found;
             }

@@ -30,12 +30,6 @@ import scala.collection.Iterator;
  */
 public final class ChildActors {
 
-    /** Learns how many children work at a time. */
-    public interface Listener {
-        /** So many were inside their {@code receive}, and a message waited for one of them if {@code hadQueue}. */
-        void childrenHaveWorked(int busy, boolean hadQueue);
-    }
-
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     /** Not a multiple of Akka's tick, at which timers wake actors. */
@@ -58,21 +52,13 @@ public final class ChildActors {
 
     private final ActorRef parent;
     private final BorrowedThreads borrowed;
-    private final Listener listener;
     private final AtomicLong cpuNanos = new AtomicLong();
     private volatile long watchedUntilNanos;
     private volatile boolean hasHadChildren;
 
-    /** The sampling thread only. */
-    private int busyBefore;
-
-    private int busyNow;
-    private boolean isQueuedNow;
-
-    public ChildActors(akka.actor.typed.ActorRef<?> parent, BorrowedThreads borrowed, Listener listener) {
+    public ChildActors(akka.actor.typed.ActorRef<?> parent, BorrowedThreads borrowed) {
         this.parent = Adapter.toClassic(parent);
         this.borrowed = borrowed;
-        this.listener = listener;
     }
 
     /**
@@ -127,7 +113,7 @@ public final class ChildActors {
     private static void sample(Map<Thread, Long> usedNanos, long nowNanos) {
         WATCHED.removeIf(each -> nowNanos - each.watchedUntilNanos > 0);
         Map<Thread, ChildActors> inside = new HashMap<>();
-        WATCHED.forEach(each -> each.look(inside));
+        WATCHED.forEach(each -> each.findThreads(each.parent, inside));
         inside.keySet()
                 .forEach(thread -> usedNanos.computeIfAbsent(thread, it -> THREADS.getThreadCpuTime(it.getId())));
         usedNanos.keySet().removeIf(thread -> !thread.isAlive());
@@ -144,17 +130,6 @@ public final class ChildActors {
         });
     }
 
-    /** A child counts as working if two samples in a row find it so. One that only passes a message on does not. */
-    private void look(Map<Thread, ChildActors> inside) {
-        busyNow = 0;
-        isQueuedNow = false;
-        findThreads(parent, inside);
-        if (busyNow > 0 && busyBefore > 0) {
-            listener.childrenHaveWorked(Math.min(busyNow, busyBefore), isQueuedNow && busyNow == busyBefore);
-        }
-        busyBefore = busyNow;
-    }
-
     /** Leaves out children on the deployment's own threads, which have a {@link ThreadGauge}. */
     private void findThreads(ActorRef actor, Map<Thread, ChildActors> inside) {
         if (!(actor instanceof ActorRefWithCell ref && ref.underlying() instanceof ActorCell cell)) {
@@ -163,8 +138,6 @@ public final class ChildActors {
         if (!actor.equals(parent)
                 && cell.currentMessage() != null
                 && !NestedCalls.of(Adapter.toTyped(cell.system())).isHandle(actor.path())) {
-            busyNow++;
-            isQueuedNow |= cell.hasMessages();
             Thread thread = isOnOwnThreads(cell) ? null : threadOf(cell);
             if (thread != null) {
                 inside.put(thread, this);

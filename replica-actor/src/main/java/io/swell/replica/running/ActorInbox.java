@@ -80,7 +80,7 @@ final class ActorInbox {
 
     /** To be called once the actor is spawned, before its first request. */
     void measureIn(SpawningContext own) {
-        children = new ChildActors(life.actor(), own.gauge().borrowed(), pace::childrenHaveWorked);
+        children = new ChildActors(life.actor(), own.gauge().borrowed());
         own.gauge().hostActor(this, children);
         own.origin().hostActor();
         markers = new ChildMarkers(Adapter.toClassic(life.actor()), NestedCalls.of(own.system()));

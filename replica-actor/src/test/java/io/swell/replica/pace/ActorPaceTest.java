@@ -220,28 +220,6 @@ final class ActorPaceTest {
                 .isGreaterThan(0.8);
     }
 
-    @ParameterizedTest
-    @CsvSource({"4, 0", "4, 0.3", "16, 0.3"})
-    void needsNoOverloadForChildrenThatWereSeenToHaveAQueue(int children, double scatter) {
-        assertThat(shareOf(story -> {
-                    story.slots = 50;
-                    story.withLanes(children, story.work(scatter)).play(0.8 * children / WORK, 10);
-                    story.pace.childrenHaveWorked(children, true);
-                    return story.play(0.8 * children / WORK, 3).pace.read().slots() == children;
-                }))
-                .isGreaterThan(0.9);
-    }
-
-    @Test
-    void takesNoQueueOfAChildThatOnlyLogsForThatOfTheRequests() {
-        assertThat(shareOf(story -> {
-                    story.slots = 50;
-                    story.withoutQueue(story.work(0.3)).play(25, 2).pace.childrenHaveWorked(1, true);
-                    return story.play(25, 30).wasEverLimited;
-                }))
-                .isZero();
-    }
-
     @Test
     void theKindOfAnActorIsUnknownUntilItsRepliesOverlap() {
         Story story = new Story(1);

@@ -9,14 +9,10 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Routers;
 import io.swell.replica.TestSystems;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +26,6 @@ final class ChildActorsTest {
 
     private final ActorTestKit kit = TestSystems.withManualTime();
     private final TestProbe<String> probe = kit.createTestProbe();
-    private final Set<Integer> queues = ConcurrentHashMap.newKeySet();
     private final CountDownLatch end = new CountDownLatch(1);
 
     @AfterEach
@@ -64,11 +59,7 @@ final class ChildActorsTest {
         ActorRef<String> parent = kit.spawn(actor, DispatcherSelector.fromConfig(TestSystems.DISPATCHER));
         parent.tell("job");
         probe.expectMessage(Duration.ofSeconds(20), "job");
-        return new ChildActors(parent, new BorrowedThreads(), (busy, hadQueue) -> {
-            if (hadQueue) {
-                queues.add(busy);
-            }
-        });
+        return new ChildActors(parent, new BorrowedThreads());
     }
 
     /** Returns what the other has been charged meanwhile. */
@@ -91,23 +82,6 @@ final class ChildActorsTest {
         ChildActors computing = working(parentOf(parentOf(child(true), props), Props.empty()));
 
         assertThat(awaitCharge(computing, blocking)).isLessThan(0.01);
-    }
-
-    @Test
-    void tellsHowManyChildrenWorkWhileAMessageWaitsForOne() {
-        Behavior<String> threeJobs = Behaviors.setup(context -> {
-            ActorRef<String> pool = context.spawn(Routers.pool(2, child(false)), "pool");
-            return Behaviors.receiveMessage(job -> {
-                List.of(1, 2, 3).forEach(each -> pool.tell(job));
-                return Behaviors.same();
-            });
-        });
-        ChildActors children = working(threeJobs);
-
-        probe.awaitAssert(Duration.ofMinutes(1), () -> {
-            children.takeSeconds(true, System.nanoTime());
-            return assertThat(queues).contains(2);
-        });
     }
 
     @Test
