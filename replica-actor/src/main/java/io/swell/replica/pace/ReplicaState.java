@@ -523,11 +523,14 @@ public final class ReplicaState {
                 && (belowCap() <= 0
                         || stashed.isFull(nowNanos)
                         || isResting(nowNanos)
-                        || (open() == 1 && isOccupied()));
+                        || (open() == 1 && isOccupied(nowNanos)));
     }
 
     /** Whether routers should prefer a further actor, as a pool of {@code max-replicas} would have one. */
-    private boolean isOccupied() {
+    private boolean isOccupied(long nowNanos) {
+        if (pace.stash.isQueue()) {
+            return (replies.isOneDue() || work.isDue()) && stashed.wouldWait(nowNanos);
+        }
         return !terms.isCapped()
                 && (pace.stash.isPresumedQueue() ? open() > 0 : stashed.size() == 0 && replies.occupy());
     }
@@ -538,8 +541,7 @@ public final class ReplicaState {
 
     private int mostOpen(int allowed, long nowNanos) {
         boolean stashes = stashed.size() > 0 || pace.stash.isQueue();
-        int most =
-                stashes ? open() + stashed.room(replies.isOneDue() || work.isDue(), nowNanos) : replies.most(nowNanos);
+        int most = stashes ? open() + stashed.room(nowNanos) : replies.most(nowNanos);
         int lanes = pace.children.lanes();
         return Math.min(allowed, lanes == 0 ? most : Math.min(most, open() + lanes - replies.atChildren()));
     }
@@ -568,7 +570,7 @@ public final class ReplicaState {
      */
     public ReplicaPace pace(int allowed, int streams, long nowNanos) {
         boolean endsInTurn = pace.answersInItsTurn() && stashed.size() == 0 && !pace.stash.isQueue();
-        double turns = endsInTurn || turnNanos() == 0 || (pace.mayWorkOnOne() && !isOccupied())
+        double turns = endsInTurn || turnNanos() == 0 || (pace.mayWorkOnOne() && !isOccupied(nowNanos))
                 ? 1
                 : 1 + BURST_NANOS / turnNanos();
         int lanes = (int) Math.max(1, Math.min(mostOpen(allowed, nowNanos), open() + turns));
@@ -580,7 +582,7 @@ public final class ReplicaState {
                 turnsWithoutReply < FEW_TURNS,
                 state == ServingState.STUCK && !isRestarting && turnOvertimeNanos(nowNanos) < 0,
                 terms.cap(),
-                isOccupied());
+                isOccupied(nowNanos));
     }
 
     /** The time for which turns have gone on after their responses, since the last call. */

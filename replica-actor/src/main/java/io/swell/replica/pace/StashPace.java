@@ -1,6 +1,5 @@
 package io.swell.replica.pace;
 
-import io.swell.shared.protocol.runs.ReplicaPace;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,12 +56,9 @@ final class StashPace {
         return isQueue() ? (int) Math.min(ActorPace.MOST_OPEN, step + ahead) : credit;
     }
 
-    /** Whether a message in its stash would wait longer than for a new actor. */
-    boolean isSlowQueue() {
-        return isQueue()
-                && step == 1
-                && spacing.value() > ReplicaPace.MOST_AHEAD_NANOS
-                && sinceStashed < TRUSTED_MESSAGES;
+    /** Whether a further message would probably be stashed while the actor is at work. */
+    boolean isStrictQueue() {
+        return isQueue() && step == 1 && sinceStashed < TRUSTED_MESSAGES;
     }
 
     /** @param isBehindOne whether the actor has begun a message of that class without stashing it */

@@ -1,5 +1,6 @@
 package io.swell.replica.pace;
 
+import io.swell.shared.protocol.runs.ReplicaPace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -8,9 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The part of a {@link ReplicaState} that follows the messages in its actor's stash. They are taken to leave it in order. */
 final class StashedVisits {
-
-    /** Of the usual time. From then on, one message may wait in a slow queue, since the reply may never come. */
-    private static final double NEARLY_DONE = 0.9;
 
     private final StashPace pace;
     private final Deque<Visit> visits = new ArrayDeque<>(0);
@@ -118,23 +116,21 @@ final class StashedVisits {
 
     /** Whether a further message would only wait in it behind others, while another actor could begin that message. */
     boolean isFull(long nowNanos) {
-        return size() > 0 && (pace.isQueue() || isBehindOne()) && room(false, nowNanos) <= 0;
+        return size() > 0 && (pace.isQueue() || isBehindOne()) && room(nowNanos) <= 0;
     }
 
     private boolean isOverdue(long nowNanos) {
         return size() > 0 && nowNanos - waitingSinceNanos > pace.overdueNanos();
     }
 
-    /**
-     * Negative if it is overfull. An overdue queue takes one more message, since an actor that has resumed after a failure may unstash only
-     * after its next one.
-     *
-     * @param isWorking whether the actor owes a reply, or awaits a message of its own
-     */
-    int room(boolean isWorking, long nowNanos) {
-        boolean wouldWait =
-                isWorking && pace.isSlowQueue() && nowNanos - begunNanos < NEARLY_DONE * pace.messageNanos();
-        int room = (wouldWait ? 0 : limit(nowNanos)) - size();
+    /** Whether a message would wait long in it, if the actor is at work. */
+    boolean wouldWait(long nowNanos) {
+        return pace.isStrictQueue() && begunNanos - nowNanos + pace.messageNanos() > ReplicaPace.MOST_AHEAD_NANOS;
+    }
+
+    /** Negative if it is overfull. An overdue queue takes one more message, since an actor that has resumed may unstash only after that. */
+    int room(long nowNanos) {
+        int room = limit(nowNanos) - size();
         return pace.isQueue() && isOverdue(nowNanos) ? Math.max(1, room) : room;
     }
 

@@ -69,13 +69,16 @@ final class StashedVisitsTest {
         workOffAQueue();
 
         Visit visit = deliver(false);
-        pass(100);
+        pass(50);
         assertThat(visit.verdict()).isEqualTo(Verdict.HOLDS_ITS_SLOT);
-        assertThat(state.room(ANY, now)).isZero();
+        assertThat(state.pace(ANY, 0, now).occupied()).isTrue();
+        assertThat(state.room(ANY, now))
+                .as("at max-replicas, since it may collect a batch")
+                .isOne();
 
         assertThat(state.hadOwnMessage(now)).containsExactly(visit);
         assertThat(visit.verdict()).isEqualTo(Verdict.DONE);
-        assertThat(state.room(ANY, now)).isPositive();
+        assertThat(state.pace(ANY, 0, now).occupied()).isFalse();
     }
 
     @Test
