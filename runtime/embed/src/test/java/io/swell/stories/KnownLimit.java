@@ -1,6 +1,14 @@
 package io.swell.stories;
 
 import io.swell.stories.Outcome.Fault;
+import io.swell.stories.Story.Api;
+import io.swell.stories.Story.Caller;
+import io.swell.stories.Story.Kind;
+import io.swell.stories.Story.Replies;
+import io.swell.stories.Story.Sizes;
+import io.swell.stories.Story.Supervisor;
+import io.swell.stories.Story.Trouble;
+import io.swell.stories.Story.Work;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -12,20 +20,83 @@ import java.util.stream.Stream;
  */
 @SuppressWarnings("ImmutableEnumChecker") // the predicates have no state
 enum KnownLimit {
-    /** Swell cannot see a wait inside a database, so it neither counts it nor warns of it. */
-    WAIT_IN_A_DATABASE(story -> story.kind().hasDatabase(), Fault.MISCOUNTED_LATE, Fault.NO_ALARM);
+    /** Swell sees a wait in a database, in an actor's own queue or for a batch only by the replies, so it counts and warns too little. */
+    HIDDEN_WAIT(it -> kind(it).hasDatabase() || hasHiddenQueue(it), Fault.MISCOUNTED_LATE, Fault.NO_ALARM),
 
-    private final Predicate<Story> kind;
+    /** A message that gets no reply leaves no trace in such a queue, so too few actors start. */
+    WORK_WITHOUT_A_TRACE(
+            it -> hasHiddenQueue(it) && kind(it).replies() != Replies.ALL,
+            Fault.LATE,
+            Fault.LOST,
+            Fault.MISCOUNTED_LOST),
+
+    /** A classic sender's first reply is awaited for a second only, and a stash shows only once a message waits in it on each node. */
+    FIRST_LONG_JOBS(
+            it -> it.story().load().meanWork() > 1
+                    && (kind(it).work() == Work.STASH || (hasHiddenQueue(it) && isClassicRouter(it))),
+            Fault.LATE,
+            Fault.MISCOUNTED_LATE),
+
+    /** An actor that writes batches is seen to overlap its work, and may then get more than its next batch. */
+    SURGE_OF_BATCHES(it -> kind(it).work().writesBatches() && isSurge(it), Fault.LATE),
+
+    /** An actor that answers most messages at once gets any number, which then wait behind its few long ones. */
+    MOSTLY_CACHED(
+            it -> it.story().load().sizes() == Sizes.CACHED && kind(it).work() != Work.FUTURE,
+            Fault.LATE,
+            Fault.LOST,
+            Fault.MISCOUNTED_LATE,
+            Fault.MISCOUNTED_LOST,
+            Fault.FALSE_ALARM),
+
+    /** The trial that tells invalid messages from a partner's refusals lets fewer actors work. */
+    SURGE_OF_INVALID_MESSAGES(it -> it.story().load().sizes() == Sizes.INVALID && isSurge(it), Fault.LATE),
+
+    /** A surge waits for its actors to start, and for the first replies from futures. */
+    START_OF_A_SURGE(it -> isSurge(it) && !it.isLateBeyond(1), Fault.LATE),
+
+    /** Swell does not see the exceptions of a classic supervisor's child, and takes the end of its turn for a success. */
+    FAILURE_BELOW_A_SUPERVISOR(
+            it -> isBelowAParent(it) && it.story().trouble() != Trouble.NONE && kind(it).replies() != Replies.ALL,
+            Fault.MISCOUNTED_LOST),
+
+    /** A chance run of messages that take 20 times as long looks like an unexplained wait. */
+    RUN_OF_LONG_MESSAGES(
+            it -> it.story().load().sizes() == Sizes.UNEVEN && it.counted().unexplained() > 0, Fault.FALSE_ALARM);
+
+    private final Predicate<Outcome> kind;
     private final Set<Fault> excused;
 
-    KnownLimit(Predicate<Story> kind, Fault... excused) {
+    KnownLimit(Predicate<Outcome> kind, Fault... excused) {
         this.kind = kind;
         this.excused = Set.of(excused);
     }
 
-    static List<KnownLimit> excusing(Story story, Fault fault) {
+    static List<KnownLimit> excusing(Outcome outcome, Fault fault) {
         return Stream.of(values())
-                .filter(limit -> limit.excused.contains(fault) && limit.kind.test(story))
+                .filter(limit -> limit.excused.contains(fault) && limit.kind.test(outcome))
                 .toList();
+    }
+
+    private static Kind kind(Outcome outcome) {
+        return outcome.story().kind();
+    }
+
+    private static boolean hasHiddenQueue(Outcome outcome) {
+        Work work = kind(outcome).work();
+        return work == Work.OWN_QUEUE || work.writesBatches() || (work == Work.STASH && isBelowAParent(outcome));
+    }
+
+    private static boolean isBelowAParent(Outcome outcome) {
+        return kind(outcome).api() == Api.CLASSIC && kind(outcome).supervisor() != Supervisor.NONE;
+    }
+
+    private static boolean isClassicRouter(Outcome outcome) {
+        return kind(outcome).api() == Api.CLASSIC && outcome.story().caller() == Caller.ROUTER;
+    }
+
+    private static boolean isSurge(Outcome outcome) {
+        Shape shape = outcome.story().load().shape();
+        return !(shape instanceof Shape.Steady || shape instanceof Shape.Callers);
     }
 }

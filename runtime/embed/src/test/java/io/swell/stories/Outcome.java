@@ -140,14 +140,14 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses, De
     /** Those that fail a test. */
     List<Fault> unlistedFaults() {
         return faults().stream()
-                .filter(fault -> KnownLimit.excusing(story(), fault).isEmpty())
+                .filter(fault -> KnownLimit.excusing(this, fault).isEmpty())
                 .toList();
     }
 
     /** Those that excuse one of its faults. */
     List<KnownLimit> limits() {
         return faults().stream()
-                .flatMap(fault -> KnownLimit.excusing(story(), fault).stream())
+                .flatMap(fault -> KnownLimit.excusing(this, fault).stream())
                 .distinct()
                 .toList();
     }
@@ -243,6 +243,13 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses, De
 
     private static int lateOrLost(Side side) {
         return lateOrLost(side, 0, side.ledger.sent());
+    }
+
+    /** Whether it would be late even if each message behind Swell could wait so much longer. */
+    boolean isLateBeyond(double seconds) {
+        ToIntFunction<Side> late = side -> side.ledger.lateOrLost(
+                0, side.ledger.sent(), number -> side.ideal.allowedWait(number) + (side.equals(swell) ? seconds : 0));
+        return hasMore(swell, control, late, MORE_LATE);
     }
 
     private static double lateShare(Side side) {

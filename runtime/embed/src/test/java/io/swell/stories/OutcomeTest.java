@@ -54,9 +54,12 @@ class OutcomeTest {
 
     @Test
     void aKnownLimitExcusesOnlyItsFaultsInItsKindOfStory() {
-        assertThat(KnownLimit.excusing(withDatabase(4), Fault.NO_ALARM)).contains(KnownLimit.WAIT_IN_A_DATABASE);
-        assertThat(KnownLimit.excusing(withDatabase(4), Fault.DOUBLED)).isEmpty();
-        assertThat(KnownLimit.excusing(withDatabase(0), Fault.NO_ALARM)).doesNotContain(KnownLimit.WAIT_IN_A_DATABASE);
+        assertThat(KnownLimit.excusing(unplayed(withDatabase(4), IDLE), Fault.NO_ALARM))
+                .contains(KnownLimit.HIDDEN_WAIT);
+        assertThat(KnownLimit.excusing(unplayed(withDatabase(4), IDLE), Fault.DOUBLED))
+                .isEmpty();
+        assertThat(KnownLimit.excusing(unplayed(withDatabase(0), IDLE), Fault.NO_ALARM))
+                .isEmpty();
     }
 
     @Test
