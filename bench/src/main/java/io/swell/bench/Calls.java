@@ -32,7 +32,6 @@ final class Calls implements Bench {
     private static final double MOST_TIMES_HANDLE = 1.2;
     private static final double MOST_TIMES_GROUP_ROUTER = 1.3;
     private static final double MOST_TIMES_GROUP_ROUTER_WITH_SLOTS = 1.1;
-    private static final double MOST_TIMES_GROUP_ROUTER_ALONE = 4;
 
     /** Those that are compared follow each other. */
     private enum Way {
@@ -128,6 +127,9 @@ final class Calls implements Bench {
             for (int inFlight : IN_FLIGHT) {
                 Map<Way, Kind> kinds = new EnumMap<>(Way.class);
                 ways.forEach(way -> kinds.put(way, new Kind(way, nodes, to, inFlight)));
+                if (to.equals("caller")) {
+                    kinds.remove(Way.ROUTER); // the bench "guest" measures it
+                }
                 groups.add(new Group(kinds));
             }
         }
@@ -173,7 +175,7 @@ final class Calls implements Bench {
             boolean isLocal = group.of(Way.SWELL).isLocal();
             boolean isAlone = group.of(Way.SWELL).inFlight() == 1;
             String where = group.of(Way.SWELL).where();
-            for (Way way : Way.values()) {
+            for (Way way : group.kinds().keySet()) {
                 Kind kind = group.of(way);
                 Samples timesAsk = group.times(way, Way.ASK);
 
@@ -208,7 +210,7 @@ final class Calls implements Bench {
     private static BenchReport addRouters(BenchReport report, List<Group> groups) {
         TextTable table = new TextTable("", ">CPU µs", ">times a group router");
         for (Group group : groups) {
-            for (Way way : OF_ACTORS) {
+            for (Way way : OF_ACTORS.stream().filter(group.kinds()::containsKey).toList()) {
                 Kind kind = group.of(way);
                 String what = kind.title() + " " + kind.where();
                 Samples times = group.times(way, Way.GROUP);
@@ -217,9 +219,6 @@ final class Calls implements Bench {
                 if (way != Way.GROUP && !kind.isLocal() && kind.inFlight() > 1) {
                     double most = way == Way.LIMITED ? MOST_TIMES_GROUP_ROUTER_WITH_SLOTS : MOST_TIMES_GROUP_ROUTER;
                     report.must(Must.atMost(what, "times a group router", most, times.median()));
-                } else if (way == Way.ROUTER && kind.isLocal() && kind.inFlight() == 1) {
-                    report.must(
-                            Must.atMost(what, "times a group router", MOST_TIMES_GROUP_ROUTER_ALONE, times.median()));
                 }
             }
         }
