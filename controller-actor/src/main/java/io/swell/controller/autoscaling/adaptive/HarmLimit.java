@@ -121,6 +121,10 @@ final class HarmLimit {
         now = nowSeconds;
         boolean isFull = (at.queued > 0 || step.busy() > limit) && at.running >= limit; // some may wait in stashes
         reachedAt = isFull ? now : reachedAt;
+        boolean failsAtRest = step.succeeded() == 0 && step.failed() > 0 && step.busy() == 0 && at.queued == 0;
+        if (failsAtRest && (phase == Phase.OPEN || phase == Phase.HOLD)) {
+            return; // an outage. Its end would look like the success of a cut
+        }
         if (hasSettled || phase == Phase.PROBE) { // earlier messages still end under the former limit
             sample = sample.plus(step);
             fullSeconds += isFull ? step.seconds() : 0;

@@ -99,6 +99,17 @@ final class HarmLimitTest {
     }
 
     @Test
+    void anOutageUnderALightLoadCausesNoTrial() {
+        HarmLimit.Situation calm = new HarmLimit.Situation(0, ACTORS, ACTORS, 0.1);
+        for (int second = 1; second < 30; second++) {
+            boolean isDown = second > 5 && second < 15;
+            limit.observe(isDown ? new Progress(1, 0, 5, 0, 5, 0) : new Progress(1, 0.4, 4, 4, 0, 1), calm, second);
+
+            assertThat(limit.actors()).isEqualTo(Integer.MAX_VALUE);
+        }
+    }
+
+    @Test
     void allActorsWorkSoonAfterAnOutage() {
         play(5, partner(ACTORS));
         play(3, partner(0));
