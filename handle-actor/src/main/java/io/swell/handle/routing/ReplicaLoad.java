@@ -153,8 +153,9 @@ public final class ReplicaLoad {
         return window.pace().state().takesMessages();
     }
 
+    /** Of an actor. Until it has told its pace, its first message may occupy it. */
     boolean isOccupied() {
-        return window.pace().occupied();
+        return window.pace().occupied() || (window == Window.UNKNOWN && reserved.get() > 0);
     }
 
     boolean isStuckInStash() {

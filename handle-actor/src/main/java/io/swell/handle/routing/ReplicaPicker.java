@@ -253,7 +253,7 @@ final class ReplicaPicker {
         }
         return replica.hasRoom(max, call.rank(), nowNanos)
                 && mayUse(replica)
-                && (!replica.isOccupied() || mayWaitIn(replica))
+                && (!hasActors || !replica.isOccupied() || mayWaitIn(replica))
                 && (!replica.isSuspect() || mayHaveMore(replica));
     }
 
