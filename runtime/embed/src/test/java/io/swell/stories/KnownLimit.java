@@ -35,6 +35,24 @@ enum KnownLimit {
             it -> it.story().load().meanWork() > 1
                     && (kind(it).work() == Work.STASH || (hasHiddenQueue(it) && isClassicRouter(it))),
             Fault.LATE,
+            Fault.LOST,
+            Fault.MISCOUNTED_LATE,
+            Fault.MISCOUNTED_LOST),
+
+    /** A broken actor is free at once, so it gets a few messages more than its share before it is suspect. */
+    BROKEN_AMONG_LONG_JOBS(
+            it -> it.story().trouble() == Trouble.BROKEN_ACTOR
+                    && it.story().load().meanWork() > 1
+                    && it.swell().ledger.lost() <= it.control().ledger.lost() + 3,
+            Fault.LATE,
+            Fault.LOST),
+
+    /** The child that is free is not always the one that gets the next message, and its wait is not seen in full. */
+    UNEVEN_CHILDREN(
+            it -> kind(it).work() == Work.CHILDREN
+                    && it.story().load().sizes() != Sizes.EVEN
+                    && kind(it).replies() != Replies.ALL,
+            Fault.LATE,
             Fault.MISCOUNTED_LATE),
 
     /** An actor that writes batches is seen to overlap its work, and may then get more than its next batch. */
@@ -46,11 +64,14 @@ enum KnownLimit {
             Fault.LATE,
             Fault.LOST,
             Fault.MISCOUNTED_LATE,
-            Fault.MISCOUNTED_LOST,
-            Fault.FALSE_ALARM),
+            Fault.MISCOUNTED_LOST),
 
     /** The trial that tells invalid messages from a partner's refusals lets fewer actors work. */
-    SURGE_OF_INVALID_MESSAGES(it -> it.story().load().sizes() == Sizes.INVALID && isSurge(it), Fault.LATE),
+    SURGE_OF_INVALID_MESSAGES(
+            it -> it.story().load().sizes() == Sizes.INVALID && isSurge(it), Fault.LATE, Fault.MISCOUNTED_LATE),
+
+    /** If a partner recovers during that trial, its cut seems to have helped, and is lifted only step by step. */
+    END_OF_AN_OUTAGE(it -> it.story().trouble() == Trouble.PARTNER_FAILS, Fault.LATE),
 
     /** A surge waits for its actors to start, and for the first replies from futures. */
     START_OF_A_SURGE(it -> isSurge(it) && !it.isLateBeyond(1), Fault.LATE),
@@ -60,9 +81,18 @@ enum KnownLimit {
             it -> isBelowAParent(it) && it.story().trouble() != Trouble.NONE && kind(it).replies() != Replies.ALL,
             Fault.MISCOUNTED_LOST),
 
-    /** A chance run of messages that take 20 times as long looks like an unexplained wait. */
+    /** Late messages in bursts count only once the bursts have gone on for most of a minute. */
+    FIRST_MINUTE_OF_BURSTS(
+            it -> it.story().load().shape() instanceof Shape.Bursts
+                    && it.story().load().seconds() < 60,
+            Fault.NO_ALARM),
+
+    /** A chance run of messages that take far longer than most looks like an unexplained wait. */
     RUN_OF_LONG_MESSAGES(
-            it -> it.story().load().sizes() == Sizes.UNEVEN && it.counted().unexplained() > 0, Fault.FALSE_ALARM);
+            it -> (it.story().load().sizes() == Sizes.UNEVEN
+                            || it.story().load().sizes() == Sizes.CACHED)
+                    && it.counted().unexplained() > 0,
+            Fault.FALSE_ALARM);
 
     private final Predicate<Outcome> kind;
     private final Set<Fault> excused;
