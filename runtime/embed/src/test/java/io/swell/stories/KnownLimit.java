@@ -77,8 +77,12 @@ enum KnownLimit {
     START_OF_A_SURGE(it -> isSurge(it) && !it.isLateBeyond(1), Fault.LATE),
 
     /** Swell does not see the exceptions of a classic supervisor's child, and takes the end of its turn for a success. */
-    FAILURE_BELOW_A_SUPERVISOR(
-            it -> isBelowAParent(it) && it.story().trouble() != Trouble.NONE && kind(it).replies() != Replies.ALL,
+    FAILURE_BELOW_A_SUPERVISOR(it -> isBelowAParent(it) && it.story().trouble() != Trouble.NONE, Fault.MISCOUNTED_LOST),
+
+    /** A missing reply counts as a failure if the earlier messages of its class got one. */
+    OPTIONAL_REPLIES(
+            it -> kind(it).replies() == Replies.SOME
+                    && it.counted().failed() > it.swell().ledger.lost(),
             Fault.MISCOUNTED_LOST),
 
     /** Late messages in bursts count only once the bursts have gone on for most of a minute. */
