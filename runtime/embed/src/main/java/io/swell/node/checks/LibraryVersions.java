@@ -19,6 +19,13 @@ public record LibraryVersions(String toolkit, String toolkitVersion, String http
     private static final String PAGE = " (docs/reference/builds.md#supported-versions)";
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
+    /** Read once, since each pool asks and the search opens every jar; and only after the check of the library that reads it. */
+    private static final class ScalaLibrary {
+        static final String VERSION = text(
+                ConfigFactory.parseResources(LibraryVersions.class.getClassLoader(), "library.properties"),
+                "maven.version.number");
+    }
+
     /**
      * Checks the class path of this process.
      *
@@ -27,13 +34,12 @@ public record LibraryVersions(String toolkit, String toolkitVersion, String http
      */
     public static void require(Config config) {
         requireConfigLibrary();
-        Config ofScala = ConfigFactory.parseResources(LibraryVersions.class.getClassLoader(), "library.properties");
         new LibraryVersions(
                         Toolkit.OWN,
                         text(config, "akka.version"),
                         httpOf(config),
                         PackageVersion.VERSION.toString(),
-                        text(ofScala, "maven.version.number"))
+                        ScalaLibrary.VERSION)
                 .problem()
                 .ifPresent(problem -> {
                     throw new IllegalStateException(problem);

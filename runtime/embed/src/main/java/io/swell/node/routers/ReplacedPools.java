@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,6 +75,7 @@ public final class ReplacedPools implements Extension {
 
     private final ExtendedActorSystem system;
     private final List<RouterEntry> entries;
+    private final Map<String, Integer> sizes;
     private final Map<String, AutoscalingConfig> scalings = new ConcurrentHashMap<>();
     private final Map<String, Registered> latest = new ConcurrentHashMap<>();
     private final Set<String> paths = ConcurrentHashMap.newKeySet();
@@ -81,7 +83,10 @@ public final class ReplacedPools implements Extension {
 
     private ReplacedPools(ExtendedActorSystem system) {
         this.system = system;
-        this.entries = RouterEntry.allIn(system.settings().config());
+        Config config = system.settings().config();
+        this.entries = RouterEntry.allIn(config);
+        this.sizes = entries.stream()
+                .collect(Collectors.toMap(RouterEntry::deployment, entry -> entry.size(config), Math::max));
     }
 
     static ReplacedPools get(ActorSystem system) {
@@ -90,12 +95,7 @@ public final class ReplacedPools implements Extension {
 
     /** The actors that the deployment's pool has on this node; 0 if it replaces no pool. */
     public static int sizeOf(DeploymentId deployment, ClassicActorSystemProvider system) {
-        Config config = system.classicSystem().settings().config();
-        return ID.get(system.classicSystem()).entries.stream()
-                .filter(entry -> entry.deployment().equals(deployment.name()))
-                .mapToInt(entry -> entry.size(config))
-                .max()
-                .orElse(0);
+        return ID.get(system.classicSystem()).sizes.getOrDefault(deployment.name(), 0);
     }
 
     private static Logger log() {
