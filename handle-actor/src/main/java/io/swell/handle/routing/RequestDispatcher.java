@@ -9,6 +9,7 @@ import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.RequestOutcome;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,6 +28,9 @@ public final class RequestDispatcher {
 
     /** How often a full actor is asked for its pace, since the news that it has room may be lost. */
     static final long PACE_INQUIRY_NANOS = 250_000_000;
+
+    /** Of the parked groups whose own replicas are full, for each event. A pick compares all replicas, and a burst can park hundreds. */
+    private static final int MOST_OTHERS = 4;
 
     /** What follows from one look at the front of the queue. */
     private enum Step {
@@ -54,6 +58,7 @@ public final class RequestDispatcher {
 
     private OptionalLong nextTry = OptionalLong.empty();
     private long askedInPeriod = Long.MIN_VALUE;
+    private int othersFrom;
 
     /** @param turn wakes the handle when {@link #dispatch} may send more */
     public RequestDispatcher(
@@ -292,15 +297,32 @@ public final class RequestDispatcher {
         }
     }
 
+    /** Tries those whose own replicas have room, and in turn a few others, for which a further replica may have become free. */
     private boolean sendParked(int lowestRank, long now) {
-        for (CallQueue.Parked parked : queue.parked()) {
-            Call call = parked.first().call();
+        List<CallQueue.Parked> groups = queue.parked();
+        int max = ongoing.replicas().limits().maxOngoingRequests();
+        othersFrom = groups.size() <= othersFrom + MOST_OTHERS ? 0 : othersFrom + MOST_OTHERS;
+        for (int i = 0; i < groups.size(); i++) {
+            CallQueue.Parked parked = groups.get(i);
             // before the check, so that no release is missed
             parked.replicas().forEach(replica -> replica.wakeOnRoom(turn));
-            if (call.rank() >= lowestRank && pick(call, now) instanceof Slot slot) {
-                send(parked.first(), slot.replica(), now);
+            boolean isDue = (i >= othersFrom && i < othersFrom + MOST_OTHERS)
+                    || parked.first().call().chain().spareSlots() > 0
+                    || parked.replicas().stream()
+                            .anyMatch(it -> it.couldHaveRoom(max)
+                                    && !it.pause().holds(parked.first().call().rank(), now));
+            if (isDue && trySend(parked, lowestRank, now)) {
                 return true;
             }
+        }
+        return false;
+    }
+
+    private boolean trySend(CallQueue.Parked parked, int lowestRank, long now) {
+        Call call = parked.first().call();
+        if (call.rank() >= lowestRank && pick(call, now) instanceof Slot slot) {
+            send(parked.first(), slot.replica(), now);
+            return true;
         }
         return false;
     }
