@@ -80,9 +80,10 @@ record Result(Outage outage, Load load, Side swell, Side control, boolean wasBac
                         && swell.messages().gapSeconds() < blow.seconds() + LONGER_GAP_SECONDS);
     }
 
+    /** An earlier fault leaves a backlog too. */
     private boolean keepsAnswersFromSender(Blow blow) {
-        return blow.victim() == Outage.Victim.SENDER
-                && (blow.fault() == Fault.HANG || (blow.lasts() && load.backlog() > 0));
+        boolean hasBacklog = load.backlog() > 0 || outage.blows().indexOf(blow) > 0;
+        return blow.victim() == Outage.Victim.SENDER && (blow.fault() == Fault.HANG || (blow.lasts() && hasBacklog));
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.swell.stories;
 
 import io.swell.stories.Outcome.Fault;
 import io.swell.stories.Story.Api;
-import io.swell.stories.Story.Caller;
 import io.swell.stories.Story.Kind;
 import io.swell.stories.Story.Replies;
 import io.swell.stories.Story.Sizes;
@@ -30,10 +29,9 @@ enum KnownLimit {
             Fault.LOST,
             Fault.MISCOUNTED_LOST),
 
-    /** A classic sender's first reply is awaited for a second only, and a stash shows only once a message waits in it on each node. */
+    /** A stash shows only once a message waits in it on each node, and an actor's own queue once several tests have waited. */
     FIRST_LONG_JOBS(
-            it -> it.story().load().meanWork() > 1
-                    && (kind(it).work() == Work.STASH || (hasHiddenQueue(it) && isClassicRouter(it))),
+            it -> it.story().load().meanWork() > 1 && (kind(it).work() == Work.STASH || hasHiddenQueue(it)),
             Fault.LATE,
             Fault.LOST,
             Fault.MISCOUNTED_LATE,
@@ -123,10 +121,6 @@ enum KnownLimit {
 
     private static boolean isBelowAParent(Outcome outcome) {
         return kind(outcome).api() == Api.CLASSIC && kind(outcome).supervisor() != Supervisor.NONE;
-    }
-
-    private static boolean isClassicRouter(Outcome outcome) {
-        return kind(outcome).api() == Api.CLASSIC && outcome.story().caller() == Caller.ROUTER;
     }
 
     private static boolean isSurge(Outcome outcome) {
