@@ -155,7 +155,7 @@ public final class ReplicaLoad {
 
     /** Of an actor. Until it has told its pace, its first message may occupy it. */
     boolean isOccupied() {
-        return window.pace().occupied() || (window == Window.UNKNOWN && reserved.get() > 0);
+        return window.pace().occupied() || (reserved.get() > 0 && window.size() == 0 && !window.isKnown());
     }
 
     boolean isStuckInStash() {

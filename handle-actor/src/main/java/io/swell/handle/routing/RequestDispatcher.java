@@ -29,8 +29,8 @@ public final class RequestDispatcher {
     /** How often a full actor is asked for its pace, since the news that it has room may be lost. */
     static final long PACE_INQUIRY_NANOS = 250_000_000;
 
-    /** Of the parked groups whose own replicas are full, for each event. A pick compares all replicas, and a burst can park hundreds. */
-    private static final int MOST_OTHERS = 4;
+    /** Pairs of a replica and a parked group whose own replicas are full, for each event. A burst can park hundreds of groups. */
+    private static final int MOST_COMPARED = 1_024;
 
     /** What follows from one look at the front of the queue. */
     private enum Step {
@@ -301,12 +301,13 @@ public final class RequestDispatcher {
     private boolean sendParked(int lowestRank, long now) {
         List<CallQueue.Parked> groups = queue.parked();
         int max = ongoing.replicas().limits().maxOngoingRequests();
-        othersFrom = groups.size() <= othersFrom + MOST_OTHERS ? 0 : othersFrom + MOST_OTHERS;
+        int others = 1 + MOST_COMPARED / ongoing.replicas().replicas().size();
+        othersFrom = groups.size() <= othersFrom + others ? 0 : othersFrom + others;
         for (int i = 0; i < groups.size(); i++) {
             CallQueue.Parked parked = groups.get(i);
             // before the check, so that no release is missed
             parked.replicas().forEach(replica -> replica.wakeOnRoom(turn));
-            boolean isDue = (i >= othersFrom && i < othersFrom + MOST_OTHERS)
+            boolean isDue = (i >= othersFrom && i < othersFrom + others)
                     || parked.first().call().chain().spareSlots() > 0
                     || parked.replicas().stream()
                             .anyMatch(it -> it.couldHaveRoom(max)
