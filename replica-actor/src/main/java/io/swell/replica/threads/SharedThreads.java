@@ -209,10 +209,12 @@ public final class SharedThreads {
     private final Queue<Stint> furthers = new ArrayDeque<>();
     private @Nullable Borrower lastQueued;
 
-    /** Threads that have not looked for a stint yet, and those of them that nobody has begun to start. */
+    /** Counts the new threads that are ordered, but take no stints yet. */
     private int starting;
 
+    /** Has a permit for each ordered thread that is not created yet. */
     private final Semaphore unstarted = new Semaphore(0);
+
     private boolean isLookPlanned;
 
     public SharedThreads(ThreadFactory factory) {

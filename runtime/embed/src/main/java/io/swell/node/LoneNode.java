@@ -52,7 +52,7 @@ public final class LoneNode {
 
     /**
      * For the phase {@code cluster-exiting}. Lets the leader move the node to Exiting, and then the singleton's manager stop the controller.
-     * A hand-over to nobody does that, and leaves the manager there to answer Akka's tasks of this phase.
+     * The manager gets a request for a hand-over: that stops the controller, but the manager stays to answer Akka's tasks of this phase.
      */
     public static void hurryExit(ActorSystem<?> system) {
         String manager = ControllerSingleton.managerName(system);

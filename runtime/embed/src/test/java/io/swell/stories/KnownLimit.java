@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The kinds of story in which Swell may be worse than its control. Each is as narrow as its cause, excuses only the faults that follow
+ * The kinds of story in which Swell may be worse than its control. Each names its cause, excuses only the faults that can follow
  * from it, and has a sentence in the manual.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the predicates have no state
