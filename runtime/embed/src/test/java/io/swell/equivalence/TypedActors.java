@@ -225,6 +225,16 @@ final class TypedActors {
                 .shows("caller: subscribed", "caller: rain", "caller: snow");
     }
 
+    /** The first message occupies the only actor, which must get the second one all the same. */
+    static Feature repliesOnlyOnceItHasASecondMessage() {
+        return typed(trace -> onAsk(first -> onAsk(second -> {
+                    first.answer(first + " meets " + second);
+                    return second.answer(second + " meets " + first);
+                })))
+                .whenSent("a", "b")
+                .shows("caller: a meets b", "caller: b meets a");
+    }
+
     static Feature repliesToTwoReferences() {
         return typed(trace -> Behaviors.receive(Object.class)
                         .onMessage(Order.class, order -> {
