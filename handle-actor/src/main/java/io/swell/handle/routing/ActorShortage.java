@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Shows what waits in a handle to a {@link QueueAlarm}, and asks for replicas when that rings. */
+/** Asks for replicas immediately if a handle's messages would wait too long, which a {@link QueueAlarm} decides. */
 final class ActorShortage {
 
     private final OngoingRequests ongoing;

@@ -3,9 +3,9 @@ package io.swell.shared.report;
 import io.swell.shared.load.Patience;
 
 /**
- * Says when a handle has its load reported ahead of time, so that its waiting messages get further actors. It rings if the
- * last message would wait longer than its {@link Patience} allows, or the first has waited for half as long. While no actor comes, as at
- * {@code max-replicas}, the pauses between rings grow. Times are in nanoseconds; one thread only.
+ * Decides when a handle reports its load immediately, so that its waiting messages get further actors. The alarm rings, and a report is sent, if the
+ * last message would wait longer than {@link Patience} allows, or the first has waited for half as long. While no actor comes, as at
+ * {@code max-replicas}, the pauses between these reports grow. Times are in nanoseconds; one thread only.
  */
 public final class QueueAlarm {
 

@@ -306,7 +306,7 @@ public final class LoadAccount {
                 : bottleneck.dueMicros(nowMicros);
     }
 
-    /** What the calls themselves show. */
+    /** Names why the calls have become slower, as far as their own measurements show it. */
     public Slowdown slowdown() {
         Slowdown inReplicas = capacity.slowdown(replicas);
         if (stall.isOn()) {

@@ -1,7 +1,7 @@
 package io.swell.controller.load.slots;
 
 /**
- * What a deployment's own calls show when they are slow. It steers the trials of slots, which also run without nodes. Of the constants that
+ * Names why a deployment's calls have become slower. It steers the trials of slots, which also run without nodes. Of the constants that
  * apply, the first one counts. For operators and the node planner it is only evidence, from which the diagnosis finds the cause.
  */
 public enum Slowdown {
