@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Actors with windows follow {@link ActorSizing} instead, at each report. The forecast then only says how many of them get nodes, and how
  * many must run ahead of the load since they compute, start slowly or reserve much. Other replicas that start quickly keep the forecast,
  * and get those of {@link ActorSizing} for a queue, but no nodes for them. The nodes for a batch follow {@link BatchSizing}.
+ *
+ * <p>From zero replicas, it starts as many as the rate needs at the cost that it last measured, or one if no request has ever run.
  */
 final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyOutlook {
 

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Jobs that cannot wait for a new replica need a reserve, as requests do. {@link AdaptivePolicy} decides for those. While a queue
  * may be dropping jobs, its arrivals are not known, and {@link LevelQueue} decides.
+ *
+ * <p>Jobs that are late already get no more replicas than new jobs would.
  */
 final class JobGoalPolicy implements WatchingPolicy, PolicyOutlook {
 

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One deployment's part in a budget: the replicas it claims, and the replicas it is given. After a changed claim the
  * budget is shared again in the same cycle; until then the target stays.
+ *
+ * <p>A deployment that was given less than it claims gets the rest as soon as the budget allows, without another {@code upscale-delay}.
  */
 final class BudgetMember {
 

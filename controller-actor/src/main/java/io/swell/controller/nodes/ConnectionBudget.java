@@ -6,6 +6,8 @@ import java.util.OptionalInt;
 /**
  * The nodes that {@code max-connections} allows. A node connects before it joins, so each counts with the full size of its pools.
  *
+ * <p>When the first node with a larger pool joins, the number of nodes stops growing. It falls only as far as all pools together exceed the limit.
+ *
  * @param open the database pools of the nodes that run
  */
 public record ConnectionBudget(Open open, OptionalInt limit, Rollout rollout) {

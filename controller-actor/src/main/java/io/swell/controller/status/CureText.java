@@ -30,6 +30,9 @@ import java.util.stream.Stream;
 /**
  * Puts the advice of a diagnosis into words.
  *
+ * <p>Advice names all settings that must change together. It names a key only if that key reaches the pool; for a pool that is sized in code or hidden
+ * behind a proxy bean, it describes the setting instead.
+ *
  * @param unit {@code request}, {@code message} or {@code job}
  * @param target the deployment's replicas
  */

@@ -7,6 +7,8 @@ import io.swell.shared.protocol.ControllerCommand.Calls;
 /**
  * A configuration of a deployment that is tried with a share of the calls.
  *
+ * <p>An attempt counts as failed also if a hedge answered first.
+ *
  * @param version of the change that is tried
  * @param tried counts of calls to its replicas
  * @param others counts of calls to all other replicas during the trial

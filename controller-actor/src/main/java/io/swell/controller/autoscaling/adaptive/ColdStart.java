@@ -1,6 +1,10 @@
 package io.swell.controller.autoscaling.adaptive;
 
-/** The time until further capacity serves: the start of a replica, and where nodes are added, that of a node and the warm-up there. */
+/**
+ * The time until further capacity serves: the start of a replica, and where nodes are added, that of a node and the warm-up there.
+ *
+ * <p>The wait for a node that something other than a pool adds is not counted, except for a server.
+ */
 final class ColdStart {
 
     /** Assumed until one was measured. Too long costs some reserve, while too short makes the first rise late. */

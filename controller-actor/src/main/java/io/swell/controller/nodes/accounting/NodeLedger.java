@@ -21,7 +21,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Adds up the paid node-seconds of one pool, by what they were used for. A node is paid from its order until it is no longer listed. */
+/**
+ * Adds up the paid node-seconds of one pool, by what they were used for. A node is paid from its order until it is no longer listed.
+ *
+ * <p>The fixed fleet is computed from the load alone, so that Swell's reserve does not make it look larger.
+ */
 public final class NodeLedger {
 
     /** Keeps a status within one message. */

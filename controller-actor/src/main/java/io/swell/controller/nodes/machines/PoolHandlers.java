@@ -7,7 +7,11 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Predicts which handlers a pool's next node registers: those of its newest one, also after that has gone. */
+/**
+ * Predicts which handlers a pool's next node registers: those of its newest one, also after that has gone.
+ *
+ * <p>A pool that has had no node under the present controller is assumed to have all handlers, so its first node may start in vain.
+ */
 public final class PoolHandlers {
 
     /** The pause between two nodes that are tried although the last one lacked the handler. */

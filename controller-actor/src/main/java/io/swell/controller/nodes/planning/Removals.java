@@ -24,6 +24,8 @@ import java.util.Map;
  * Gives out the permits of {@code max-retiring}, and closes, seals and reopens nodes, during one plan. Nodes get them in the order of {@code
  * RetireReason}, and nodes that are not needed get the rest. {@link Replacements}, {@link NodeExchange} and {@link Consolidation} only
  * propose where the replicas would go.
+ *
+ * <p>A node is sealed only while enough other nodes serve for {@code min-nodes}.
  */
 public final class Removals {
 

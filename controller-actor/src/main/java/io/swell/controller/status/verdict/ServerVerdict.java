@@ -13,7 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Books the nodes of one server beside those of a {@link ShadowPool} for each {@link Follower} of Swell's advice. */
+/**
+ * Books the nodes of one server beside those of a {@link ShadowPool} for each {@link Follower} of Swell's advice.
+ *
+ * <p>Swell's nodes are paid for the same start time as the real ones, then for the pool's {@code keep-empty} and a drain, and for as many extra nodes in
+ * a rollout, in proportion. The controller counts as one node. Their late requests are those that would have queued while nodes start, and those that
+ * were late without a lack of nodes.
+ */
 final class ServerVerdict {
 
     static final int MOST_BYTES = VerdictLedger.MOST_BYTES + 2 * Character.BYTES + Float.BYTES;
@@ -184,6 +190,10 @@ final class ServerVerdict {
         return now.condition() == Condition.STALLED;
     }
 
+    /**
+     * Why Swell's number is only a guess now; empty if it is none. Overloaded or stalled nodes hide the true demand, since callers wait, retry or give
+     * up. Nodes that would be over twice as full as the real ones ever were could meet a limit that Swell does not see, such as a lock.
+     */
     private Optional<Count> guess(ServerSample now, double late) {
         if ((isOverloaded && late > 0) || now.condition() == Condition.STALLED) {
             return Optional.of(Count.OVERLOADED_SECONDS);
