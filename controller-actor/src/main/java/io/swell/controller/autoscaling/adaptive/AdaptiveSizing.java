@@ -346,7 +346,8 @@ public final class AdaptiveSizing {
         return needs + ", but " + kept + " stay for another "
                 + (left < 120 ? left + " s" : Math.round(left / 60.0) + " min") + ", "
                 + (isForWaves
-                        ? String.format(Locale.ROOT, "since bursts that fill %.1f have come back", wave.repeated())
+                        ? String.format(
+                                Locale.ROOT, "since bursts that need %.1f %ss have recurred", wave.repeated(), noun)
                         : forHold);
     }
 

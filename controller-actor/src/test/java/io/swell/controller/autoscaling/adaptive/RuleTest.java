@@ -89,7 +89,7 @@ class RuleTest {
 
         load(900, 0.3);
         assertThat(sizing.result("the load", "node"))
-                .matches(".*, but 4 stay for another \\d+ min, since bursts that fill .* have come back");
+                .matches(".*, but 4 stay for another \\d+ min, since bursts that need .* have recurred");
         assertThat(sizing.burstRate()).isBetween(135.0, 150.0);
 
         load(700, 0.3);
