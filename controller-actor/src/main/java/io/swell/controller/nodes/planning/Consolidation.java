@@ -21,8 +21,6 @@ import java.util.Optional;
 /**
  * Finds nodes that can be removed, because their replicas fit on the other nodes. Empty nodes come first, then the dearest, then those
  * that are easiest to empty. Every other node gets a reason why it stays.
- *
- * <p>No node is emptied while a node with replicas is unreachable.
  */
 public final class Consolidation {
 
