@@ -9,10 +9,18 @@ import java.util.stream.Stream;
 /**
  * One story, beside its control.
  *
+ * @param hadActorAtSender whether one of Swell's messages has run on the sender's node before the first fault
  * @param wasBacklogKilled whether a node was killed that held the sender's backlog, or may have taken it over
  * @param ranOutOfMemory whether any JVM of the outage did
  */
-record Result(Outage outage, Load load, Side swell, Side control, boolean wasBacklogKilled, boolean ranOutOfMemory) {
+record Result(
+        Outage outage,
+        Load load,
+        Side swell,
+        Side control,
+        boolean hadActorAtSender,
+        boolean wasBacklogKilled,
+        boolean ranOutOfMemory) {
 
     record Side(Tally messages, ReplyTally replies) {
 
@@ -43,21 +51,31 @@ record Result(Outage outage, Load load, Side swell, Side control, boolean wasBac
 
     private boolean has(Flaw flaw) {
         return switch (flaw) {
-            case GAP -> swell.messages().gapSeconds() > control.messages().gapSeconds() + LONGER_GAP_SECONDS;
+            case GAP ->
+                swell.messages().gapSeconds() > allowedGap(control.messages().gapSeconds());
             case LOST -> swell.messages().lost() > control.messages().lost() && !wasBacklogKilled;
             case VANISHED -> swell.messages().vanished() > 0;
             case DOUBLED -> swell.messages().doubled() > 0;
             case OVERTAKEN -> swell.messages().overtaken() > 0;
-            case REPLY_GAP -> swell.replies().gapSeconds() > control.replies().gapSeconds() + LONGER_GAP_SECONDS;
+            case REPLY_GAP ->
+                swell.replies().gapSeconds() > allowedGap(control.replies().gapSeconds());
             case REPLY_VANISHED -> swell.replies().vanished() > 0;
             case REPLY_DOUBLED -> swell.replies().doubled() > 0;
             case OUT_OF_MEMORY -> ranOutOfMemory;
         };
     }
 
+    /** A single message that a fault holds up lengthens a gap by the time to the next one, which at a low rate is seconds. */
+    private double allowedGap(double seconds) {
+        return seconds + LONGER_GAP_SECONDS + 1 / load.perSecond();
+    }
+
     /** Whether the manual names this flaw of the story as a limit. */
     boolean isKnown(Flaw flaw) {
-        return (flaw == Flaw.GAP && waitsForAnswers()) || (flaw == Flaw.REPLY_GAP && hasRepliesThatAkkaDrops());
+        return (flaw == Flaw.GAP && waitsForAnswers(swell.messages().gapSeconds()))
+                || (flaw == Flaw.REPLY_GAP
+                        && (hasRepliesThatAkkaDrops()
+                                || waitsForAnswers(swell.replies().gapSeconds())));
     }
 
     boolean hasNewFlaw() {
@@ -72,18 +90,19 @@ record Result(Outage outage, Load load, Side swell, Side control, boolean wasBac
 
     /**
      * A router sends more only after an answer, so it waits for as long as no answer reaches it. Behind a group router, a backlog is in the
-     * mailboxes by then.
+     * mailboxes by then, and the routees on the sender's own node go on working.
      */
-    private boolean waitsForAnswers() {
+    private boolean waitsForAnswers(double gapSeconds) {
         return outage.blows().stream()
-                .anyMatch(blow -> keepsAnswersFromSender(blow)
-                        && swell.messages().gapSeconds() < blow.seconds() + LONGER_GAP_SECONDS);
+                .anyMatch(blow -> keepsAnswersFromSender(blow) && gapSeconds < allowedGap(blow.seconds()));
     }
 
     /** An earlier fault leaves a backlog too. */
     private boolean keepsAnswersFromSender(Blow blow) {
         boolean hasBacklog = load.backlog() > 0 || outage.blows().indexOf(blow) > 0;
-        return blow.victim() == Outage.Victim.SENDER && (blow.fault() == Fault.HANG || (blow.lasts() && hasBacklog));
+        boolean lacksOwnActor = blow.fault() == Fault.SILENCE && outage.senderHosts() && !hadActorAtSender;
+        return blow.victim() == Outage.Victim.SENDER
+                && (blow.fault() == Fault.HANG || (blow.lasts() && hasBacklog) || lacksOwnActor);
     }
 
     @Override

@@ -311,6 +311,12 @@ final class Stage implements AutoCloseable {
         return killed.contains(SENDER) || (endedMillis.containsKey(SENDER) && !killed.isEmpty());
     }
 
+    private boolean hadActorAtSender(Load load, long beforeMillis) {
+        return events.stream()
+                .filter(it -> it.story() == load.story() && !it.isControl() && it.kind() == Event.Kind.RAN)
+                .anyMatch(it -> it.node() == SENDER && it.millis() < beforeMillis);
+    }
+
     private List<Result> results(long sinceMillis) {
         read();
         boolean ranOutOfMemory = logged.stream().anyMatch(line -> line.contains("OutOfMemoryError"));
@@ -320,6 +326,7 @@ final class Stage implements AutoCloseable {
                         load,
                         side(load, false, sinceMillis),
                         side(load, true, sinceMillis),
+                        hadActorAtSender(load, sinceMillis),
                         wasBacklogKilled(),
                         ranOutOfMemory))
                 .toList();

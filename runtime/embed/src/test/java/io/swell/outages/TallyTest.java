@@ -8,6 +8,7 @@ import io.swell.outages.Result.Flaw;
 import io.swell.outages.Result.Side;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -46,8 +47,33 @@ class TallyTest {
             event(Kind.HEARD, 1, 11, 6_300));
 
     private static List<Flaw> flaws(Side swell, boolean wasBacklogKilled, boolean ranOutOfMemory) {
+        return new Result(Outage.draw(1, 0), load(20), swell, SOUND, true, wasBacklogKilled, ranOutOfMemory).flaws();
+    }
+
+    private static Outage.Load load(double perSecond) {
+        return new Outage.Load(0, 100, 100, perSecond, 10, 0, new Outage.Replies(1, 100, false));
+    }
+
+    /** Of a sender that is cut off for six seconds, and runs a group router's routees. */
+    private static Result cutOff(double perSecond, double gapSeconds, boolean hadActorAtSender) {
         Outage any = Outage.draw(1, 0);
-        return new Result(any, any.loads().get(0), swell, SOUND, wasBacklogKilled, ranOutOfMemory).flaws();
+        Outage.Blow silence = new Outage.Blow(Outage.Fault.SILENCE, Outage.Victim.SENDER, 6, 0);
+        Outage outage = new Outage(0, silence, Optional.empty(), 3, true, any.include(), any.remoting(), List.of());
+        Side swell = new Side(new Tally(4, 0, 0, 0, 0, gapSeconds), new ReplyTally(4, 0, 0, 0, gapSeconds));
+        return new Result(outage, load(perSecond), swell, SOUND, hadActorAtSender, false, false);
+    }
+
+    @Test
+    void oneMessageThatIsHeldUpMakesNoGap() {
+        assertThat(cutOff(0.25, 7.5, true).flaws()).isEmpty();
+        assertThat(cutOff(0.25, 8.5, true).flaws()).containsExactly(Flaw.GAP, Flaw.REPLY_GAP);
+    }
+
+    @Test
+    void aSenderWithoutAnActorMayWaitOnlyWhileItIsCutOff() {
+        assertThat(cutOff(20, 6.5, false).hasNewFlaw()).isFalse();
+        assertThat(cutOff(20, 9.5, false).hasNewFlaw()).isTrue();
+        assertThat(cutOff(20, 6.5, true).hasNewFlaw()).isTrue();
     }
 
     @Test
