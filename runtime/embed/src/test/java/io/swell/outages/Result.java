@@ -100,9 +100,17 @@ record Result(
     /** An earlier fault leaves a backlog too. */
     private boolean keepsAnswersFromSender(Blow blow) {
         boolean hasBacklog = load.backlog() > 0 || outage.blows().indexOf(blow) > 0;
-        boolean lacksOwnActor = blow.fault() == Fault.SILENCE && outage.senderHosts() && !hadActorAtSender;
+        return (blow.victim() == Outage.Victim.SENDER && (blow.fault() == Fault.HANG || (blow.lasts() && hasBacklog)))
+                || (blow.lasts() && outage.senderHosts() && !hadActorAtSender && cutsOffSender(blow));
+    }
+
+    /** Whether it hits the sender, or is one of two faults that hit both other nodes. */
+    private boolean cutsOffSender(Blow blow) {
         return blow.victim() == Outage.Victim.SENDER
-                && (blow.fault() == Fault.HANG || (blow.lasts() && hasBacklog) || lacksOwnActor);
+                || outage.blows().stream()
+                                .filter(it -> it.victim() != Outage.Victim.SENDER)
+                                .count()
+                        == 2;
     }
 
     @Override
