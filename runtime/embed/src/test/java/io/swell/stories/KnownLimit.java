@@ -83,6 +83,14 @@ enum KnownLimit {
                     && it.counted().failed() > it.swell().ledger.lost(),
             Fault.MISCOUNTED_LOST),
 
+    /** An optional reply is awaited for three times the usual time. In a first surge, the quicker messages alone have set that time. */
+    FIRST_SURGE_OF_OPTIONAL_REPLIES(
+            it -> kind(it).replies() == Replies.SOME
+                    && kind(it).work() != Work.RECEIVE
+                    && isSurge(it)
+                    && it.counted().unexplained() > 0,
+            Fault.FALSE_ALARM),
+
     /** Late messages in bursts count only once the bursts have gone on for most of a minute. */
     FIRST_MINUTE_OF_BURSTS(
             it -> it.story().load().shape() instanceof Shape.Bursts
