@@ -83,7 +83,7 @@ enum KnownLimit {
                     && it.counted().failed() > it.swell().ledger.lost(),
             Fault.MISCOUNTED_LOST),
 
-    /** An optional reply is awaited for three times the usual time. In a first surge, the quicker messages alone have set that time. */
+    /** A message counts until its optional reply is overdue. That looks slow while only answered messages have set the usual time. */
     FIRST_SURGE_OF_OPTIONAL_REPLIES(
             it -> kind(it).replies() == Replies.SOME
                     && kind(it).work() != Work.RECEIVE
