@@ -2,6 +2,7 @@ package io.swell.stories;
 
 import io.swell.stories.Outcome.Fault;
 import io.swell.stories.Story.Api;
+import io.swell.stories.Story.Caller;
 import io.swell.stories.Story.Kind;
 import io.swell.stories.Story.Replies;
 import io.swell.stories.Story.Sizes;
@@ -45,16 +46,25 @@ enum KnownLimit {
             Fault.LATE,
             Fault.LOST),
 
-    /** The child that is free is not always the one that gets the next message, and its wait is not seen in full. */
+    /** The child that is free is not always the one that gets the next message. */
     UNEVEN_CHILDREN(
             it -> kind(it).work() == Work.CHILDREN
                     && it.story().load().sizes() != Sizes.EVEN
                     && kind(it).replies() != Replies.ALL,
-            Fault.LATE,
-            Fault.MISCOUNTED_LATE),
+            Fault.LATE),
 
-    /** An actor that writes batches is seen to overlap its work, and may then get more than its next batch. */
-    SURGE_OF_BATCHES(it -> kind(it).work().writesBatches() && isSurge(it), Fault.LATE),
+    /** While their queues are unseen, some actors get more than their share of a surge. So does one that is seen to overlap its batches. */
+    UNEVEN_SURGE(
+            it -> isSurge(it)
+                    && (hasHiddenQueue(it) || (kind(it).work() == Work.CHILDREN && kind(it).replies() == Replies.NONE)),
+            Fault.LATE),
+
+    /** One such actor seems to take any number of calls, and a handle's surplus actors are stopped. */
+    BATCHES_BEHIND_A_HANDLE(it -> kind(it).work().writesBatches() && it.story().caller() == Caller.HANDLE, Fault.LATE),
+
+    /** Actors whose replies stop are suspect, and get few messages. The control's messages wait at the partner, which counts as their work. */
+    FUTURES_IN_A_STALL(
+            it -> kind(it).work() == Work.FUTURE && it.story().trouble() == Trouble.PARTNER_STALLS, Fault.LATE),
 
     /** An actor that answers most messages at once gets any number, which then wait behind its few long ones. */
     MOSTLY_CACHED(
@@ -65,8 +75,7 @@ enum KnownLimit {
             Fault.MISCOUNTED_LOST),
 
     /** The trial that tells invalid messages from a partner's refusals lets fewer actors work. */
-    SURGE_OF_INVALID_MESSAGES(
-            it -> it.story().load().sizes() == Sizes.INVALID && isSurge(it), Fault.LATE, Fault.MISCOUNTED_LATE),
+    TRIAL_AMONG_INVALID_MESSAGES(it -> it.story().load().sizes() == Sizes.INVALID, Fault.LATE, Fault.MISCOUNTED_LATE),
 
     /** If a partner recovers during that trial, its cut seems to have helped, and is lifted only step by step. */
     END_OF_AN_OUTAGE(it -> it.story().trouble() == Trouble.PARTNER_FAILS, Fault.LATE),
@@ -76,6 +85,9 @@ enum KnownLimit {
 
     /** Swell does not see the exceptions of a classic supervisor's child, and takes the end of its turn for a success. */
     FAILURE_BELOW_A_SUPERVISOR(it -> isBelowAParent(it) && it.story().trouble() != Trouble.NONE, Fault.MISCOUNTED_LOST),
+
+    /** The wait for a child is an estimate. */
+    WAIT_FOR_A_CHILD(it -> kind(it).work() == Work.CHILDREN, Fault.MISCOUNTED_LATE),
 
     /** A missing reply counts as a failure if the earlier messages of its class got one. */
     OPTIONAL_REPLIES(
