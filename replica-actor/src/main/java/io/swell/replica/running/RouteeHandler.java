@@ -182,15 +182,19 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         if (sender != null) {
             // Classic code gives every message a sender, so without a cap only its replies show which ones are asks.
             boolean isNamed = routee.repliesToSender() && actor.inbox().isCapped();
-            boolean isAsk = hasReplyTo
-                    || routee.repliesToSender()
-                    || sender.path().parent().name().equals("temp");
+            boolean isAsk = hasReplyTo || routee.repliesToSender() || isOfAsk(sender);
             return new Letter(
                     new ClassicActor.Sent(watched, WatchedReplyTo.of(sender, way, onReply)),
                     sent,
                     isNamed ? Until.NAMED_REPLY : isAsk ? Until.FOUND_REPLY : Until.POSSIBLE_REPLY);
         }
         return new Letter(watched, sent, hasReplyTo && copy != null ? Until.FOUND_REPLY : Until.END_OF_TURN);
+    }
+
+    /** The sender that {@link #ask} supplies has such a path too, but its caller may expect no reply. */
+    private static boolean isOfAsk(ActorRef<Object> sender) {
+        return !(Adapter.toClassic(sender) instanceof ReplyRef)
+                && sender.path().parent().name().equals("temp");
     }
 
     private void note(Object message, @Nullable String whyUnwatched) {
