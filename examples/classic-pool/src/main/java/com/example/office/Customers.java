@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Asks for ten prices a second, and prints every five seconds how many actors have answered. */
+/**
+ * Asks for ten prices a second, and prints every five seconds how many actors have answered. It begins after the first answer: a backlog
+ * from the cluster's start would take all of max-replicas on the first node, and Swell does not move those actors.
+ */
 public final class Customers extends AbstractActorWithTimers {
 
     private enum Tick {
@@ -22,7 +25,7 @@ public final class Customers extends AbstractActorWithTimers {
 
     Customers(ActorRef office) {
         this.office = office;
-        getTimers().startTimerAtFixedRate(Tick.ASK, Tick.ASK, Duration.ofMillis(100));
+        getSelf().tell(Tick.ASK, getSelf());
         getTimers().startTimerAtFixedRate(Tick.PRINT, Tick.PRINT, Duration.ofSeconds(5));
     }
 
@@ -32,6 +35,9 @@ public final class Customers extends AbstractActorWithTimers {
                 .matchEquals(Tick.ASK, tick -> office.tell(new Pricer.Net(1000), getSelf()))
                 .matchEquals(Tick.PRINT, tick -> print())
                 .match(Pricer.Gross.class, gross -> {
+                    if (!getTimers().isTimerActive(Tick.ASK)) {
+                        getTimers().startTimerAtFixedRate(Tick.ASK, Tick.ASK, Duration.ofMillis(100));
+                    }
                     prices++;
                     pricers.add(getSender());
                 })
