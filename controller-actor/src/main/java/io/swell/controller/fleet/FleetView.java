@@ -6,6 +6,7 @@ import io.swell.controller.fleet.hosts.Host;
 import io.swell.controller.fleet.hosts.Hosts;
 import io.swell.controller.fleet.hosts.Replica;
 import io.swell.controller.fleet.hosts.Replica.LongStart;
+import io.swell.controller.fleet.planning.IdleActors;
 import io.swell.controller.fleet.planning.RollingUpdate;
 import io.swell.controller.fleet.planning.StartLimit.Permit;
 import io.swell.shared.config.ResourceAmounts;
@@ -29,7 +30,7 @@ import java.util.stream.Collectors;
  * @param pending replicas that fit on no host
  * @param hosts where its replicas are, in order
  * @param detail problems and running updates, in words; may be empty
- * @param limit why its replicas answer fewer requests at a time than they may, in words; may be empty
+ * @param limit what limits its replicas although they work, in words; may be empty
  * @param unreachableNodes of a server, which may well be serving
  */
 public record FleetView(
@@ -64,7 +65,7 @@ public record FleetView(
                 hosts(deployment, serving),
                 health(deployment, isAdvised || arrival.isPresent(), now),
                 joined(detail(deployment, permit, now), isAdvised ? "" : missing(deployment, arrival)),
-                limit(deployment),
+                joined(limit(deployment), crowded(deployment, hosts)),
                 deployment.isServer() ? unreachable(deployment, hosts) : 0);
     }
 
@@ -280,6 +281,13 @@ public record FleetView(
 
     private static String limit(DeploymentState deployment) {
         return joined(joined(blocking(deployment), cycle(deployment)), onlyLocal(deployment));
+    }
+
+    private static String crowded(DeploymentState deployment, Hosts hosts) {
+        return IdleActors.crowdOneNode(deployment, hosts)
+                ? "all actors run on one node; a second node gets one if more than %d are allowed (max-replicas)"
+                        .formatted(deployment.idleTerms().most())
+                : "";
     }
 
     private static String onlyLocal(DeploymentState deployment) {

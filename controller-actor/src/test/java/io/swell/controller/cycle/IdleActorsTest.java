@@ -298,6 +298,17 @@ class IdleActorsTest {
         assertThat(cluster.stops).isEmpty();
     }
 
+    @Test
+    void theStatusSaysIfNoActorIsLeftForASecondNode() {
+        Cluster full = new Cluster(README, A).peak(10).play(600);
+        assertThat(full.fleet.of(TAX).limit()).isEmpty();
+        assertThat(full.join(B).play(5).fleet.of(TAX).limit()).contains("all actors run on one node", "more than 10");
+
+        Cluster spread = new Cluster(README, A).peak(9).play(600).join(B).play(5);
+        assertThat(spread.hostsOf(TAX)).hasSize(10).contains(B);
+        assertThat(spread.fleet.of(TAX).limit()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "'', 3, 3, 3",

@@ -10,6 +10,7 @@ import io.swell.controller.load.slots.IdleTerms;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The actors that a router's deployment has without any load, unless {@code min-replicas} is written: on each node those of the pool that
@@ -40,11 +41,15 @@ final class ActorFloor {
         if (!isOfPool(all) && byHost.size() >= IdleTerms.NODES) {
             return List.of();
         }
-        return hosts.all().stream()
-                .filter(host -> host.takesReplicas() && !host.isRetiring() && !host.rejects(deployment.code()))
+        return candidates(deployment, hosts)
                 .filter(host -> !byHost.containsKey(host)
                         || byHost.get(host).size() < IdleActors.poolSize(byHost.get(host), all))
                 .toList();
+    }
+
+    static Stream<Host> candidates(DeploymentState deployment, Hosts hosts) {
+        return hosts.all().stream()
+                .filter(host -> host.takesReplicas() && !host.isRetiring() && !host.rejects(deployment.code()));
     }
 
     private static boolean isOfPool(List<Replica> actors) {

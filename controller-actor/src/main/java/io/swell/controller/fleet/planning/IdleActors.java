@@ -77,6 +77,19 @@ public final class IdleActors {
         return deployment.idleTerms().most() - present(deployment).size();
     }
 
+    /** Whether several actors stay on one node and leave no room for one on another. None is stopped for that, so the status says it. */
+    public static boolean crowdOneNode(DeploymentState deployment, Hosts hosts) {
+        ActorCounts actors = count(deployment);
+        if (actors.nodes() != 1
+                || actors.all() < 2
+                || !deployment.idleTerms().keepsAll(actors)
+                || room(deployment) > 0) {
+            return false;
+        }
+        Host crowded = present(deployment).get(0).host();
+        return ActorFloor.candidates(deployment, hosts).anyMatch(host -> !host.equals(crowded));
+    }
+
     /** Makes idle actors needed again, as far as the target lacks replicas and their hosts have the processors. */
     static void wake(DeploymentState deployment, Hosts hosts, long now) {
         List<Replica> idle = deployment.idle();
