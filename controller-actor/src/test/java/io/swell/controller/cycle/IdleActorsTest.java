@@ -307,6 +307,9 @@ class IdleActorsTest {
         Cluster spread = new Cluster(README, A).peak(9).play(600).join(B).play(5);
         assertThat(spread.hostsOf(TAX)).hasSize(10).contains(B);
         assertThat(spread.fleet.of(TAX).limit()).isEmpty();
+
+        Cluster withoutFloor = new Cluster(README + ", autoscaling.min-replicas = 1", A).peak(10);
+        assertThat(withoutFloor.play(600).join(B).play(5).fleet.of(TAX).limit()).isEmpty();
     }
 
     @ParameterizedTest

@@ -77,10 +77,11 @@ public final class IdleActors {
         return deployment.idleTerms().most() - present(deployment).size();
     }
 
-    /** Whether several actors stay on one node and leave no room for one on another. None is stopped for that, so the status says it. */
+    /** Whether several actors stay on one node and leave no room for the floor's actor on another. None is stopped for that, so the status says it. */
     public static boolean crowdOneNode(DeploymentState deployment, Hosts hosts) {
         ActorCounts actors = count(deployment);
-        if (actors.nodes() != 1
+        if (!deployment.idleTerms().hasFloor()
+                || actors.nodes() != 1
                 || actors.all() < 2
                 || !deployment.idleTerms().keepsAll(actors)
                 || room(deployment) > 0) {
