@@ -102,8 +102,9 @@
     <test.list>${maven.multiModuleProjectDirectory}/.mvn/tests/${tests}.txt</test.list>
     <!-- Each fork loads and compiles Akka anew, so only the modules that others wait for have two. -->
     <forkCount>1</forkCount>
-    <!-- Tests end before the optimizing compiler pays off, and it would take processors from them. A small metaspace costs full collections. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=192m</argLine>
+    <!-- Tests end before the optimizing compiler pays off, and it would take processors from them. Without it, the code cache shrinks from
+         240 to 48 MB, which the tests of one module fill. A small metaspace costs full collections. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=192m</argLine>
   </properties>
 
   <dependencyManagement>
