@@ -13,6 +13,7 @@ import io.swell.node.NodeMain;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -112,7 +113,8 @@ class TlsBetweenNodesTest {
     private Path makeCertificates(String authority) throws IOException, InterruptedException {
         Path certificates = folder.resolve(authority);
         Process script = new ProcessBuilder("bash", "../../deploy/test-certificates", certificates.toString())
-                .inheritIO()
+                .redirectOutput(Redirect.DISCARD)
+                .redirectError(Redirect.INHERIT)
                 .start();
         assertThat(script.waitFor()).isZero();
         return certificates;
