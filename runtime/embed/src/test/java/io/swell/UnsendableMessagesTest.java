@@ -12,6 +12,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.serialization.JSerializer;
 import com.typesafe.config.ConfigFactory;
 import io.micrometer.core.instrument.ImmutableTag;
+import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.testsupport.FreePorts;
 import java.time.Duration;
 import java.util.List;
@@ -205,6 +206,10 @@ class UnsendableMessagesTest {
             IntStream.range(0, 10).forEach(any -> router.tell(new Plain(-1)));
             return !its.here.isEmpty() && !its.there.isEmpty();
         });
+        // If the other node has joined after the order, an actor is still moving there.
+        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> assertThat(statusOf(deployment))
+                .returns(2, DeploymentStatus::running)
+                .returns(0, DeploymentStatus::draining));
         await().atMost(PATIENCE).until(() -> {
             router.tell(BLOCK);
             return its.here.contains(BLOCK);
@@ -229,11 +234,15 @@ class UnsendableMessagesTest {
     }
 
     private void awaitStatus(String deployment, String classes) {
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> assertThat(
-                        sender.status(PATIENCE).toCompletableFuture().join().deployments())
-                .filteredOn(it -> it.deployment().name().equals(deployment))
-                .singleElement()
+        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> assertThat(statusOf(deployment))
                 .asString()
                 .contains("messages that cannot be sent stay on their node: " + classes));
+    }
+
+    private DeploymentStatus statusOf(String deployment) {
+        return sender.status(PATIENCE).toCompletableFuture().join().deployments().stream()
+                .filter(it -> it.deployment().name().equals(deployment))
+                .findAny()
+                .orElseThrow();
     }
 }
