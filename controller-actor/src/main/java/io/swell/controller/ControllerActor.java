@@ -36,6 +36,7 @@ import io.swell.controller.deploy.applied.AppliedDeployments;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.load.Receipt;
 import io.swell.controller.load.pace.TickSchedule;
+import io.swell.controller.saved.ControllerData;
 import io.swell.controller.saved.Recall;
 import io.swell.controller.saved.SavedTexts;
 import io.swell.controller.saved.TermAcquisition;
@@ -245,7 +246,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
         membership.addTo(cases);
         operators.addTo(cases);
         return receive.onAnyMessage(irrelevant -> this) // such as other cluster events, and late answers from its start
-                .onSignal(PostStop.class, stopped -> end())
+                .onSignal(PostStop.class, stopped -> stop())
                 .onSignal(PreRestart.class, failed -> end())
                 .build();
     }
@@ -371,6 +372,12 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private Behavior<ControllerCommand> beginAgain(Term heard) {
         end();
         return create(heard, setup);
+    }
+
+    private Behavior<ControllerCommand> stop() {
+        end();
+        ControllerData.get(getContext().getSystem()).awaitOwnWrites();
+        return this;
     }
 
     private Behavior<ControllerCommand> end() {

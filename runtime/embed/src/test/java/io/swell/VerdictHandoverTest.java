@@ -3,15 +3,23 @@ package io.swell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import akka.actor.ActorCell;
+import akka.actor.ActorRefWithCell;
+import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
 import com.typesafe.config.ConfigFactory;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.swell.controller.LocalController;
+import io.swell.controller.saved.ControllerData;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.ServerStatus;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +58,7 @@ class VerdictHandoverTest {
                         .isEqualTo(MemberStatus.up()));
                 long counted = requests(next);
 
+                delayLastWrite(old);
                 stop(old);
 
                 eventually(() -> assertThat(
@@ -72,6 +81,21 @@ class VerdictHandoverTest {
 
             eventually(() -> assertThat(requests(node)).isEqualTo(7));
         }
+    }
+
+    /** As busy CPUs do. It holds only the replicator's typed front, which the reads of other nodes do not pass. */
+    private static void delayLastWrite(Swell node) {
+        var front = (ActorRefWithCell)
+                Adapter.toClassic(ControllerData.get(node.currentSystem()).replicator());
+        ActorCell cell = (ActorCell) front.underlying();
+        LocalController controller = LocalController.get(node.currentSystem());
+        cell.dispatcher().suspend(cell);
+        new Thread(() -> {
+                    eventually(() -> assertThat(controller.running()).isEmpty());
+                    Executor later = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
+                    later.execute(() -> cell.dispatcher().resume(cell));
+                })
+                .start();
     }
 
     private static void stop(Swell node) {

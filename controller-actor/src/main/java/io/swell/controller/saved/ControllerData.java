@@ -100,6 +100,11 @@ public final class ControllerData implements Extension {
         handover.runOnLeaving(controllerEnded);
     }
 
+    /** For the controller as it stops, on its own thread. It blocks until a successor can read its last writes. */
+    public void awaitOwnWrites() {
+        handover.awaitOwnWrites();
+    }
+
     public ActorRef<Replicator.Command> replicator() {
         return replicator;
     }

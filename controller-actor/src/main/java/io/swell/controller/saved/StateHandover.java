@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -74,6 +75,22 @@ final class StateHandover {
                 CoordinatedShutdown.PhaseClusterExitingDone(),
                 "swell-leave-quorum",
                 () -> heirs.isEmpty() ? DONE : leaveQuorum());
+    }
+
+    /**
+     * Blocks until this node's copy has all earlier writes, if it hands over. Writes queue in front of the replicator, while the reads of
+     * other nodes reach it directly, and a successor reads as soon as the controller has ended.
+     */
+    void awaitOwnWrites() {
+        boolean endsWithoutLeaving = Cluster.get(system).selfMember().status().equals(MemberStatus.up());
+        if (endsWithoutLeaving || othersThatStay().isEmpty()) {
+            return;
+        }
+        entries(TermAcquisition.KEY)
+                .toCompletableFuture()
+                .orTimeout(TermAcquisition.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .handle((answered, late) -> Done.done())
+                .join();
     }
 
     /** Controller nodes. None if this node was downed, since the others ignore its writes. */
