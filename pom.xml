@@ -55,7 +55,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
@@ -371,8 +371,8 @@
             </goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
                 <dependencyConvergence/>
                 <requireUpperBoundDeps/>
                 <bannedDependencies>

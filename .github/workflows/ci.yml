@@ -20,18 +20,22 @@ jobs:
       matrix:
         stage: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '["landing"]'
-          || '["lint", "unit", "processes", "api", "pekko", "java25", "install", "stories", "tutorial", "benches"]') }}
+          || '["lint", "unit", "processes", "api", "pekko", "install", "stories", "tutorial", "benches"]') }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     container:
       # .ci/tools installs Debian's packages. The tests of a cut network create network namespaces.
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --privileged
     steps:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # the upgrade tests build the last release from the history
           persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
       - uses: mamba-org/setup-micromamba@v3
       - uses: actions/cache@v5
         with:

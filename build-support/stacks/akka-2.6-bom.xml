@@ -7,6 +7,7 @@
   <description>The build of examples/classic-pool for a team on Akka 2.6, for .ci/classic-pool.</description>
 
   <properties>
+    <!-- A program that is compiled for an older Java still runs with Swell. -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

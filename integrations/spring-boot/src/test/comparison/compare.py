@@ -64,10 +64,7 @@ class Setup:
         shutil.copy(SOURCES / "application.yaml", self.folder / "classes")
 
     def java(self):
-        if self.choice != "virtual":
-            return ["java"]
-        home = os.environ.get("JAVA25_HOME") or sys.exit(f"{self.name} needs JAVA25_HOME")
-        return [home + "/bin/java", "-Dspring.threads.virtual.enabled=true"]
+        return ["java", "-Dspring.threads.virtual.enabled=true"] if self.choice == "virtual" else ["java"]
 
 
 def coordinates(artifact):

@@ -84,9 +84,7 @@ final class LimitedCluster implements AutoCloseable {
     private List<String> command(Batch batch, List<String> options, String settings) {
         List<String> command = new ArrayList<>(JAVA);
         command.addAll(options);
-        if (Runtime.version().feature() >= 24) {
-            command.add("--sun-misc-unsafe-memory-access=allow");
-        }
+        command.add("--sun-misc-unsafe-memory-access=allow");
         command.add("-D" + JobNode.WAY + "=" + batch.way());
         command.add("-D" + JobNode.FOLDER + "=" + folder);
         command.add(JobNode.class.getName());

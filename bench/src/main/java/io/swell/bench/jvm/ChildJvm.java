@@ -62,9 +62,7 @@ public final class ChildJvm implements AutoCloseable {
         // Touches all heap pages at the start. Otherwise a process that allocates little pays for new pages all along.
         line.add("-XX:+AlwaysPreTouch");
         line.add("-XX:-UsePerfData");
-        if (Runtime.version().feature() >= 24) {
-            line.add("--sun-misc-unsafe-memory-access=allow");
-        }
+        line.add("--sun-misc-unsafe-memory-access=allow");
         String added = System.getenv("SWELL_BENCH_" + name.toUpperCase(java.util.Locale.ROOT) + "_JAVA_OPTS");
         if (added != null) {
             line.addAll(List.of(added.split(" ")));

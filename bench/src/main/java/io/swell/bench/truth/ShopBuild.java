@@ -59,7 +59,7 @@ record ShopBuild(List<Path> classPath) {
 
     /** The command for one of its classes. The light compiler leaves the CPU to the load. */
     List<String> java(WayIn way, String mainClass, String... options) {
-        Path home = way == WayIn.VIRTUAL ? homeWithVirtualThreads() : Path.of(System.getProperty("java.home"));
+        Path home = Path.of(System.getProperty("java.home"));
         boolean isShop = mainClass.equals("ShopApplication");
         List<String> command = new ArrayList<>(
                 List.of(home.resolve("bin/java").toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
@@ -71,18 +71,5 @@ record ShopBuild(List<Path> classPath) {
                 .collect(Collectors.joining(File.pathSeparator)));
         command.add("com.example.truth." + mainClass);
         return command;
-    }
-
-    private static Path homeWithVirtualThreads() {
-        if (Runtime.version().feature() >= 21) {
-            return Path.of(System.getProperty("java.home"));
-        }
-        return Stream.ofNullable(new File("/usr/lib/jvm").listFiles())
-                .flatMap(Stream::of)
-                .filter(home -> home.getName().matches(".*-2[1-9]\\b.*"))
-                .findFirst()
-                .orElseThrow(
-                        () -> new BenchFailure("virtual threads need Java 21 or newer, in JAVA_HOME or /usr/lib/jvm"))
-                .toPath();
     }
 }

@@ -93,7 +93,7 @@ public record CompiledSamples(Path folder, ClassLoader loader) {
         }
         Path draft = Files.createTempDirectory(Files.createDirectories(folder.getParent()), "draft");
         if (!kotlin.isEmpty()) {
-            List<String> options = List.of("-no-stdlib", "-no-reflect", "-java-parameters", "-jvm-target", "17");
+            List<String> options = List.of("-no-stdlib", "-no-reflect", "-java-parameters", "-jvm-target", "25");
             run("org.jetbrains.kotlin.cli.jvm.K2JVMCompiler", options, draft, kotlin);
         }
         List<String> scala =
@@ -102,7 +102,7 @@ public record CompiledSamples(Path folder, ClassLoader loader) {
             run(scalaVersion == 3 ? SCALA_3 : "scala.tools.nsc.Main", List.of("-nowarn"), draft, scala);
         }
         if (!java.isEmpty()) {
-            List<String> options = List.of("--release", "17", "-parameters", "-processorpath", jarsWith("lombok"));
+            List<String> options = List.of("--release", "25", "-parameters", "-processorpath", jarsWith("lombok"));
             run("com.sun.tools.javac.Main", options, draft, java);
         }
         // Another JVM of the same build may have been faster.

@@ -160,7 +160,6 @@ public final class DelayingProxy implements AutoCloseable {
         try {
             for (Chunk chunk = underWay.take(); chunk.bytes.length > 0; chunk = underWay.take()) {
                 while (chunk.dueNanos - System.nanoTime() > 0 && !to.isClosed()) {
-                    // Thread.sleep rounds to milliseconds before Java 21.
                     LockSupport.parkNanos(chunk.dueNanos - System.nanoTime());
                 }
                 seen.accept(chunk.bytes);

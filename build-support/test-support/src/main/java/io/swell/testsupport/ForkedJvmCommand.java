@@ -30,9 +30,7 @@ public final class ForkedJvmCommand {
         if (ManagementFactory.getRuntimeMXBean().getInputArguments().contains(HUGE_PAGES)) {
             jvmFlags.add(HUGE_PAGES);
         }
-        if (Runtime.version().feature() >= 24) {
-            jvmFlags.add("--sun-misc-unsafe-memory-access=allow"); // Akka's and Scala's use of it would be warned about
-        }
+        jvmFlags.add("--sun-misc-unsafe-memory-access=allow"); // Akka's and Scala's use of it would be warned about
     }
 
     /** Later flags win over the small ones. */

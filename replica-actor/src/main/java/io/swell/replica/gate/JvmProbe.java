@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Reads the threads and the heap of this JVM. No reading stops other threads. */
-@SuppressWarnings("deprecation") // Thread.threadId came with Java 19
 public final class JvmProbe implements NodeProbe {
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -54,13 +53,14 @@ public final class JvmProbe implements NodeProbe {
         if (thread.getState() != Thread.State.RUNNABLE) {
             return Activity.WAITS;
         }
-        ThreadInfo info = THREADS.getThreadInfo(thread.getId()); // null for a virtual thread, which parks for a socket
+        ThreadInfo info =
+                THREADS.getThreadInfo(thread.threadId()); // null for a virtual thread, which parks for a socket
         return info != null && info.isInNative() ? Activity.IN_NATIVE_CODE : Activity.COMPUTES;
     }
 
     @Override
     public long cpuNanos(Thread thread) {
-        return THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(thread.getId()) : -1;
+        return THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(thread.threadId()) : -1;
     }
 
     @Override
@@ -72,7 +72,7 @@ public final class JvmProbe implements NodeProbe {
                         0,
                         thread == Thread.currentThread()
                                 ? counting.getCurrentThreadAllocatedBytes()
-                                : counting.getThreadAllocatedBytes(thread.getId()))
+                                : counting.getThreadAllocatedBytes(thread.threadId()))
                 : 0;
     }
 

@@ -47,14 +47,13 @@ public final class HeapGauge {
             this.isLeftOut = isLeftOut;
         }
 
-        @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
         public long sinceLastReading() {
             if (!(ManagementFactory.getThreadMXBean() instanceof ThreadMXBean threads)) {
                 return 0;
             }
             long[] ids = JvmThreads.all().stream()
                     .filter(thread -> !isLeftOut.test(thread.getName()))
-                    .mapToLong(Thread::getId)
+                    .mapToLong(Thread::threadId)
                     .toArray();
             long[] bytes = threads.getThreadAllocatedBytes(ids);
             Map<Long, Long> present = new HashMap<>();

@@ -53,7 +53,7 @@ public final class BorrowedThreads {
      * @param system name of the actor system, whose threads are Swell's or have a {@link ThreadGauge}
      */
     public void completes(long begunNanos, String system) {
-        if (!THREADS.isCurrentThreadCpuTimeSupported() || VirtualThreads.isVirtual(Thread.currentThread())) {
+        if (!THREADS.isCurrentThreadCpuTimeSupported() || Thread.currentThread().isVirtual()) {
             return;
         }
         Account account = ACCOUNT.get();

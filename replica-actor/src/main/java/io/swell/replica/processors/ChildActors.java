@@ -109,19 +109,18 @@ public final class ChildActors {
     }
 
     /** @param usedNanos the CPU time of each thread that has run a child, when it was last found running */
-    @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
     private static void sample(Map<Thread, Long> usedNanos, long nowNanos) {
         WATCHED.removeIf(each -> nowNanos - each.watchedUntilNanos > 0);
         Map<Thread, ChildActors> inside = new HashMap<>();
         WATCHED.forEach(each -> each.findThreads(each.parent, inside));
         inside.keySet()
-                .forEach(thread -> usedNanos.computeIfAbsent(thread, it -> THREADS.getThreadCpuTime(it.getId())));
+                .forEach(thread -> usedNanos.computeIfAbsent(thread, it -> THREADS.getThreadCpuTime(it.threadId())));
         usedNanos.keySet().removeIf(thread -> !thread.isAlive());
         usedNanos.replaceAll((thread, before) -> {
             if (thread.getState() != Thread.State.RUNNABLE) {
                 return before;
             }
-            long used = Math.max(before, THREADS.getThreadCpuTime(thread.getId()));
+            long used = Math.max(before, THREADS.getThreadCpuTime(thread.threadId()));
             ChildActors owner = inside.get(thread);
             if (owner != null) {
                 owner.cpuNanos.addAndGet(used - before);

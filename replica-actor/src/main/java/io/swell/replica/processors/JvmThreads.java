@@ -52,7 +52,6 @@ public final class JvmThreads {
     }
 
     /** Measures the time since the previous reading. It takes about 2 µs for each thread. */
-    @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
     public Reading read() {
         long now = System.nanoTime();
         double nanos = (double) Math.max(1, now - readNanos);
@@ -64,7 +63,7 @@ public final class JvmThreads {
         double carriers = 0;
         int activeCarriers = 0;
         for (Thread thread : THREADS.isThreadCpuTimeSupported() ? all() : List.<Thread>of()) {
-            long total = THREADS.getThreadCpuTime(thread.getId());
+            long total = THREADS.getThreadCpuTime(thread.threadId());
             cpuNanos.put(thread, total);
             double cpu = Math.max(0, total - before.getOrDefault(thread, 0L)) / nanos;
             java += cpu;

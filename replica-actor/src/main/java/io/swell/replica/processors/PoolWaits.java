@@ -44,7 +44,6 @@ public final class PoolWaits {
         return sample.inPool().size() * sample.weight();
     }
 
-    @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
     static Sample sample(Collection<Thread> threads) {
         List<Thread> parked = new ArrayList<>(threads);
         parked.removeIf(
@@ -57,14 +56,14 @@ public final class PoolWaits {
         Set<Thread> inPool = new HashSet<>();
         List<Thread> platform = new ArrayList<>();
         for (Thread thread : parked.subList(0, read)) {
-            if (!VirtualThreads.isVirtual(thread)) {
+            if (!thread.isVirtual()) {
                 platform.add(thread);
             } else if (isInPool(thread.getStackTrace())) {
                 inPool.add(thread);
             }
         }
         ThreadInfo[] stacks = ManagementFactory.getThreadMXBean()
-                .getThreadInfo(platform.stream().mapToLong(Thread::getId).toArray(), FRAMES);
+                .getThreadInfo(platform.stream().mapToLong(Thread::threadId).toArray(), FRAMES);
         for (int i = 0; i < stacks.length; i++) {
             if (stacks[i] != null && isInPool(stacks[i].getStackTrace())) {
                 inPool.add(platform.get(i));

@@ -144,7 +144,7 @@ public final class ThreadGauge {
 
     /** Measures the calling thread from now on, until it ends or another gauge adopts it. A virtual thread cannot be measured. */
     public void adoptThisThread() {
-        if (!THREADS.isThreadCpuTimeSupported() || VirtualThreads.isVirtual(Thread.currentThread())) {
+        if (!THREADS.isThreadCpuTimeSupported() || Thread.currentThread().isVirtual()) {
             return;
         }
         Measured own = ADOPTED.get();
@@ -170,10 +170,9 @@ public final class ThreadGauge {
         return goneBytes + threads.stream().mapToLong(ThreadGauge::allocatedBy).sum();
     }
 
-    @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
     private static long allocatedBy(Measured measured) {
         return THREADS instanceof com.sun.management.ThreadMXBean counting
-                ? Math.max(0, counting.getThreadAllocatedBytes(measured.thread.getId()) - measured.bytesBefore)
+                ? Math.max(0, counting.getThreadAllocatedBytes(measured.thread.threadId()) - measured.bytesBefore)
                 : 0;
     }
 
@@ -195,7 +194,6 @@ public final class ThreadGauge {
      * @param seconds since the previous reading
      * @param isProcessBusy whether the process used all its processors; otherwise runnable threads wait for input
      */
-    @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
     public synchronized Reading read(double seconds, boolean isProcessBusy) {
         if ((threads.isEmpty() && goneCpuNanos == 0) || !THREADS.isThreadCpuTimeSupported()) {
             return Reading.IDLE;
@@ -207,7 +205,7 @@ public final class ThreadGauge {
         goneWaitedNanos = 0;
         List<Measured> ran = new ArrayList<>();
         for (Measured each : threads) {
-            long now = THREADS.getThreadCpuTime(each.thread.getId());
+            long now = THREADS.getThreadCpuTime(each.thread.threadId());
             if (now > each.cpuNanos) {
                 cpuNanos += now - each.cpuNanos;
                 each.cpuNanos = now;

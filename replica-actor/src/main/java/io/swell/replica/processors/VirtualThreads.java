@@ -33,11 +33,6 @@ public final class VirtualThreads {
         };
     }
 
-    /** {@code Thread.isVirtual} came with Java 21. */
-    static boolean isVirtual(Thread thread) {
-        return thread.getClass().getName().equals("java.lang.VirtualThread");
-    }
-
     public List<Thread> threads() {
         return List.copyOf(threads);
     }

@@ -156,7 +156,7 @@ public final class WaitGauge {
     }
 
     long readCpuWaitIfDue(long nowNanos) {
-        return hasSlowCalls(nowNanos) && !VirtualThreads.isVirtual(Thread.currentThread()) && takeTurn(nowNanos)
+        return hasSlowCalls(nowNanos) && !Thread.currentThread().isVirtual() && takeTurn(nowNanos)
                 ? readCpuWait()
                 : UNKNOWN;
     }

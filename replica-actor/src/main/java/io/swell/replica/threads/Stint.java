@@ -70,18 +70,16 @@ final class Stint {
     }
 
     /** At a monitor, a thread waits for what the owner waits for. Without a stack, these questions stop no thread. */
-    @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
     private static boolean isBlocked(Thread thread) {
-        ThreadInfo info = THREADS.getThreadInfo(thread.getId());
+        ThreadInfo info = THREADS.getThreadInfo(thread.threadId());
         if (info != null && info.getThreadState() == Thread.State.BLOCKED && info.getLockOwnerId() > 0) {
             info = THREADS.getThreadInfo(info.getLockOwnerId());
         }
         return info != null && waitsOutside(info);
     }
 
-    @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
     private boolean hasComputed(Thread thread) {
-        long cpuNanos = THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(thread.getId()) : -1;
+        long cpuNanos = THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(thread.threadId()) : -1;
         firstCpuNanos = looks++ == 0 ? cpuNanos : firstCpuNanos;
         return cpuNanos < 0 || cpuNanos - firstCpuNanos >= MOST_CPU_NANOS || looks > MOST_LOOKS;
     }

@@ -144,7 +144,7 @@ final class UserDispatchersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"swell.replica-host", DEFAULT})
-    void threadsAreVirtualIfConfiguredAndSupportedByJava(String section) throws Exception {
+    void threadsAreVirtualIfConfigured(String section) throws Exception {
         ActorTestKit virtual = ActorTestKit.create(
                 ConfigFactory.parseString(section + ".virtual-threads = true").withFallback(ConfigFactory.load()));
         try {
@@ -154,9 +154,7 @@ final class UserDispatchersTest {
                             virtual.system().dispatchers().lookup(DispatcherSelector.fromConfig(dispatcher)))
                     .get(10, TimeUnit.SECONDS);
 
-            assertThat(thread.startsWith("VirtualThread"))
-                    .as(thread)
-                    .isEqualTo(Runtime.version().feature() >= 21);
+            assertThat(thread).startsWith("VirtualThread");
         } finally {
             virtual.shutdownTestKit();
         }

@@ -2,7 +2,6 @@ package io.swell.replica.processors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.swell.replica.processors.ThreadGauge.Reading;
 import io.swell.shared.id.DeploymentId;
@@ -51,11 +50,8 @@ class ServiceThreadsTest {
     }
 
     @Test
-    void tellsThreadsThatComputeFromThoseThatWaitBehindThemOrBlock() throws ReflectiveOperationException {
-        assumeTrue(Runtime.version().feature() >= 24, "services run on virtual threads from Java 24 on");
-        ThreadFactory virtual = (ThreadFactory) Class.forName("java.lang.Thread$Builder")
-                .getMethod("factory")
-                .invoke(Thread.class.getMethod("ofVirtual").invoke(null));
+    void tellsThreadsThatComputeFromThoseThatWaitBehindThemOrBlock() {
+        ThreadFactory virtual = Thread.ofVirtual().factory();
         int carriers = Runtime.getRuntime().availableProcessors();
         CompletableFuture<Void> end = new CompletableFuture<>();
         try {

@@ -144,7 +144,7 @@ public final class JdkExceptions {
             BASES.put(
                     type, new Base(type.getConstructor(parameters), beginsWithMessage, arguments.compose(type::cast)));
         } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("Java 17 has it", e);
+            throw new IllegalStateException("Java 25 has it", e);
         }
     }
 

@@ -39,7 +39,7 @@ public final class ApplicationInterceptors implements CallInterceptor, RequestIn
     private final BooleanSupplier isStarting;
 
     /** It creates the singletons, so it must not wait for a replica. Other callers, as at the HTTP port, may. */
-    private final long startingThread = Thread.currentThread().getId();
+    private final long startingThread = Thread.currentThread().threadId();
 
     /** The application's deployments that were not called too early. */
     private final Set<String> notWarned = ConcurrentHashMap.newKeySet();
@@ -103,7 +103,7 @@ public final class ApplicationInterceptors implements CallInterceptor, RequestIn
     @Override
     public void intercept(OutgoingCall call) {
         if (isStarting.getAsBoolean()
-                && Thread.currentThread().getId() == startingThread
+                && Thread.currentThread().threadId() == startingThread
                 && notWarned.remove(call.deployment())) {
             LOG.warn(
                     "A deployment is called while the application starts. Replicas in this process start when all singletons"

@@ -112,8 +112,7 @@ final class ServletRequests implements Filter, Adapter {
 
     /** By Spring Boot's properties and their defaults. Jetty also takes acceptors, selectors and a reserve from its pool. */
     private int readThreads(String serverInfo) {
-        if (Runtime.version().feature() >= 21
-                && environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)
+        if (environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)
                 && serverInfo.contains("Tomcat")) {
             return Integer.MAX_VALUE;
         }

@@ -125,7 +125,7 @@ public final class EditorMetadata {
                 Files.createDirectories(output.resolve("META-INF")).resolve("spring-configuration-metadata.json"),
                 ConfigValueFactory.fromMap(Map.of("properties", properties))
                         .render(ConfigRenderOptions.concise().setFormatted(true)));
-        List<String> arguments = new ArrayList<>(List.of("--release", "17", "-proc:none", "-d", output.toString()));
+        List<String> arguments = new ArrayList<>(List.of("--release", "25", "-proc:none", "-d", output.toString()));
         for (Map.Entry<String, String> type : classes.entrySet()) {
             Path file = Files.createDirectories(sources).resolve(type.getKey() + ".java");
             arguments.add(Files.writeString(file, type.getValue()).toString());

@@ -31,14 +31,13 @@ final class Deadlocks {
     }
 
     /** Why some of these threads will never go on. Empty if the owners of their locks may only be slow. */
-    @SuppressWarnings("deprecation") // Thread.threadId came with Java 19
     static Optional<String> among(List<Thread> threads) {
         Map<Long, ThreadInfo> all = new HashMap<>();
         for (ThreadInfo each : THREADS.dumpAllThreads(false, false)) {
             all.put(each.getThreadId(), each);
         }
         return threads.stream()
-                .flatMap(thread -> follow(thread.getId(), all).stream())
+                .flatMap(thread -> follow(thread.threadId(), all).stream())
                 .findFirst();
     }
 

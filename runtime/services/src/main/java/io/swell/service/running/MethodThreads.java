@@ -14,9 +14,6 @@ final class MethodThreads {
 
     private static final String DISPATCHER = "swell.replica-host.user-code-dispatcher";
 
-    /** Before, a virtual thread that blocks in {@code synchronized} keeps its carrier, and there is only one per core (JEP 491). */
-    private static final int FIRST_JAVA_WITHOUT_PINNING = 24;
-
     private final Executor methods;
     private final Executor streams;
     private final Set<Thread> running = new HashSet<>();
@@ -24,8 +21,7 @@ final class MethodThreads {
     MethodThreads(ReplicaContext replica) {
         Config config = replica.system().settings().config();
         // Up to version 0.8, the key was in the dispatcher's section.
-        boolean isVirtual = Runtime.version().feature() >= FIRST_JAVA_WITHOUT_PINNING
-                && config.getString("swell.replica-host.dispatcher").equals(DISPATCHER)
+        boolean isVirtual = config.getString("swell.replica-host.dispatcher").equals(DISPATCHER)
                 && config.getConfig(DISPATCHER)
                         .withFallback(config.getConfig("swell.replica-host"))
                         .getBoolean("virtual-threads-for-services");
@@ -33,21 +29,11 @@ final class MethodThreads {
         this.methods = isVirtual ? streams : SpareThreads.forMethods(replica);
     }
 
-    /** By reflection, since Swell is compiled for Java 17. */
     private static Executor virtual(ReplicaContext replica) {
-        try {
-            Class<?> type = Class.forName("java.lang.Thread$Builder");
-            Object builder = type.getMethod("name", String.class)
-                    .invoke(
-                            Thread.class.getMethod("ofVirtual").invoke(null),
-                            replica.replica().toString());
-            ThreadFactory threads = ServiceThreads.get(replica.system())
-                    .of(replica.replica().deployment())
-                    .measuring((ThreadFactory) type.getMethod("factory").invoke(builder));
-            return task -> threads.newThread(task).start();
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("virtual threads cannot be used", e);
-        }
+        ThreadFactory threads = ServiceThreads.get(replica.system())
+                .of(replica.replica().deployment())
+                .measuring(Thread.ofVirtual().name(replica.replica().toString()).factory());
+        return task -> threads.newThread(task).start();
     }
 
     void execute(Runnable method) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends the classes of the JDK that Jackson also has a form for. Several of those forms lose data, such as a calendar's time zone. */
 @SuppressWarnings({"JavaUtilDate", "JdkObsolete", "deprecation"
-}) // applications use them; Java 17 has no successors of some constructors
+}) // applications use them; some constructors have no successors
 final class JdkModule implements LibraryModule {
 
     private record Zone(String id, int offset, boolean isSimple, boolean hasSummerTime) {

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LauncherTest {
 
+    private static final String ALLOW_UNSAFE = "--sun-misc-unsafe-memory-access=allow";
+
     private static final Path SCRIPT =
             Path.of("..", "..", "swell").toAbsolutePath().normalize();
 
@@ -59,7 +61,7 @@ class LauncherTest {
                 [ ! -e "%s/broken" ]
                 """
                         .formatted(folder, folder));
-        jdk("17.0.15");
+        jdk("25.0.3");
     }
 
     private void jdk(String version) throws IOException {
@@ -147,15 +149,15 @@ class LauncherTest {
 
         String[] said = ended.out().split("\n");
         assertThat(said)
-                .startsWith("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp")
+                .startsWith("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", ALLOW_UNSAFE, "-cp")
                 .endsWith(
                         "io.swell.node.cli.SwellCommand",
                         "decide",
                         "--config",
                         "a file.conf",
                         "columns=none stderr=no");
-        assertThat(said[3]).startsWith(root + "/tools/cli/target/app/build.").endsWith("/*");
-        assertThat(folder.resolve(said[3].replace("/*", "/akka-actor-1.jar"))).exists();
+        assertThat(said[4]).startsWith(root + "/tools/cli/target/app/build.").endsWith("/*");
+        assertThat(folder.resolve(said[4].replace("/*", "/akka-actor-1.jar"))).exists();
     }
 
     @Test
@@ -181,19 +183,19 @@ class LauncherTest {
     void aNodeGetsTheFullJvmAndAddedOptionsArePassedOn() throws Exception {
         Ended ended = end(start(Map.of("SWELL_JAVA_OPTS", "-Xmx1g -Da=b"), "node"));
 
-        assertThat(ended.out()).startsWith("-Xmx1g\n-Da=b\n-cp\n");
+        assertThat(ended.out()).startsWith(ALLOW_UNSAFE + "\n-Xmx1g\n-Da=b\n-cp\n");
     }
 
     @Test
     void aSimulationGetsTheOptimizingCompiler() throws Exception {
-        assertThat(swell("simulate").out()).startsWith("-XX:+UseSerialGC\n-cp\n");
+        assertThat(swell("simulate").out()).startsWith("-XX:+UseSerialGC\n" + ALLOW_UNSAFE + "\n-cp\n");
     }
 
     @Test
     void commandsUseTheGarbageCollectorThatIsAskedFor() throws Exception {
         Ended ended = end(start(Map.of("SWELL_JAVA_OPTS", "-Xmx1g -XX:+UseZGC"), "check"));
 
-        assertThat(ended.out()).startsWith("-XX:TieredStopAtLevel=1\n-Xmx1g\n-XX:+UseZGC\n-cp\n");
+        assertThat(ended.out()).startsWith("-XX:TieredStopAtLevel=1\n" + ALLOW_UNSAFE + "\n-Xmx1g\n-XX:+UseZGC\n-cp\n");
     }
 
     /** A path without flock, whose tools refuse the options that only GNU's have. */
@@ -270,21 +272,14 @@ class LauncherTest {
     }
 
     @Test
-    void aNewJdkGetsTheOptionThatAllowsUnsafe() throws Exception {
-        jdk("25.0.1");
-
-        assertThat(swell("node").out()).startsWith("--sun-misc-unsafe-memory-access=allow\n-cp\n");
-    }
-
-    @Test
     void refusesAnOldJavaAndAMissingJavaHome() throws Exception {
-        jdk("11.0.2");
+        jdk("21.0.2");
         assertThat(swell("check")).satisfies(ended -> {
             assertThat(ended.code()).isEqualTo(1);
-            assertThat(ended.err()).isEqualTo("swell: java must be 17 or newer, was: 11.0.2 (" + jdk + "/bin/java)\n");
+            assertThat(ended.err()).isEqualTo("swell: java must be 25 or newer, was: 21.0.2 (" + jdk + "/bin/java)\n");
         });
         assertThat(end(start(Map.of("JAVA_HOME", "/nowhere"), "check")).err())
-                .isEqualTo("swell: JAVA_HOME must be the folder of a JDK, 17 or newer, was: /nowhere\n");
+                .isEqualTo("swell: JAVA_HOME must be the folder of a JDK, 25 or newer, was: /nowhere\n");
         assertThat(builds()).isZero();
     }
 
@@ -351,7 +346,8 @@ class LauncherTest {
                 """);
         Process running = start(Map.of(), "node", "slow");
         var said = running.inputReader(StandardCharsets.UTF_8);
-        said.readLine();
+        assertThat(said.readLine()).isEqualTo(ALLOW_UNSAFE);
+        assertThat(said.readLine()).isEqualTo("-cp");
         Path jars = Path.of(said.readLine().replace("/*", ""));
 
         makeNewer("pom.xml");
