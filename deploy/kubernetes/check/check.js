@@ -192,7 +192,7 @@ async function checkSchemas(objects) {
   mkdirSync(join(here, "target"), { recursive: true });
   const file = join(here, "target", "rendered.js");
   writeFileSync(file, lines.join("\n"));
-  const options = "--allowJs --checkJs --noEmit --strict --skipLibCheck --module nodenext --target es2022".split(" ");
+  const options = "--ignoreConfig --allowJs --checkJs --noEmit --strict --skipLibCheck --module nodenext".split(" ");
   const tsc = spawnSync(process.execPath, [join(here, "node_modules", "typescript", "bin", "tsc"), ...options, file], {
     cwd: here,
     encoding: "utf8",
