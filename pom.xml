@@ -90,7 +90,7 @@
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <archunit.version>1.5.0</archunit.version>
     <spring-rabbit.version>3.2.12</spring-rabbit.version>
-    <palantir.version>2.74.0</palantir.version>
+    <palantir.version>2.103.0</palantir.version>
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
     <maven.test.skip>${skipTests}</maven.test.skip>
@@ -350,7 +350,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <palantirJavaFormat>

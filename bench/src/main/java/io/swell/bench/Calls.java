@@ -155,8 +155,9 @@ final class Calls implements Bench {
 
     private static void measure(Stream<Kind> inOrder, boolean quick) {
         List<Kind> kinds = new ArrayList<>(inOrder.toList());
-        kinds.forEach(kind -> Rig.await(kind.name() + " of the " + kind.to() + " to be answered", () -> kind.nodes()
-                .isReady(kind.name(), kind.to())));
+        kinds.forEach(kind -> Rig.await(
+                kind.name() + " of the " + kind.to() + " to be answered",
+                () -> kind.nodes().isReady(kind.name(), kind.to())));
         // Until the JVMs have compiled what both kinds run, with one call in flight and with many.
         kinds.stream()
                 .filter(kind -> kind.inFlight() > 1)

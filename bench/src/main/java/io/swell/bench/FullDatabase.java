@@ -168,14 +168,12 @@ final class FullDatabase implements Bench {
                 new Trial(true, true, false, url),
                 new Trial(false, true, true, url));
         String deployments = trials.stream()
-                .map(trial ->
-                        """
+                .map(trial -> """
                         swell.deployments.%s {
                           resources.cpu = %s
                           autoscaling { max-replicas = 20, slo.wait = 200ms, stop-at-bottleneck = %b }
                         }
-                        """
-                                .formatted(trial.name, trial.declaresTooLittle ? "0.01" : "0.1", trial.stops))
+                        """.formatted(trial.name, trial.declaresTooLittle ? "0.01" : "0.1", trial.stops))
                 .collect(Collectors.joining());
         int seed = BenchNode.freePort();
         int page = BenchNode.freePort();
@@ -193,8 +191,8 @@ final class FullDatabase implements Bench {
         ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
         try {
             NodeBuilder host = Swell.node(back);
-            trials.forEach(
-                    trial -> host.handler(trial.name, replica -> (RequestHandler<String, String>) (request, context) ->
+            trials.forEach(trial ->
+                    host.handler(trial.name, replica -> (RequestHandler<String, String>) (request, context) ->
                             CompletableFuture.supplyAsync(() -> trial.query(request), replica.executor())));
             host.start();
             Swell swell = Swell.node(front).start();

@@ -62,14 +62,12 @@ enum TroubledCalls implements Bench {
 
     /** Each node has room for one replica of each deployment. */
     private static BenchReport kills(int kills, Path journal) throws IOException {
-        String config =
-                """
+        String config = """
                 swell.replica-host.resources { a = 1, b = 1 }
                 swell.deployment-defaults { replicas = 2, max-ongoing-requests = 20, handler-config.millis = 50 }
                 swell.deployments.idempotent { resources.a = 1, idempotent = true }
                 swell.deployments.other { resources.b = 1, handler-config.journal = %s }
-                """
-                        .formatted(ConfigUtil.quoteString(journal.toString()));
+                """.formatted(ConfigUtil.quoteString(journal.toString()));
         int port = BenchNode.freePort();
         try (ChildJvm caller = node("caller", port, port, config)) {
             List<Called> both = List.of(new Called(caller, "idempotent"), new Called(caller, "other"));
@@ -114,8 +112,7 @@ enum TroubledCalls implements Bench {
     private static BenchReport overload(int seconds) {
         int capacity = 100; // 20 slots, 200 ms
         int retries = 3;
-        try (ChildJvm node = alone(
-                """
+        try (ChildJvm node = alone("""
                 swell.handle.request-timeout = 1s
                 swell.deployments.shop { replicas = 4, max-ongoing-requests = 5, handler-config.millis = 200 }
                 """)) {
@@ -138,8 +135,7 @@ enum TroubledCalls implements Bench {
     }
 
     private static BenchReport hedging(int seconds) {
-        try (ChildJvm node = alone(
-                """
+        try (ChildJvm node = alone("""
                 swell.deployment-defaults {
                   replicas = 8, idempotent = true, handler-config { millis = 20, first-slower-millis = 1000 }
                 }

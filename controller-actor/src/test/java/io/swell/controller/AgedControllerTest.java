@@ -78,13 +78,11 @@ class AgedControllerTest {
 
     @BeforeEach
     void start() {
-        fixture = new ControllerFixture(
-                """
+        fixture = new ControllerFixture("""
                 akka.cluster.roles = [controller]
                 akka.remote.artery.canonical.port = %d
                 swell.cluster.state-folder = "%s"
-                """
-                        .formatted(port, folder));
+                """.formatted(port, folder));
         SwellSettings settings =
                 SwellSettings.fromConfig(fixture.kit.system().settings().config());
         controller = fixture.kit.spawn(Behaviors.intercept(

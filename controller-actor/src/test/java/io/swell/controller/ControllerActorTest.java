@@ -185,9 +185,10 @@ class ControllerActorTest {
         assertThat(early.nodes().get().present()).isOne();
 
         cluster.report(next, List.of());
-        scraper.awaitAssert(Duration.ofSeconds(20), () -> assertThat(
-                        cluster.status(next).deployments().get(0).health())
-                .isEqualTo(Availability.DEPLOYED));
+        scraper.awaitAssert(
+                Duration.ofSeconds(20),
+                () -> assertThat(cluster.status(next).deployments().get(0).health())
+                        .isEqualTo(Availability.DEPLOYED));
         next.tell(new ClusterMetrics.GetMetrics(scraper.getRef()));
         assertThat(scraper.receiveMessage().deployments()).hasSize(1);
     }

@@ -53,8 +53,7 @@ public final class ControllerFixture implements AutoCloseable {
     /** The report interval that a controller grants while no report is late. */
     public static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private static final String CONFIG =
-            """
+    private static final String CONFIG = """
             akka {
               loggers = ["akka.event.slf4j.Slf4jLogger"]
               logging-filter = "akka.event.slf4j.Slf4jLoggingFilter"

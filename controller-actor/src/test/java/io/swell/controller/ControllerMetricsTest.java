@@ -35,8 +35,7 @@ class ControllerMetricsTest {
         }
     }
 
-    private final ControllerFixture cluster = new ControllerFixture(
-            """
+    private final ControllerFixture cluster = new ControllerFixture("""
             swell.controller.policy-time-limit = 20ms
             swell.deployments.echo.autoscaling {
               upscale-delay = 0

@@ -60,8 +60,7 @@ class EveryKeyTest {
             List.of("ongoing-requests", "panic-window", "target-tracking", "adaptive", "backlog");
 
     /** Needs no processor, since the other deployments may take all of them. */
-    private static final String SOUND =
-            """
+    private static final String SOUND = """
             swell.deployments.sound {
               resources { cpu = null, gpu = 1 }
               autoscaling { upscale-delay = 1s, downscale-delay = 10s, max-replicas = 5 }
@@ -97,8 +96,7 @@ class EveryKeyTest {
     /** The replicas need no resources, so any number of them fits on a host. */
     @Test
     void aHugeReplicaCountOfOneDeploymentDoesNotAffectAnother() {
-        String flood =
-                """
+        String flood = """
                 swell.deployments.flood {
                   resources { cpu = null }
                   autoscaling { min-replicas = 2147483647, max-replicas = 2147483647 }

@@ -113,8 +113,9 @@ class HistoryActorTest {
         cluster.push(controller, nineQueuedAfter(63));
         pass(3, controller);
 
-        HistoryAnswer answer =
-                await(keeper, latest -> assertThat(latest.found().get(0).total(Measure.ONGOING))
+        HistoryAnswer answer = await(
+                keeper,
+                latest -> assertThat(latest.found().get(0).total(Measure.ONGOING))
                         .isCloseTo(7 * 63 + 9 * 3, offset(0.01)));
         assertThat(answer.found().get(0).total(Measure.ARRIVALS)).isCloseTo(2, offset(0.001));
     }
@@ -162,8 +163,10 @@ class HistoryActorTest {
                 List.of(), List.of(), List.of(new HistoryCommand.Served(1, List.of(times)))));
         cluster.push(controller, nineQueuedAfter(3));
         pass(3, controller);
-        await(keeper, latest -> assertThat(latest.found().get(0).total(Measure.ARRIVALS))
-                .isPositive());
+        await(
+                keeper,
+                latest -> assertThat(latest.found().get(0).total(Measure.ARRIVALS))
+                        .isPositive());
         keeper.tell(GetHistory.forReplay(ECHO, asker.getRef()));
 
         ReplayHistory replay =

@@ -80,8 +80,9 @@ final class PlayedController implements Effects {
             autoscaler().deploy(config.id(), config.autoscaling(), config.maxOngoingRequests(), nowMicros());
             fleet().deploy(config.id(), specs.template(config));
         }
-        settings.budgets().forEach(budget -> autoscaler()
-                .share(budget, member -> budget.costs(Objects.requireNonNull(specs.config(member)))));
+        settings.budgets()
+                .forEach(budget -> autoscaler()
+                        .share(budget, member -> budget.costs(Objects.requireNonNull(specs.config(member)))));
     }
 
     /** Starts and completes this many requests at each deployment. */

@@ -78,12 +78,14 @@ class RefusedReportsTest {
         MetricsReport report = cluster.report(1, MetricsReport.SNAPSHOT, PackedLoad.of(columns));
 
         LoggingTestKit.warn("Ignored more invalid entries of that load report. process=" + cluster.process + " more=15")
-                .expect(cluster.kit.system(), () -> LoggingTestKit.warn("Ignored an invalid entry of a load report")
-                        .withOccurrences(10)
-                        .expect(cluster.kit.system(), () -> {
-                            cluster.push(controller, report);
-                            return cluster.pusher.receiveMessage();
-                        }));
+                .expect(
+                        cluster.kit.system(),
+                        () -> LoggingTestKit.warn("Ignored an invalid entry of a load report")
+                                .withOccurrences(10)
+                                .expect(cluster.kit.system(), () -> {
+                                    cluster.push(controller, report);
+                                    return cluster.pusher.receiveMessage();
+                                }));
 
         assertThat(cluster.status(controller).messages().refusedEntries()).isEqualTo(25);
     }

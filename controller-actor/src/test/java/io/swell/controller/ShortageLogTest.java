@@ -87,12 +87,14 @@ class ShortageLogTest {
         fleet.plan(SECOND);
 
         LoggingTestKit.warn("further deployments; swell status names them. deployments=15")
-                .expect(KIT.system(), () -> LoggingTestKit.warn("of a deployment: add nodes")
-                        .withOccurrences(10)
-                        .expect(KIT.system(), () -> {
-                            checkUntil(60);
-                            return null;
-                        }));
+                .expect(
+                        KIT.system(),
+                        () -> LoggingTestKit.warn("of a deployment: add nodes")
+                                .withOccurrences(10)
+                                .expect(KIT.system(), () -> {
+                                    checkUntil(60);
+                                    return null;
+                                }));
     }
 
     @Test

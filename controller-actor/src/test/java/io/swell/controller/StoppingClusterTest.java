@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class StoppingClusterTest {
 
-    private final ControllerFixture cluster = new ControllerFixture(
-            """
+    private final ControllerFixture cluster = new ControllerFixture("""
             swell.deployments.echo { resources.cpu = 5, autoscaling { min-replicas = 2, share-when-quiet = false } }
             akka.coordinated-shutdown.phases.before-service-unbind.timeout = 1m
             """);

@@ -31,15 +31,13 @@ class UnusablePolicyTest {
     @Test
     void aDeploymentWithAnUnusablePolicyGivesTheReasonAndOthersScale() {
         String unlicensed = Unlicensed.class.getName();
-        try (ControllerFixture cluster = new ControllerFixture(
-                """
+        try (ControllerFixture cluster = new ControllerFixture("""
                 swell.deployments {
                   misspelt.autoscaling { min-replicas = 0, policy = adaptve }
                   missing.autoscaling { min-replicas = 0, policy = com.acme.Missing }
                   unlicensed.autoscaling { min-replicas = 0, policy = "%s" }
                 }
-                """
-                        .formatted(unlicensed))) {
+                """.formatted(unlicensed))) {
             ActorRef<ControllerCommand> controller = cluster.start();
             cluster.introduced(controller);
             cluster.push(controller, cluster.queued(1, 0, 2));
@@ -66,8 +64,7 @@ class UnusablePolicyTest {
     // The host has 8 processors, and each replica needs one.
     @Test
     void aDeploymentWithAnUnusablePolicyLeavesResourcesForOthers() {
-        try (ControllerFixture cluster = new ControllerFixture(
-                """
+        try (ControllerFixture cluster = new ControllerFixture("""
                 swell.deployment-defaults.autoscaling.share-when-quiet = false
                 swell.deployments {
                   reports { handler = com.acme.Reports, autoscaling { min-replicas = 10, policy = Adaptive } }

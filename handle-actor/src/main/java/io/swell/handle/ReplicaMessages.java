@@ -214,8 +214,9 @@ final class ReplicaMessages implements ReplicaSender {
     @Override
     public void wasUnreadable(RoutedMessage message, ReplicaId replica, String error) {
         if (mayStay(message)) {
-            routes.find(replica).ifPresent(ref -> unsendableClasses()
-                    .wasUnreadable(message.content(), ref.path().address(), error));
+            routes.find(replica)
+                    .ifPresent(ref -> unsendableClasses()
+                            .wasUnreadable(message.content(), ref.path().address(), error));
         }
     }
 

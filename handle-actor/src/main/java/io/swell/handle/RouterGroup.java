@@ -29,7 +29,10 @@ final class RouterGroup {
      * @param owner the replica that they are part of; null for none
      */
     record Traits(
-            DeploymentId deployment, long timeoutNanos, @Nullable ServiceKey<?> key, @Nullable CallOrigin owner) {}
+            DeploymentId deployment,
+            long timeoutNanos,
+            @Nullable ServiceKey<?> key,
+            @Nullable CallOrigin owner) {}
 
     /** With any other error, the actor has had the message. */
     private static final Set<String> UNDELIVERED = Set.of(

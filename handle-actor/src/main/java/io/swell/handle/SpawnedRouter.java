@@ -136,8 +136,9 @@ public final class SpawnedRouter extends RoutedMessage.Source {
     /** Ends this router after its messages, as a pool ends with its last routee. The replicas serve other routers too, and stay. */
     private void finish() {
         isFinishing = true;
-        group.link.actor().tell(new RouterHandle.Finish(this, () -> self.unsafeUpcast()
-                .tell(Finished.INSTANCE)));
+        group.link
+                .actor()
+                .tell(new RouterHandle.Finish(this, () -> self.unsafeUpcast().tell(Finished.INSTANCE)));
     }
 
     private void refuse(Object message, @Nullable Object sender, String why) {

@@ -46,13 +46,11 @@ import org.junit.jupiter.api.Test;
 /** Handle and replica in two actor systems with Artery between them. */
 class RemoteReplicaTest {
 
-    private static final Config REMOTING = ConfigFactory.parseString(
-                    """
+    private static final Config REMOTING = ConfigFactory.parseString("""
                     akka.actor.provider = cluster
                     akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                     akka.actor.serializers.incomplete = "io.swell.handle.RemoteReplicaTest$IncompleteSerializer"
-                    """)
-            .withFallback(ConfigFactory.load());
+                    """).withFallback(ConfigFactory.load());
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     /** A request type without a serializer. */

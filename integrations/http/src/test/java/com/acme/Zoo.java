@@ -64,7 +64,11 @@ public interface Zoo {
             YearMonth month,
             Duration duration) {}
 
-    record Maybe(Optional<Diet> diet, OptionalInt age, @Nullable String name, @Nullable Page<String> notes) {}
+    record Maybe(
+            Optional<Diet> diet,
+            OptionalInt age,
+            @Nullable String name,
+            @Nullable Page<String> notes) {}
 
     enum Diet {
         MEAT,
@@ -122,7 +126,10 @@ public interface Zoo {
             String firstName,
             @JsonProperty("$ref") String reference,
             @JsonIgnore String hidden,
-            @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String password,
+
+            @JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+            String password,
+
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> tags,
             @JsonFormat(pattern = "dd.MM.yyyy") LocalDate born,
             @JsonFormat(shape = JsonFormat.Shape.STRING) long serial,

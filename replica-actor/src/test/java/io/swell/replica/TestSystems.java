@@ -20,8 +20,7 @@ public final class TestSystems {
 
     public static final String DISPATCHER = "user-code";
 
-    public static final Config USER_CODE = ConfigFactory.parseString(
-            """
+    public static final Config USER_CODE = ConfigFactory.parseString("""
             user-code {
               type = Dispatcher
               executor = "thread-pool-executor"

@@ -203,8 +203,10 @@ public final class NodeBuilder {
      * @throws IllegalArgumentException if the deployment already has a factory
      */
     public NodeBuilder consumer(String deployment, QueueConsumer consumer) {
-        return add(workers, deployment, system -> QueueWorkers.get(system)
-                .consumer(new DeploymentId(deployment), consumer));
+        return add(
+                workers,
+                deployment,
+                system -> QueueWorkers.get(system).consumer(new DeploymentId(deployment), consumer));
     }
 
     private <F> NodeBuilder add(Map<DeploymentId, F> factories, String deployment, F factory) {

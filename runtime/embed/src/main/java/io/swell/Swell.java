@@ -388,8 +388,9 @@ public final class Swell implements Extension, AutoCloseable {
      */
     public void scale(String deployment, ScaleTarget target, Callable<? extends Number> backlog) {
         DeploymentId id = new DeploymentId(deployment);
-        Registrations.get(node.system()).inEachSystem(system -> QueueWorkers.get(system)
-                .target(id, target, () -> Backlog.of(backlog.call().longValue())));
+        Registrations.get(node.system())
+                .inEachSystem(system -> QueueWorkers.get(system)
+                        .target(id, target, () -> Backlog.of(backlog.call().longValue())));
     }
 
     /**

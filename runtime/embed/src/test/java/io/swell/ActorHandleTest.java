@@ -62,13 +62,11 @@ class ActorHandleTest {
     }
 
     private NodeBuilder node(int port, String roles) {
-        return Swell.node(ConfigFactory.parseString(
-                """
+        return Swell.node(ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = %d
                 akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s] }
                 swell { cluster.state-folder = null, deployments.twice {} }
-                """
-                        .formatted(port, seed, roles)));
+                """.formatted(port, seed, roles)));
     }
 
     @AfterAll

@@ -79,8 +79,7 @@ class ActorReplicaTest {
     }
 
     private NodeBuilder node(int port, String roles) {
-        return Swell.node(ConfigFactory.parseString(
-                """
+        return Swell.node(ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = %d
                 akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s] }
                 swell { cluster.state-folder = null, longest-job = 1s }
@@ -90,8 +89,7 @@ class ActorReplicaTest {
                   fixed { max-ongoing-requests = 2, abandoned-request-timeout = 1h, autoscaling.max-replicas = 1 }
                   addresses {}
                 }
-                """
-                        .formatted(port, seed, roles)));
+                """.formatted(port, seed, roles)));
     }
 
     @AfterAll

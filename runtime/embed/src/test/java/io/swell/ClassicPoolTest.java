@@ -292,9 +292,10 @@ class ClassicPoolTest {
     @Test
     void aGracefulStopEndsTheRouterAfterItsMessages() {
         Routee<Object> clerk = Routee.ofClassic(Props.create(Clerk.class, "a")).withStopMessage("stop");
-        nodes.both().forEach(node -> Swell.node(node.system())
-                .actor("stopping", Object.class, clerk)
-                .start());
+        nodes.both()
+                .forEach(node -> Swell.node(node.system())
+                        .actor("stopping", Object.class, clerk)
+                        .start());
         for (Object stop :
                 List.of(PoisonPill.getInstance(), new Broadcast(PoisonPill.getInstance()), new Broadcast("stop"))) {
             TestKit probe = new TestKit(far);
@@ -308,17 +309,22 @@ class ClassicPoolTest {
     }
 
     private ActorRef router(Swell caller, String deployment, String name) {
-        nodes.both().forEach(node -> Swell.node(node.system().classicSystem())
-                .actor(deployment, Object.class, Props.create(Clerk.class, name))
-                .start());
+        nodes.both()
+                .forEach(node -> Swell.node(node.system().classicSystem())
+                        .actor(deployment, Object.class, Props.create(Clerk.class, name))
+                        .start());
         return new TestKit(caller.system().classicSystem()).childActorOf(caller.routerProps(deployment));
     }
 
     private void awaitStatus(String deployment, Consumer<DeploymentStatus> check) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        nodes.near.status(PATIENCE).toCompletableFuture().join().deployments())
-                .filteredOn(it -> it.deployment().name().equals(deployment))
-                .singleElement()
-                .satisfies(check));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(nodes.near
+                                .status(PATIENCE)
+                                .toCompletableFuture()
+                                .join()
+                                .deployments())
+                        .filteredOn(it -> it.deployment().name().equals(deployment))
+                        .singleElement()
+                        .satisfies(check));
     }
 }

@@ -58,11 +58,13 @@ class DeploymentsTest {
                             "it will end before replicas of slow have finished: they have 81 s, but replacement-timeout"
                                     + " and graceful-shutdown-timeout together are 960 s. Restart it with"
                                     + " akka.coordinated-shutdown.phases.service-requests-done.timeout = 1080s")
-                    .expect(node.system(), () -> node.swell()
-                            .deployments()
-                            .apply("slow", slow)
-                            .toCompletableFuture()
-                            .join());
+                    .expect(
+                            node.system(),
+                            () -> node.swell()
+                                    .deployments()
+                                    .apply("slow", slow)
+                                    .toCompletableFuture()
+                                    .join());
         }
     }
 

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A program with an actor system of its own, which includes {@code swell-node.conf}. */
 class EmbeddingExampleTest {
 
-    private static final String CONFIG =
-            """
+    private static final String CONFIG = """
             include "swell-node.conf"
             swell.deployments.word-count { max-ongoing-requests = 5, resources.cpu = 0.5 }
             """;

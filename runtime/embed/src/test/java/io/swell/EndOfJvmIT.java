@@ -20,8 +20,9 @@ class EndOfJvmIT {
         public static void main(String[] arguments) throws Exception {
             start().close();
             awaitEnd(start(), swell -> swell.system().terminate());
-            awaitEnd(start(), swell -> CoordinatedShutdown.get(swell.system())
-                    .runAll(CoordinatedShutdown.unknownReason()));
+            awaitEnd(
+                    start(),
+                    swell -> CoordinatedShutdown.get(swell.system()).runAll(CoordinatedShutdown.unknownReason()));
             Swell removed = start();
             ActorSystem<?> first = removed.currentSystem();
             Cluster.get(first).manager().tell(new Down(first.address()));

@@ -139,8 +139,7 @@ class JsonClientTest {
     }
 
     private static ActorSystem<Void> system(String more) {
-        String config =
-                """
+        String config = """
                 include "swell-node.conf"
                 akka.remote.artery.canonical.port = 0
                 akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
@@ -220,8 +219,9 @@ class JsonClientTest {
                         .runForeach(seen::add, SYSTEMS.get(1))
                         .toCompletableFuture()::join)
                 .cause()
-                .isInstanceOfSatisfying(JsonClient.ThrewInStream.class, it -> assertThat(it.threw())
-                        .isEqualTo(new Threw("Censored", "not that", "{\"place\":3}")));
+                .isInstanceOfSatisfying(
+                        JsonClient.ThrewInStream.class,
+                        it -> assertThat(it.threw()).isEqualTo(new Threw("Censored", "not that", "{\"place\":3}")));
         assertThat(seen).hasSize(2);
         assertThatThrownBy(() -> read(call(writer, "", "[3, \"out of ink\"]")))
                 .hasCauseInstanceOf(RequestFailure.class)

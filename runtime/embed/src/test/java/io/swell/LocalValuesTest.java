@@ -158,10 +158,13 @@ class LocalValuesTest {
     }
 
     private void awaitReason(String deployment, String part) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        swell.status(PATIENCE).toCompletableFuture().join().deployments())
-                .filteredOn(it -> it.deployment().name().equals(deployment))
-                .singleElement()
-                .satisfies(it -> assertThat(it.reason()).contains(part)));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(swell.status(PATIENCE)
+                                .toCompletableFuture()
+                                .join()
+                                .deployments())
+                        .filteredOn(it -> it.deployment().name().equals(deployment))
+                        .singleElement()
+                        .satisfies(it -> assertThat(it.reason()).contains(part)));
     }
 }

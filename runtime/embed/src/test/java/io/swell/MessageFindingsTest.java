@@ -57,13 +57,10 @@ class MessageFindingsTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private final NearAndFar nodes = new NearAndFar(
-            """
+    private final NearAndFar nodes = new NearAndFar("""
             swell.deployments { typed {}, classic {}, offers {} }
             swell.deployments.claims { autoscaling { min-replicas = 1, max-replicas = 2, slo.wait = 1m } }
-            """,
-            it -> it,
-            it -> it);
+            """, it -> it, it -> it);
     private final TestKit caller = new TestKit(nodes.near.system().classicSystem());
 
     @AfterAll
@@ -139,10 +136,14 @@ class MessageFindingsTest {
 
     /** As the other node gets it. */
     private void awaitStatus(String deployment, Consumer<DeploymentStatus> check) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        nodes.far.status(PATIENCE).toCompletableFuture().join().deployments())
-                .filteredOn(it -> it.deployment().name().equals(deployment))
-                .singleElement()
-                .satisfies(check));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(nodes.far
+                                .status(PATIENCE)
+                                .toCompletableFuture()
+                                .join()
+                                .deployments())
+                        .filteredOn(it -> it.deployment().name().equals(deployment))
+                        .singleElement()
+                        .satisfies(check));
     }
 }

@@ -72,14 +72,12 @@ class MovedActorTest {
 
     private Swell node(int port, String roles) {
         Routee<Command> ledger = Routee.of(ledger()).readyWhenRegistered(KEY).withStopMessage(Own.STOP);
-        return Swell.node(ConfigFactory.parseString(
-                        """
+        return Swell.node(ConfigFactory.parseString("""
                         akka.remote.artery.canonical.port = %d
                         akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s] }
                         swell.cluster.state-folder = null
                         swell.deployments.ledger { max-ongoing-requests = auto, autoscaling { max-replicas = 10, slo.wait = 500ms } }
-                        """
-                                .formatted(port, seed, roles)))
+                        """.formatted(port, seed, roles)))
                 .handler("ledger", replica -> RequestHandler.ofRoutee(Entry.class, Entry.class, ledger, Book::new))
                 .start();
     }

@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 /** Two nodes: {@code near} runs the replicas, {@code far} only calls. A deployment has four threads, so that tests can exhaust them. */
 public final class NearAndFar implements AutoCloseable {
 
-    private static final String COMMON =
-            """
+    private static final String COMMON = """
             include "swell-node.conf"
             akka.remote.artery.canonical.port = 0
             akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }

@@ -99,8 +99,7 @@ class NestedActorsTest {
                 .map(name ->
                         name + " { max-ongoing-requests = 1, autoscaling.max-replicas = 1, resources.memory = 1MiB }")
                 .collect(Collectors.joining(", "));
-        NodeBuilder node = Swell.node(ConfigFactory.parseString(
-                """
+        NodeBuilder node = Swell.node(ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = %d
                 akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s] }
                 swell { cluster.state-folder = null, replica-host.resources.cpu = 100 }
@@ -109,8 +108,7 @@ class NestedActorsTest {
                 swell.deployments.kiosk.autoscaling { max-replicas = 1, slo.wait = 100ms }
                 swell.deployments.clerk { max-ongoing-requests = 1, autoscaling.max-replicas = 1 }
                 swell.deployments.till { max-ongoing-requests = 1, autoscaling.max-replicas = 1 }
-                """
-                        .formatted(port, seed, roles, cycles)));
+                """.formatted(port, seed, roles, cycles)));
         for (Way way : List.of(Way.WITHIN, Way.TURN, Way.CHILD)) {
             node.handler(way.deployment(own), replica -> handler(way, way.deployment(other), request -> {}));
         }
@@ -236,11 +234,14 @@ class NestedActorsTest {
 
         burst(calls, BURST);
 
-        ChainStatus chain = awaitStatus(way.deployment("orders"), () -> burst(calls, 1), it -> it.more()
-                        .chain()
-                        .filter(known ->
-                                !known.callers().isEmpty() && !known.callees().isEmpty())
-                        .isPresent())
+        ChainStatus chain = awaitStatus(
+                        way.deployment("orders"),
+                        () -> burst(calls, 1),
+                        it -> it.more()
+                                .chain()
+                                .filter(known -> !known.callers().isEmpty()
+                                        && !known.callees().isEmpty())
+                                .isPresent())
                 .more()
                 .chain()
                 .orElseThrow();

@@ -55,8 +55,7 @@ class NodeBuilderTest {
 
     @Test
     void ordersGivenRightAfterTheStartWaitForTheControllerAndKeepTheirOrder() throws Exception {
-        restartWith(
-                """
+        restartWith("""
                 include "swell-node.conf"
                 akka.remote.artery.canonical.port = 0
                 akka.coordinated-shutdown.exit-jvm = off
@@ -82,8 +81,7 @@ class NodeBuilderTest {
     /** One failed start would make the deployment unhealthy and fail the call. */
     @Test
     void registersHandlersBeforeTheFirstReplicaStartsAndFormsItsOwnCluster() throws Exception {
-        restartWith(
-                """
+        restartWith("""
                 include "swell-node.conf"
                 akka.remote.artery.canonical.port = 0
                 akka.coordinated-shutdown.exit-jvm = off

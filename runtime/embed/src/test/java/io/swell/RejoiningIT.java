@@ -60,9 +60,7 @@ class RejoiningIT {
     private final MeterRegistry meters = new SimpleMeterRegistry();
     private final List<String> begun = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Done> oldSystemMayEnd = new CompletableFuture<>();
-    private final Swell swell = Swell.node(
-                    ConfigFactory.parseString(
-                            """
+    private final Swell swell = Swell.node(ConfigFactory.parseString("""
                     akka.remote.artery.canonical.port = 0
                     akka.coordinated-shutdown { exit-jvm = off, phases.before-actor-system-terminate.timeout = 2m }
                     akka.cluster { gossip-interval = 100ms, leader-actions-interval = 100ms, periodic-tasks-initial-delay = 10ms }
@@ -182,8 +180,9 @@ class RejoiningIT {
     @Test
     void aNodeWithASingletonDoesNotRejoin() {
         ClusterSingleton.get(swell.currentSystem()).init(SingletonActor.of(Behaviors.empty(), "ledger"));
-        await().atMost(PATIENCE).until(() -> SwellDowningProvider.singletonsOf(swell.currentSystem())
-                .isPresent());
+        await().atMost(PATIENCE)
+                .until(() ->
+                        SwellDowningProvider.singletonsOf(swell.currentSystem()).isPresent());
 
         remove();
         oldSystemMayEnd.complete(Done.getInstance());

@@ -114,8 +114,10 @@ class RouterTest {
         @Override
         public Receive createReceive() {
             return receiveBuilder()
-                    .match(Bound.class, bound -> bound.text().startsWith("r"), bound -> getSender()
-                            .tell(bound.text(), getSelf()))
+                    .match(
+                            Bound.class,
+                            bound -> bound.text().startsWith("r"),
+                            bound -> getSender().tell(bound.text(), getSelf()))
                     .match(Bound.class, bound -> {})
                     .match(Throw.class, bad -> {
                         throw new IllegalArgumentException("a bad message");
@@ -177,8 +179,7 @@ class RouterTest {
     }
 
     private NodeBuilder node(int port, String roles, int secondsToLeave) {
-        return Swell.node(ConfigFactory.parseString(
-                """
+        return Swell.node(ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = %d
                 akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s] }
                 akka.actor.serializers.marking = "io.swell.RouterTest$Marking"
@@ -195,8 +196,7 @@ class RouterTest {
                   narrow { max-ongoing-requests = 1, max-queued-requests = 100 }
                   moving { max-ongoing-requests = 3, idempotent = true, autoscaling.max-replicas = 4 }
                 }
-                """
-                        .formatted(port, seed, roles, secondsToLeave)));
+                """.formatted(port, seed, roles, secondsToLeave)));
     }
 
     private Behavior<Command> actor() {
@@ -272,10 +272,12 @@ class RouterTest {
         relay.suspend();
         try {
             IntStream.range(0, 40).forEach(number -> router.tell(new Export(number, reader.getRef())));
-            await().atMost(PATIENCE).during(Duration.ofMillis(500)).untilAsserted(() -> assertThat(received)
-                    .filteredOn(Export.class::isInstance)
-                    .as("messages whose replies reach the limit of 16 MiB")
-                    .hasSize(16));
+            await().atMost(PATIENCE)
+                    .during(Duration.ofMillis(500))
+                    .untilAsserted(() -> assertThat(received)
+                            .filteredOn(Export.class::isInstance)
+                            .as("messages whose replies reach the limit of 16 MiB")
+                            .hasSize(16));
         } finally {
             relay.resume(null);
         }
@@ -444,10 +446,11 @@ class RouterTest {
             try (Swell taker = node(0, "handle").start()) {
                 sent.subList(0, 30).forEach(router::tell);
                 await().atMost(PATIENCE)
-                        .until(() ->
-                                Cluster.get(leaving.system()).state().members().count(it -> it.status()
-                                                .equals(MemberStatus.up()))
-                                        == 4);
+                        .until(() -> Cluster.get(leaving.system())
+                                        .state()
+                                        .members()
+                                        .count(it -> it.status().equals(MemberStatus.up()))
+                                == 4);
                 leaving.system().terminate();
                 awaitTakerAt(taker);
                 sent.subList(30, 40).forEach(router::tell);
@@ -487,8 +490,10 @@ class RouterTest {
             IntStream.range(0, 50).forEach(number -> router.tell(new Echo("a" + number, caller.getRef())));
             awaitStatus("full", it -> it.queued() == 50);
             await().atMost(PATIENCE)
-                    .until(() -> Cluster.get(leaving.system()).state().members().forall(it -> it.status()
-                            .equals(MemberStatus.up())));
+                    .until(() -> Cluster.get(leaving.system())
+                            .state()
+                            .members()
+                            .forall(it -> it.status().equals(MemberStatus.up())));
 
             leaving.system().terminate();
 
@@ -605,10 +610,12 @@ class RouterTest {
         int sent = 0;
 
         for (int replicas : List.of(3, 1, 4, 2, 1)) {
-            await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> server.orders()
-                    .scale("moving", replicas, Optional.empty())
-                    .toCompletableFuture()
-                    .join());
+            await().atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> server.orders()
+                            .scale("moving", replicas, Optional.empty())
+                            .toCompletableFuture()
+                            .join());
             do {
                 for (int burst = random.nextInt(300); burst > 0; burst--) {
                     int sender = random.nextInt(routers.size());
@@ -630,10 +637,11 @@ class RouterTest {
                         .count())
                 .isEqualTo(all);
         for (Queue<Note> ofActor : notes.values()) {
-            IntStream.range(0, routers.size()).forEach(sender -> assertThat(ofActor.stream()
-                            .filter(note -> note.sender() == sender)
-                            .map(Note::number))
-                    .isSorted());
+            IntStream.range(0, routers.size())
+                    .forEach(sender -> assertThat(ofActor.stream()
+                                    .filter(note -> note.sender() == sender)
+                                    .map(Note::number))
+                            .isSorted());
         }
     }
 

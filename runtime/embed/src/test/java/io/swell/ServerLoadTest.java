@@ -51,10 +51,7 @@ class ServerLoadTest {
 
     private final AtomicBoolean hasStarted = new AtomicBoolean();
     private final MeterRegistry meters = new SimpleMeterRegistry();
-    private final Swell swell = Swell.node(
-                    ConfigFactory.parseString(
-                            NODE
-                                    + """
+    private final Swell swell = Swell.node(ConfigFactory.parseString(NODE + """
                     swell.deployments.shop { server = true, autoscaling { max-replicas = 1, slo.wait = 1ms } }
                     swell.deployments.plain.hosted = false
                     """))

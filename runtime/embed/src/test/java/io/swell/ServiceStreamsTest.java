@@ -155,8 +155,7 @@ class ServiceStreamsTest {
     }
 
     private static ActorSystem<Void> system(String more) {
-        String config =
-                """
+        String config = """
                 include "swell-node.conf"
                 akka.remote.artery { canonical.port = 0, advanced.outbound-message-queue-size = 64 }
                 akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
@@ -243,9 +242,10 @@ class ServiceStreamsTest {
                     return token;
                 });
 
-        assertThatThrownBy(read(doomed)::join).cause().isInstanceOfSatisfying(RequestFailure.class, it -> assertThat(
-                        it.kind())
-                .isEqualTo(RequestFailure.Kind.REPLICA_LOST));
+        assertThatThrownBy(read(doomed)::join)
+                .cause()
+                .isInstanceOfSatisfying(
+                        RequestFailure.class, it -> assertThat(it.kind()).isEqualTo(RequestFailure.Kind.REPLICA_LOST));
     }
 
     @Test
@@ -304,11 +304,12 @@ class ServiceStreamsTest {
         assertThatThrownBy(() -> read(writer.failAfter(5, false)).join()).hasMessageContaining("out of ink");
         read(writer.write(1)).join(); // gets the only slot when the failed stream has ended
 
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(registry.get("swell.stream.failures")
-                        .tags("deployment", "counted", "reason", "handler_failed")
-                        .counter()
-                        .count())
-                .isOne());
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(registry.get("swell.stream.failures")
+                                .tags("deployment", "counted", "reason", "handler_failed")
+                                .counter()
+                                .count())
+                        .isOne());
     }
 
     @Test

@@ -216,8 +216,7 @@ class ServicesTest {
     }
 
     private static ActorSystem<Void> system(String more) {
-        String config =
-                """
+        String config = """
                 include "swell-node.conf"
                 akka.remote.artery.canonical.port = 0
                 akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
@@ -231,8 +230,7 @@ class ServicesTest {
                   raw {}
                   greeter.handler = "%s"
                 }
-                """
-                        .formatted(SLOTS, Polite.class.getName());
+                """.formatted(SLOTS, Polite.class.getName());
         SYSTEMS.add(ActorSystem.create(
                 Behaviors.empty(), "services", ConfigFactory.load(ConfigFactory.parseString(config + more))));
         return SYSTEMS.get(SYSTEMS.size() - 1);
@@ -335,8 +333,9 @@ class ServicesTest {
 
             assertThat(newer.find("acme", 3).items()).containsExactly(new NewerSearch.Found("acme", 3, null));
             assertThatThrownBy(() -> newer.suggest("a"))
-                    .isInstanceOfSatisfying(RequestFailure.class, it -> assertThat(it.isRetryable())
-                            .isTrue())
+                    .isInstanceOfSatisfying(
+                            RequestFailure.class,
+                            it -> assertThat(it.isRetryable()).isTrue())
                     .hasMessageContaining("it has no method suggest; its methods are byKey, count");
             assertThatThrownBy(() -> newer.requestId("")).hasMessageContaining("takes 0 arguments, not 1");
             assertThatThrownBy(() -> newer.find("nobody", 1))

@@ -82,13 +82,11 @@ class ShortLivedHandlesTest {
     }
 
     private NodeBuilder node(int port, String roles) {
-        return Swell.node(ConfigFactory.parseString(
-                """
+        return Swell.node(ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = %d
                 akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s] }
                 swell { cluster.state-folder = null, deployments.echo.max-ongoing-requests = %d }
-                """
-                        .formatted(port, seed, roles, 2 * AT_A_TIME)));
+                """.formatted(port, seed, roles, 2 * AT_A_TIME)));
     }
 
     private void visit(ActorRef<Integer> parent, int actors) throws InterruptedException {

@@ -104,18 +104,23 @@ class StandInTest {
     }
 
     private ActorRef router(Swell caller, String deployment, BlockingQueue<Object> seen) {
-        nodes.both().forEach(node -> Swell.node(node.system())
-                .actor(deployment, Object.class, Props.create(Porter.class, seen))
-                .start());
+        nodes.both()
+                .forEach(node -> Swell.node(node.system())
+                        .actor(deployment, Object.class, Props.create(Porter.class, seen))
+                        .start());
         return new TestKit(caller.system().classicSystem()).childActorOf(caller.routerProps(deployment));
     }
 
     /** Only a message that is still open can fail by its reply. */
     private void awaitOneFailure(String deployment) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        nodes.near.status(PATIENCE).toCompletableFuture().join().deployments())
-                .filteredOn(it -> it.deployment().name().equals(deployment))
-                .extracting(it -> it.more().failed())
-                .containsExactly(1L));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(nodes.near
+                                .status(PATIENCE)
+                                .toCompletableFuture()
+                                .join()
+                                .deployments())
+                        .filteredOn(it -> it.deployment().name().equals(deployment))
+                        .extracting(it -> it.more().failed())
+                        .containsExactly(1L));
     }
 }

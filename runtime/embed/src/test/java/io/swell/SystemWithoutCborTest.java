@@ -35,14 +35,12 @@ class SystemWithoutCborTest {
         }
 
         private static void serialize(String provider, String more) {
-            Config config = ConfigFactory.parseString(
-                    """
+            Config config = ConfigFactory.parseString("""
                     akka { logger-startup-timeout = 1m, actor.creation-timeout = 1m, actor.provider = %s }
                     akka.actor.serialization-bindings { "%s" = jackson-cbor }
                     akka.remote.artery { canonical { hostname = 127.0.0.1, port = 0 }, bind.bind-timeout = 1m }
                     %s
-                    """
-                            .formatted(provider, Order.class.getName(), more));
+                    """.formatted(provider, Order.class.getName(), more));
             Serialization serialization =
                     SerializationExtension.get(ActorSystem.create(provider, ConfigFactory.load(config)));
             byte[] bytes =

@@ -125,8 +125,7 @@ class UnsendableMessagesTest {
     private final Swell other = node(false);
 
     private Swell node(boolean isHere) {
-        NodeBuilder node = Swell.node(ConfigFactory.parseString(
-                """
+        NodeBuilder node = Swell.node(ConfigFactory.parseString("""
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
                 akka.cluster.seed-nodes = ["akka://swell@127.0.0.1:%d"]
                 akka.actor.serializers.picky = "io.swell.UnsendableMessagesTest$Picky"
@@ -138,8 +137,7 @@ class UnsendableMessagesTest {
                 swell.cluster.state-folder = null
                 swell.deployment-defaults { resources.cpu = 0.05, max-ongoing-requests = 1, autoscaling.max-replicas = 2 }
                 swell.deployments { typed {}, classic {}, newer {}, even {} }
-                """
-                        .formatted(isHere ? seed : 0, seed, isHere)));
+                """.formatted(isHere ? seed : 0, seed, isHere)));
         for (String name : List.of("typed", "newer", "even")) {
             Seen its = seenBy(name);
             node = node.actor(
@@ -198,18 +196,22 @@ class UnsendableMessagesTest {
         Seen its = seenBy(deployment);
         ActorRef<Job> router =
                 sender.system().systemActorOf(sender.router(deployment, Job.class), deployment, Props.empty());
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> other.orders()
-                .scale(deployment, 2, Optional.empty())
-                .toCompletableFuture()
-                .join());
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(() -> other.orders()
+                        .scale(deployment, 2, Optional.empty())
+                        .toCompletableFuture()
+                        .join());
         await().atMost(PATIENCE).until(() -> {
             IntStream.range(0, 10).forEach(any -> router.tell(new Plain(-1)));
             return !its.here.isEmpty() && !its.there.isEmpty();
         });
         // If the other node has joined after the order, an actor is still moving there.
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> assertThat(statusOf(deployment))
-                .returns(2, DeploymentStatus::running)
-                .returns(0, DeploymentStatus::draining));
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(statusOf(deployment))
+                        .returns(2, DeploymentStatus::running)
+                        .returns(0, DeploymentStatus::draining));
         await().atMost(PATIENCE).until(() -> {
             router.tell(BLOCK);
             return its.here.contains(BLOCK);
@@ -234,9 +236,11 @@ class UnsendableMessagesTest {
     }
 
     private void awaitStatus(String deployment, String classes) {
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> assertThat(statusOf(deployment))
-                .asString()
-                .contains("messages that cannot be sent stay on their node: " + classes));
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(statusOf(deployment))
+                        .asString()
+                        .contains("messages that cannot be sent stay on their node: " + classes));
     }
 
     private DeploymentStatus statusOf(String deployment) {

@@ -26,8 +26,7 @@ import org.junit.jupiter.api.Test;
 /** A rollout of identical nodes without a state folder. */
 class VerdictHandoverTest {
 
-    private static final String NODE =
-            """
+    private static final String NODE = """
             akka.remote.artery.canonical.port = 0
             swell.cluster.state-folder = null
             swell.deployments.shop { server = true, autoscaling { max-replicas = 5, slo.wait = 1s, recommend-only = true } }

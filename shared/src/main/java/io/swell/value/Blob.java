@@ -24,8 +24,12 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // a copy of megabytes for each access would cost more than the call
 public record Blob(
         @JsonProperty("bytes") byte[] bytes,
-        @JsonProperty(value = "mediaType", defaultValue = Blob.ANY_TYPE) String mediaType,
-        @JsonProperty("fileName") @JsonInclude(JsonInclude.Include.NON_EMPTY) String fileName) {
+
+        @JsonProperty(value = "mediaType", defaultValue = Blob.ANY_TYPE)
+        String mediaType,
+
+        @JsonProperty("fileName") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String fileName) {
 
     /** The media type of bytes whose type is not known. */
     public static final String ANY_TYPE = "application/octet-stream";

@@ -81,12 +81,11 @@ final class Drawing {
         Job job = job(kind);
         int count = count(kind, job, random.nextDouble(size.least, size.most));
         double later = Batch.LATER_SECONDS;
-        List<Double> rounds =
-                switch (time) {
-                    case FIRST_SECOND -> List.of(0.0);
-                    case LATER, ON_STEADY_LOAD -> List.of(later);
-                    case REPEATED -> List.of(later, later + random.nextInt(50, 80));
-                };
+        List<Double> rounds = switch (time) {
+            case FIRST_SECOND -> List.of(0.0);
+            case LATER, ON_STEADY_LOAD -> List.of(later);
+            case REPEATED -> List.of(later, later + random.nextInt(50, 80));
+        };
         List<Job> jobs = new ArrayList<>(beneath(time, kind, job));
         rounds.forEach(round -> jobs.addAll(Collections.nCopies(count, job.sentAt(round))));
         String words = String.format(
@@ -116,12 +115,11 @@ final class Drawing {
 
     /** Waiting jobs are counted as if a node ran five at a time, or there would be thousands. */
     private static int count(Kind kind, Job job, double work) {
-        double each =
-                switch (kind) {
-                    case COMPUTING, LONG, MIXED -> job.cpu() / Platform.CPU;
-                    case WAITING -> job.waits() / 5;
-                    case HEAP -> job.seconds(Platform.CPU) / Platform.atATime(job);
-                };
+        double each = switch (kind) {
+            case COMPUTING, LONG, MIXED -> job.cpu() / Platform.CPU;
+            case WAITING -> job.waits() / 5;
+            case HEAP -> job.seconds(Platform.CPU) / Platform.atATime(job);
+        };
         return (int) Math.ceil(work / each);
     }
 

@@ -31,17 +31,11 @@ record Platform(double usableCpu, double startSeconds) {
 
     /** Swell's settings. A replica declares the CPU of a node, as the default does on nodes of one processor. */
     static String settings(Duration sloWait) {
-        return String.format(
-                Locale.ROOT,
-                """
+        return String.format(Locale.ROOT, """
                 swell.replica-host.resources.cpu = %1$s
                 swell.deployments.%2$s { resources.cpu = %1$s, autoscaling.slo.wait = %3$dms }
                 swell.node-pools.pool { resources.cpu = %1$s, max-nodes = %4$d }
                 swell.handle.request-timeout = 30m
-                """,
-                CPU,
-                DEPLOYMENT,
-                sloWait.toMillis(),
-                MOST_NODES);
+                """, CPU, DEPLOYMENT, sloWait.toMillis(), MOST_NODES);
     }
 }

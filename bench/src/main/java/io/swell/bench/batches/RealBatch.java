@@ -148,9 +148,10 @@ final class RealBatch implements AutoCloseable {
                         .map(ended -> new Run.Node(seconds(node.orderedNanos), seconds(ended), false))
                         .orElse(new Run.Node(seconds(node.orderedNanos), now, true)))
                 .toList();
-        double start = meanStart(cluster.pool()).orElseGet(() -> meanStart(nodesOfBench)
-                .orElse(POOL_TO_FIRST_START
-                        * meanStart(List.of(cluster.first())).orElseThrow()));
+        double start = meanStart(cluster.pool())
+                .orElseGet(() -> meanStart(nodesOfBench)
+                        .orElse(POOL_TO_FIRST_START
+                                * meanStart(List.of(cluster.first())).orElseThrow()));
         return new Verdict(batch, new Platform(Platform.CPU - OWN_CPU, start), new Run(ends, nodes));
     }
 

@@ -280,17 +280,15 @@ public final class Costs implements Bench {
 
     /** The README's, with bounds that do not limit. */
     private static SwellSettings settings(Collection<String> services, int replicas, Code code) {
-        String text =
-                """
+        String text = """
                 swell.node-pools.general { resources.cpu = %d, max-nodes = 500, start-time = 60s }
                 swell.deployment-defaults { max-ongoing-requests = auto, autoscaling { max-replicas = 1000, slo.wait = 500ms } }
                 swell.deployment-defaults.autoscaling.min-replicas = %d
-                """
-                                .formatted(code.cores(), replicas)
-                        + services.stream()
-                                .map(name -> "swell.deployments." + name + " { server = " + code.isServer()
-                                        + ", autoscaling {} }\n")
-                                .collect(Collectors.joining());
+                """.formatted(code.cores(), replicas)
+                + services.stream()
+                        .map(name ->
+                                "swell.deployments." + name + " { server = " + code.isServer() + ", autoscaling {} }\n")
+                        .collect(Collectors.joining());
         return SwellSettings.fromConfig(ConfigFactory.parseString(text).withFallback(ConfigFactory.defaultReference()));
     }
 

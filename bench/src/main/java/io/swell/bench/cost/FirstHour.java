@@ -185,13 +185,12 @@ public final class FirstHour implements Bench {
     }
 
     private static void play(Shape shape, Application application, BenchReport report) {
-        SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(
-                        """
+        SwellSettings settings = SwellSettings.fromConfig(
+                ConfigFactory.parseString("""
                         swell.node-pools.general { resources.cpu = %d, max-nodes = 200, start-time = 60s }
                         swell.deployments.shop { server = %b, max-ongoing-requests = auto, autoscaling { max-replicas = 500, slo.wait = 500ms } }
-                        """
-                                .formatted(application.cores(), application.isServer()))
-                .withFallback(ConfigFactory.defaultReference()));
+                        """.formatted(application.cores(), application.isServer()))
+                        .withFallback(ConfigFactory.defaultReference()));
         DeploymentConfig shop = settings.deployments().get(0);
         Trace trace = draw(shape, application);
         Conditions conditions = Conditions.of(

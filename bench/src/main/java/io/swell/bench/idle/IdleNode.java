@@ -74,8 +74,7 @@ public final class IdleNode {
                   resources { cpu = 0.1, memory = %3$dMiB }
                   autoscaling { min-replicas = 0, initial-replicas = 0, max-replicas = 1 }
                 }
-                """
-                .formatted(NEIGHBOUR, mebibytes, mebibytes + 10);
+                """.formatted(NEIGHBOUR, mebibytes, mebibytes + 10);
     }
 
     static Swell start(Config config, Census census) {

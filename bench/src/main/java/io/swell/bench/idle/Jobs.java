@@ -29,8 +29,9 @@ final class Jobs {
     }
 
     void send(String deployment, int jobs) {
-        ActorRef<Job> router = routers.computeIfAbsent(deployment, name -> swell.system()
-                .systemActorOf(swell.router(name, Job.class), "jobs-" + name, Props.empty()));
+        ActorRef<Job> router = routers.computeIfAbsent(
+                deployment,
+                name -> swell.system().systemActorOf(swell.router(name, Job.class), "jobs-" + name, Props.empty()));
         Set<String> actors = answering.computeIfAbsent(deployment, name -> ConcurrentHashMap.newKeySet());
         for (int i = 0; i < jobs; i++) {
             open.add(AskPattern.<Job, String>ask(

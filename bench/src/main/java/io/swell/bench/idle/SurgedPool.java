@@ -40,8 +40,7 @@ final class SurgedPool implements AutoCloseable {
               keep-empty = 10s
               processes { main-class = %s, java-options = ["%s", "-Xmx1536m"] }
             }
-            """
-                    .formatted(LARGE, FEWEST_NODES, IdleNode.class.getName(), PoolProcesses.MARK);
+            """.formatted(LARGE, FEWEST_NODES, IdleNode.class.getName(), PoolProcesses.MARK);
 
     /** The deployments get their batches one after another within this time, while {@link #LARGE} has work for ten actors. */
     private static final int SURGE_SECONDS = 30;

@@ -23,8 +23,7 @@ public final class BenchNode {
      * Configuration for benches that measure CPU time to the millisecond per second. Akka checks its timers 10 times a
      * second instead of 100, since 100 checks cost more than what is measured. Do not use it to measure delays.
      */
-    public static final String QUIET =
-            """
+    public static final String QUIET = """
             akka.scheduler.tick-duration = 100ms
             akka.cluster.scheduler.tick-duration = 100ms
             """;

@@ -35,8 +35,7 @@ public final class NodeKills implements Bench {
     private static final Duration STEADY = Duration.ofSeconds(8);
 
     /** Each replica fills a node. The jobs take longer than a node that leaves would wait for them. */
-    private static final String DEPLOYMENTS =
-            """
+    private static final String DEPLOYMENTS = """
             akka.cluster.down-removal-margin = 1s
             swell.deployments {
               idle.autoscaling { min-replicas = 0, max-replicas = 9 }

@@ -53,8 +53,7 @@ public final class NodeLoop implements Bench {
             List.of(new Phase(10, 0.2), new Phase(125, 1), new Phase(205, 0.3), new Phase(305, 0), new Phase(385, 1));
     private static final List<Phase> QUICK = List.of(new Phase(30, 1), new Phase(130, 0));
 
-    private static final String DEPLOYMENTS =
-            """
+    private static final String DEPLOYMENTS = """
             swell.deployment-defaults.autoscaling { look-back-period = 6s, upscale-delay = 2s, downscale-delay = 20s }
             swell.deployments {
               web { resources.cpu = 0.5, autoscaling { min-replicas = 1, max-replicas = 16 } }
@@ -88,8 +87,9 @@ public final class NodeLoop implements Bench {
                 port, port, "controller, handle", PoolNode.configuration(queue.folder(), NODE_CPU, 10) + DEPLOYMENTS));
         try (PoolProcesses processes = new PoolProcesses()) {
             Swell swell = Swell.get(system);
-            Rig.await("the first replica", () -> status(swell).deployments().stream()
-                    .anyMatch(it -> it.running() > 0));
+            Rig.await(
+                    "the first replica",
+                    () -> status(swell).deployments().stream().anyMatch(it -> it.running() > 0));
             List<Phase> phases = call.quick() ? QUICK : PHASES;
             double paid = -processes.seconds();
             double reported = -reportedSeconds(status(swell));

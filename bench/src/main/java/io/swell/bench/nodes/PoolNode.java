@@ -66,12 +66,7 @@ public final class PoolNode {
                     java-options = ["%s", "-XX:TieredStopAtLevel=1", "-XX:-AlwaysPreTouch"]
                   }
                 }
-                """
-                .formatted(
-                        ConfigUtil.quoteString(queue.toString()),
-                        cpu,
-                        maxNodes,
-                        PoolNode.class.getName(),
-                        PoolProcesses.MARK);
+                """.formatted(
+                ConfigUtil.quoteString(queue.toString()), cpu, maxNodes, PoolNode.class.getName(), PoolProcesses.MARK);
     }
 }

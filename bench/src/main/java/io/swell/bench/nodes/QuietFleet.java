@@ -96,9 +96,7 @@ public final class QuietFleet implements Bench {
                   max-ongoing-requests = 10
                   autoscaling { min-replicas = 1, max-replicas = 4, slo.wait = %dms, share-when-quiet = true }
                 }
-                """
-                        .formatted(FEWEST_NODES, SLO_WAIT.toMillis())
-                + BenchNode.deployments(DEPLOYMENTS);
+                """.formatted(FEWEST_NODES, SLO_WAIT.toMillis()) + BenchNode.deployments(DEPLOYMENTS);
     }
 
     @Override

@@ -66,8 +66,7 @@ public final class SharedPool implements Bench {
     /** The code has nothing to load. */
     private static final Duration COLD_START = Duration.ofMillis(500);
 
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             bench.last-cpu = %s
             akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off
             swell.management.enabled = false
@@ -213,9 +212,11 @@ public final class SharedPool implements Bench {
         SplittableRandom random = new SplittableRandom(2);
         Map<String, List<Work>> clients = IntStream.range(0, SERVICES)
                 .mapToObj(SharedPool::name)
-                .collect(Collectors.toMap(name -> name, name -> nodes.stream()
-                        .map(node -> node.client(name, Work.class))
-                        .toList()));
+                .collect(Collectors.toMap(
+                        name -> name,
+                        name -> nodes.stream()
+                                .map(node -> node.client(name, Work.class))
+                                .toList()));
         ExecutorService callers = Executors.newCachedThreadPool();
         try {
             List<CompletableFuture<Boolean>> isLate = new ArrayList<>();

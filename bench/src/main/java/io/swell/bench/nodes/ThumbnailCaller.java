@@ -29,8 +29,7 @@ import java.util.concurrent.locks.LockSupport;
 /** The controller and caller of {@link ColdNodes}. It uses only what version 0.5 has too. */
 public final class ThumbnailCaller {
 
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             bench.last-cpu = %s
             swell.deployments.thumbnails { resources.cpu = 1, autoscaling { min-replicas = 0, max-replicas = 1 } }
             swell.node-pools.general {

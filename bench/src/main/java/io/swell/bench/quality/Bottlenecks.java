@@ -204,19 +204,17 @@ public final class Bottlenecks implements Bench {
         private double endedAt;
 
         Run(String policy, boolean stops, Trace trace, Conditions conditions) {
-            String configuration =
-                    """
+            String configuration = """
                     swell.deployments.it {
                       max-ongoing-requests = %d
                       autoscaling { max-replicas = %d, policy = %s, slo.wait = %dms, stop-at-bottleneck = %b }
                     }
-                    """
-                            .formatted(
-                                    conditions.slots(),
-                                    conditions.maxReplicas(),
-                                    policy,
-                                    conditions.slo().toMillis(),
-                                    stops);
+                    """.formatted(
+                            conditions.slots(),
+                            conditions.maxReplicas(),
+                            policy,
+                            conditions.slo().toMillis(),
+                            stops);
             SwellSettings settings = SwellSettings.fromConfig(
                     ConfigFactory.parseString(configuration).withFallback(ConfigFactory.defaultReference()));
             outcome = new SwellPolicy(

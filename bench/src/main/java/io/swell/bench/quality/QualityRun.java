@@ -21,9 +21,10 @@ record QualityRun(BenchReport report, List<CellResult> results) {
     private static final Path SHARED = Path.of("..", "shared");
 
     static PublicLoads recorded(Call call) {
-        Path shared = call.file("--shared").orElseGet(() -> Path.of(System.getProperty("bench.root", "."))
-                .resolve(SHARED)
-                .normalize());
+        Path shared = call.file("--shared")
+                .orElseGet(() -> Path.of(System.getProperty("bench.root", "."))
+                        .resolve(SHARED)
+                        .normalize());
         return new PublicLoads(shared.resolve("data"));
     }
 

@@ -38,8 +38,7 @@ public final class SloDeployment implements SloPolicy {
                   max-ongoing-requests = %d
                   autoscaling { min-replicas = 1, max-replicas = %d, policy = %s, slo.wait = %dms }
                 }
-                """
-                .formatted(
+                """.formatted(
                         cell.slots(), Setting.MOST_REPLICAS, policy, cell.slo().toMillis());
     }
 }

@@ -23,8 +23,7 @@ import java.util.function.UnaryOperator;
 /** Tables as in the manual, on a server that does not wait for its disk. All consumers use HikariCP. */
 final class Postgres implements QueueKind {
 
-    private static final String TABLE =
-            """
+    private static final String TABLE = """
             CREATE TABLE %1$s (id bigint PRIMARY KEY, run_at timestamptz NOT NULL DEFAULT now(),
               attempts int NOT NULL DEFAULT 0, done_at timestamptz, error text);
             CREATE INDEX ON %1$s (run_at, id) WHERE done_at IS NULL;
@@ -33,8 +32,7 @@ final class Postgres implements QueueKind {
             CREATE TRIGGER swell_wake AFTER INSERT ON %1$s EXECUTE FUNCTION swell_wake()""";
 
     /** The columns and indexes that db-scheduler documents, filled with the jobs of a queue. */
-    private static final String SCHEDULED_TASKS =
-            """
+    private static final String SCHEDULED_TASKS = """
             CREATE TABLE %1$s_tasks (task_name text NOT NULL, task_instance text NOT NULL, task_data bytea,
               execution_time timestamptz NOT NULL, picked boolean NOT NULL, picked_by text, last_success timestamptz,
               last_failure timestamptz, consecutive_failures int, last_heartbeat timestamptz, version bigint NOT NULL,
@@ -89,11 +87,9 @@ final class Postgres implements QueueKind {
 
     /** Each thread leases a row, runs it and marks it as done. */
     private static Closeable loop(Queue queue, Task task) {
-        String take =
-                """
+        String take = """
                 UPDATE %1$s SET run_at = now() + interval '30 s', attempts = attempts + 1 WHERE id = (SELECT id FROM %1$s
-                  WHERE done_at IS NULL AND run_at <= now() ORDER BY run_at, id LIMIT 1 FOR UPDATE SKIP LOCKED) RETURNING id"""
-                        .formatted(queue.name());
+                  WHERE done_at IS NULL AND run_at <= now() ORDER BY run_at, id LIMIT 1 FOR UPDATE SKIP LOCKED) RETURNING id""".formatted(queue.name());
         String done = "UPDATE " + queue.name() + " SET done_at = now() WHERE id = ?";
         return Loops.start(queue.slots(), thread -> {
             for (long job : numbers(queue.address(), take)) {

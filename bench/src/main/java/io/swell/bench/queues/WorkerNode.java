@@ -70,12 +70,10 @@ public final class WorkerNode {
     /** Starts a node in this JVM, and waits until it creates its worker. */
     static QueueKind.Closeable start(QueueKind kind, Queue queue, Task task) throws Exception {
         int port = FreePorts.one();
-        String settings =
-                """
+        String settings = """
                 swell.management.enabled = false
                 swell.deployments.jobs { replicas = 1, max-ongoing-requests = %d }
-                """
-                        .formatted(queue.slots());
+                """.formatted(queue.slots());
         ActorSystem<Void> system = ActorSystem.create(
                 Behaviors.empty(),
                 NodeMain.SYSTEM_NAME,

@@ -63,12 +63,11 @@ final class LaneActors {
             Props routee = Props.create(Pooled.class, Pooled::new).withDispatcher(lane.dispatcher());
             return Adapter.toTyped(system.actorOf(FromConfig.getInstance().props(routee), lane.name()));
         }
-        Behavior<LaneMessage> router =
-                switch (lane.peer()) {
-                    case SWELL -> Swell.get(Adapter.toTyped(system)).router(lane.name(), LaneMessage.class);
-                    case GROUP -> Routers.group(groupKey()).withRoundRobinRouting();
-                    default -> producer().narrow();
-                };
+        Behavior<LaneMessage> router = switch (lane.peer()) {
+            case SWELL -> Swell.get(Adapter.toTyped(system)).router(lane.name(), LaneMessage.class);
+            case GROUP -> Routers.group(groupKey()).withRoundRobinRouting();
+            default -> producer().narrow();
+        };
         return Adapter.spawnAnonymous(system, router);
     }
 

@@ -32,8 +32,7 @@ final class LaneDriver {
             akka.remote.artery.advanced.outbound-message-queue-size = 32768
             sleeping { type = PinnedDispatcher, executor = thread-pool-executor }
             swell { management.enabled = false, replica-host.resources.cpu = 1000 }
-            """
-                    .formatted(LaneMessage.Binary.class.getName(), LaneMessage.class.getName());
+            """.formatted(LaneMessage.Binary.class.getName(), LaneMessage.class.getName());
 
     private static final Duration TRIP = Duration.ofMillis(5);
 

@@ -47,12 +47,16 @@ public final class LaneNode {
         new ChildCommands()
                 .on("host", silent(this::host))
                 .on("open", silent(this::open))
-                .on("send", silent(it -> newLoad(it)
-                        .send(
-                                JSON.convertValue(it.path("load"), LaneCallers.OpenLoad.class),
-                                it.path("seed").asLong())))
-                .on("saturate", silent(it -> newLoad(it)
-                        .saturate(JSON.convertValue(it.path("load"), LaneCallers.ClosedLoad.class))))
+                .on(
+                        "send",
+                        silent(it -> newLoad(it)
+                                .send(
+                                        JSON.convertValue(it.path("load"), LaneCallers.OpenLoad.class),
+                                        it.path("seed").asLong())))
+                .on(
+                        "saturate",
+                        silent(it ->
+                                newLoad(it).saturate(JSON.convertValue(it.path("load"), LaneCallers.ClosedLoad.class))))
                 .on("actors", it -> of(it, actors).counts())
                 .on("callers", it -> of(it, latest).counts())
                 .on("waits", it -> Map.of("nanos", of(it, latest).waitNanos()))

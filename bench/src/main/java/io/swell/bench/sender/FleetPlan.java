@@ -77,24 +77,16 @@ public record FleetPlan(int deployments, int jvms, boolean takesTurns) {
                 """
                 swell.node-pools.%s { provider = "%s", resources { cpu = %s, %s = 1, memory = %dMiB }, max-nodes = %d, keep-empty = 1h }
                 swell.deployments {
-                """
-                        .formatted(
-                                POOL,
-                                Machines.class.getName(),
-                                cpusPerNode(),
-                                ResourceAmounts.SERVER,
-                                MEMORY_MIB,
-                                jvms));
+                """.formatted(POOL, Machines.class.getName(), cpusPerNode(), ResourceAmounts.SERVER, MEMORY_MIB, jvms));
         for (int i = 0; i < deployments; i++) {
-            String settings =
-                    switch (kindOf(i)) {
-                        case SERVER ->
-                            "server = true, autoscaling { max-replicas = " + (int) jvmsPerApplication()
-                                    + ", slo.wait = 500ms }";
-                        case WORKER -> "autoscaling { policy = backlog, max-replicas = 10 }";
-                        case SERVICE ->
-                            "max-ongoing-requests = auto, autoscaling { initial-replicas = 4, max-replicas = 10, slo.wait = 500ms }";
-                    };
+            String settings = switch (kindOf(i)) {
+                case SERVER ->
+                    "server = true, autoscaling { max-replicas = " + (int) jvmsPerApplication()
+                            + ", slo.wait = 500ms }";
+                case WORKER -> "autoscaling { policy = backlog, max-replicas = 10 }";
+                case SERVICE ->
+                    "max-ongoing-requests = auto, autoscaling { initial-replicas = 4, max-replicas = 10, slo.wait = 500ms }";
+            };
             text.append(BenchNode.deployment(i)).append(" { ").append(settings).append(" }\n");
         }
         return text.append("}\n").toString();

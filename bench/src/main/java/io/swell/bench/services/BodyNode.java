@@ -64,14 +64,12 @@ public final class BodyNode {
 
     /** Returns the port of the back's cluster node, or the front's HTTP port. */
     private static int startSwell(int back) {
-        String config =
-                """
+        String config = """
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 swell.cluster.state-folder = null
                 swell.deployments.bodies { http = true, max-ongoing-requests = 64 }
                 """;
-        String front =
-                """
+        String front = """
                 akka.cluster { roles = [handle], seed-nodes = ["akka://swell@127.0.0.1:%d"] }
                 swell.http { enabled = true, port = 0 }
                 """;

@@ -35,21 +35,18 @@ public final class HttpCalls implements Bench {
     private static final int CONNECTIONS_FOR_BODIES = 8;
     private static final int HEAP_MEBIBYTES = 512;
 
-    private static final String SMALL_JSON =
-            """
+    private static final String SMALL_JSON = """
             wrk.headers["Content-Type"] = "application/json"
             wrk.body = '{"language": "en", "text": "the tide comes in and the tide goes out"}'
             """;
 
-    private static final String LARGE_BODY =
-            """
+    private static final String LARGE_BODY = """
             wrk.headers["Content-Type"] = "application/octet-stream"
             wrk.headers["Accept"] = "application/octet-stream"
             wrk.body = string.rep("0123456789", 100000)
             """;
 
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             wrk.method = "POST"
             done = function(summary, latency)
               local e = summary.errors

@@ -52,8 +52,7 @@ public final class HttpNode {
     }
 
     private static int startSwell() {
-        String config =
-                """
+        String config = """
                 akka.remote.artery.canonical.port = 0
                 swell.http { enabled = true, port = 0 }
                 swell.deployments.words { http = true, max-ongoing-requests = 64 }

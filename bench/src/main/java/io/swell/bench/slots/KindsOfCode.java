@@ -110,13 +110,11 @@ public final class KindsOfCode implements Bench {
     }
 
     private static SwellSettings settings(String slots) {
-        return SwellSettings.fromConfig(ConfigFactory.parseString(
-                        """
+        return SwellSettings.fromConfig(
+                ConfigFactory.parseString("""
                 swell.node-pools.general { resources.cpu = 4, min-nodes = 1, max-nodes = 100, start-time = 60s }
                 swell.deployments.it { max-ongoing-requests = %s, autoscaling { max-replicas = 400, slo.wait = 500ms } }
-                """
-                                .formatted(slots))
-                .withFallback(ConfigFactory.defaultReference()));
+                """.formatted(slots)).withFallback(ConfigFactory.defaultReference()));
     }
 
     /** It begins with enough replicas, so that it does not measure the first start. */

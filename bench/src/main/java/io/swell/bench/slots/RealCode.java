@@ -47,8 +47,7 @@ enum RealCode {
 
     /** Each deployment may have two replicas, as if it were alone on a node of two CPUs. */
     static String configuration() {
-        StringBuilder text = new StringBuilder(
-                """
+        StringBuilder text = new StringBuilder("""
                 swell.management.enabled = false
                 swell.replica-host.resources.cpu = 30
                 akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off

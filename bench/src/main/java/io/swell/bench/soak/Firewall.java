@@ -15,16 +15,14 @@ final class Firewall {
 
     /** Cuts off the node that listens on this port, and connects to others from this address. */
     static void cut(int port, String sourceAddress) throws IOException, InterruptedException {
-        nft(
-                """
+        nft("""
                 table ip soak {
                   chain packets {
                     type filter hook input priority 0;
                     tcp sport %1$d drop; tcp dport %1$d drop; ip saddr %2$s drop; ip daddr %2$s drop;
                   };
                 }
-                """
-                        .formatted(port, sourceAddress));
+                """.formatted(port, sourceAddress));
     }
 
     static void heal() throws IOException, InterruptedException {

@@ -90,9 +90,11 @@ public final class Soak implements Bench {
                 RabbitAdmin queues = new RabbitAdmin(new CachingConnectionFactory("127.0.0.1", broker.port()));
                 queues.declareQueue(QueueBuilder.durable(SoakNode.QUEUE).build());
                 cluster.start();
-                Rig.await("all replicas", () -> cluster.status()
-                        .filter(Disturbances::hasAllReplicas)
-                        .isPresent());
+                Rig.await(
+                        "all replicas",
+                        () -> cluster.status()
+                                .filter(Disturbances::hasAllReplicas)
+                                .isPresent());
                 Journal journal = new Journal(folder);
                 WebBalancer web = new WebBalancer(journal);
                 SoakLoad load =
@@ -208,11 +210,13 @@ public final class Soak implements Bench {
         List<Note> replicas = journal.read(Event.REPLICA);
         List<SoakLoad.Failure> others = new ArrayList<>(load.failures);
         int ran = excuse(others, failure -> ranThere.contains(Long.toString(failure.call())));
-        int onTheirWay = excuse(others, failure -> replicas.stream()
-                .anyMatch(replica -> incidents.wasOnItsWayTo(replica.pid(), failure)
-                        && Pattern.compile(Pattern.quote(replica.subject()) + "\\b")
-                                .matcher(failure.text())
-                                .find()));
+        int onTheirWay = excuse(
+                others,
+                failure -> replicas.stream()
+                        .anyMatch(replica -> incidents.wasOnItsWayTo(replica.pid(), failure)
+                                && Pattern.compile(Pattern.quote(replica.subject()) + "\\b")
+                                        .matcher(failure.text())
+                                        .find()));
         int outlasted = excuse(others, incidents::outlasted);
         report.line(
                 "%d calls failed while they ran on a killed node, %d on their way to it, and %d timed out in a stall, a spike or a leak of connections"

@@ -40,18 +40,15 @@ final class SoakCluster implements AutoCloseable {
      * Such small replicas could stay on the node with the HTTP port, which is never killed, paused or drained. So two of the deployments
      * need the pool's resource. All their replicas fit on the one node that {@code leaking} needs anyway.
      */
-    static final String ACTORS =
-            """
+    static final String ACTORS = """
             first-link { %1$s }
             second-link { %1$s, resources.pooled = 0.1 }
             one-way { %1$s, resources.pooled = 0.1 }
             troubled { %1$s }
             quick { %1$s }
-            """
-                    .formatted(SERVICE + ", resources.cpu = 0.05, autoscaling.max-replicas = 3");
+            """.formatted(SERVICE + ", resources.cpu = 0.05, autoscaling.max-replicas = 3");
 
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             swell.spring.web.deployment = web
             swell.deployments {
               web.autoscaling { max-replicas = 10, slo.wait = 500ms }
@@ -70,8 +67,7 @@ final class SoakCluster implements AutoCloseable {
               resources { cpu = 0.5, pooled = 10 }, max-nodes = 6, spare = 0, keep-empty = 30s
               processes.java-options = ["%2$s"]
             }
-            """
-                    .formatted(SERVICE, PoolProcesses.MARK, ACTORS);
+            """.formatted(SERVICE, PoolProcesses.MARK, ACTORS);
 
     private static final String CONTROLLER_ROLES = "controller, handle";
     private static final int HEAP_MEBIBYTES = 256;
@@ -142,17 +138,15 @@ final class SoakCluster implements AutoCloseable {
 
     /** A node that ran before gets its address and its state again. */
     private void launch(String name, String roles, String more) throws IOException {
-        String own =
-                """
+        String own = """
                 akka.remote.artery.canonical.port = %d
                 akka.cluster { seed-nodes = ["%s"], roles = [%s] }
                 swell.cluster.state-folder = "%s"
-                """
-                        .formatted(
-                                ports.computeIfAbsent(name, first -> BenchNode.freePort()),
-                                BenchNode.address(seed),
-                                roles,
-                                folder.resolve(name));
+                """.formatted(
+                        ports.computeIfAbsent(name, first -> BenchNode.freePort()),
+                        BenchNode.address(seed),
+                        roles,
+                        folder.resolve(name));
         List<String> options = new ArrayList<>(sharedOptions);
         options.add("-Dconfig.file=" + Files.writeString(folder.resolve(name + ".conf"), SETTINGS + own + more));
         options.add("-D" + SoakNode.SOURCE_ADDRESS + "=" + sourceAddress(name));

@@ -79,23 +79,21 @@ public final class TenantNode {
         return IntStream.range(0, deployments)
                 .mapToObj(each ->
                         BenchNode.deployment(each) + " { " + SETTINGS + (beginsAtZero(each) ? AT_ZERO : "") + " }\n")
-                .collect(Collectors.joining(
-                        "",
-                        """
+                .collect(Collectors.joining("", """
                         akka.cluster.min-nr-of-members = 3
                         swell.management { enabled = true, port = 0 }
                         swell.deployments {
-                        """,
-                        "}"));
+                        """, "}"));
     }
 
     private static void countForcedCollections() {
-        ManagementFactory.getGarbageCollectorMXBeans().forEach(collector -> ((NotificationEmitter) collector)
-                .addNotificationListener(
-                        (collection, none) -> FORCED_COLLECTIONS.incrementAndGet(),
-                        collection -> collection.getUserData() instanceof CompositeData data
-                                && data.get("gcCause").equals("System.gc()"),
-                        null));
+        ManagementFactory.getGarbageCollectorMXBeans()
+                .forEach(collector -> ((NotificationEmitter) collector)
+                        .addNotificationListener(
+                                (collection, none) -> FORCED_COLLECTIONS.incrementAndGet(),
+                                collection -> collection.getUserData() instanceof CompositeData data
+                                        && data.get("gcCause").equals("System.gc()"),
+                                null));
     }
 
     /** The CPU time is that of the process, which includes threads that have ended. */

@@ -126,8 +126,10 @@ public final class Tenants implements Bench {
             cluster.start(deployments, version);
             run.put(Figure.START, cluster.cpuSeconds());
             System.out.println(name + ": load");
-            run.put(Figure.BUSY, cluster.cpuMillisPerSecond(() -> cluster.callers()
-                    .ask("load", Map.of("seconds", call.quick() ? 25 : 45))));
+            run.put(
+                    Figure.BUSY,
+                    cluster.cpuMillisPerSecond(() ->
+                            cluster.callers().ask("load", Map.of("seconds", call.quick() ? 25 : 45))));
             JsonNode results = results(cluster);
             run.put(Figure.CALLS, results.get("calls").asInt());
             run.put(Figure.FAILED, results.get("failed").asInt());
@@ -157,9 +159,9 @@ public final class Tenants implements Bench {
     }
 
     private void addTable() {
-        TextTable table = new TextTable(
-                Stream.concat(Stream.of("three JVMs together"), runs.stream().map(run -> ">" + run.name()))
-                        .toArray(String[]::new));
+        TextTable table = new TextTable(Stream.concat(
+                        Stream.of("three JVMs together"), runs.stream().map(run -> ">" + run.name()))
+                .toArray(String[]::new));
         for (Figure figure : Figure.values()) {
             table.row(Stream.concat(
                             Stream.of(figure.label),

@@ -214,9 +214,10 @@ public final class Truth implements Bench {
     }
 
     private static List<Trial> trials(BenchMain.Call call) {
-        Stream<Trial> cures = Stream.of(WayIn.values()).flatMap(way -> Stream.of(Ailment.values())
-                .filter(each -> each.appliesTo(way))
-                .map(each -> new Trial(way, Optional.of(each))));
+        Stream<Trial> cures = Stream.of(WayIn.values())
+                .flatMap(way -> Stream.of(Ailment.values())
+                        .filter(each -> each.appliesTo(way))
+                        .map(each -> new Trial(way, Optional.of(each))));
         return Stream.concat(cures, Stream.of(new Trial(WayIn.MVC, Optional.empty())))
                 .filter(trial -> Stream.of("advice", trial.kind(), trial.name()).anyMatch(call::includes))
                 .toList();

@@ -27,16 +27,14 @@ import java.util.function.LongConsumer;
 /** Actors of a {@link CallNode} that reach the same echo in three ways: through a group router, Swell's router, and a spawned handle. */
 final class ActorCallers {
 
-    static final String CONFIGURATION =
-            """
+    static final String CONFIGURATION = """
             swell.deployments {
               caller-actor { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }
               peer-actor { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }
             }
             """;
 
-    static final String OF_ROUTERS =
-            """
+    static final String OF_ROUTERS = """
             swell.deployments {
               caller-routee { replicas = 1, resources.cpu = null }
               peer-routee { replicas = 1, resources.cpu = null }

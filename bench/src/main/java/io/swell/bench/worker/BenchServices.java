@@ -11,8 +11,7 @@ import java.util.function.LongFunction;
 /** The echo service of each {@link CallNode}. */
 public final class BenchServices {
 
-    static final String CONFIGURATION =
-            """
+    static final String CONFIGURATION = """
             swell.deployments {
               caller-service { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }
               peer-service { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }

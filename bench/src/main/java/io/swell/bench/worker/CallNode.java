@@ -48,8 +48,7 @@ public final class CallNode {
         Counts call(int inFlight, long endNanos);
     }
 
-    private static final String CONFIGURATION = BenchNode.QUIET
-            + """
+    private static final String CONFIGURATION = BenchNode.QUIET + """
             swell.management.enabled = false
             swell.deployments {
               caller { max-ongoing-requests = 1000, replicas = 1 }

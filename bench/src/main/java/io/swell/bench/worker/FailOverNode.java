@@ -48,8 +48,11 @@ public final class FailOverNode {
 
     private FailOverNode(int port, int seedPort, String roles, String overrides) {
         this.system = NodeMain.start(BenchNode.config(port, seedPort, roles, overrides));
-        system.settings().config().getObject("swell.deployments").keySet().forEach(name -> Swell.get(system)
-                .registerHandler(name, this::handler));
+        system.settings()
+                .config()
+                .getObject("swell.deployments")
+                .keySet()
+                .forEach(name -> Swell.get(system).registerHandler(name, this::handler));
     }
 
     public static void main(String[] arguments) {

@@ -117,12 +117,10 @@ public final class TroubledNode {
     private final AtomicLong lastNumber = new AtomicLong();
 
     private TroubledNode(int port, int firstPort, String deployments) {
-        String defaults =
-                """
+        String defaults = """
                 swell.management.enabled = false
                 swell.deployment-defaults { handler = "%s", resources.cpu = 0.01 }
-                """
-                        .formatted(Work.class.getName());
+                """.formatted(Work.class.getName());
         swell = Swell.get(NodeMain.start(BenchNode.config(
                 port,
                 firstPort,

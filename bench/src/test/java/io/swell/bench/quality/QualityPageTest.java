@@ -51,7 +51,8 @@ class QualityPageTest {
                 .contains("Do not quote its figures")
                 .contains("Skipped because of missing recordings: bursty (b.csv).")
                 .contains("meets the goal in 1 of them (50 %)");
-        assertThat(lines).startsWith("<!-- begin drawn -->").anySatisfy(line -> assertThat(line)
-                .startsWith("| sine | 2 | 2 | 1 (50 %) | 0.90 |"));
+        assertThat(lines)
+                .startsWith("<!-- begin drawn -->")
+                .anySatisfy(line -> assertThat(line).startsWith("| sine | 2 | 2 | 1 (50 %) | 0.90 |"));
     }
 }

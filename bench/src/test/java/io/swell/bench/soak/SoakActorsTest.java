@@ -24,16 +24,15 @@ class SoakActorsTest {
     private final int seed = BenchNode.freePort();
 
     private NodeBuilder node(int port, String roles) {
-        return Swell.node(ConfigFactory.parseString(
-                """
+        return Swell.node(
+                ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = %d
                 akka.cluster { seed-nodes = ["%s"], roles = [%s] }
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.cluster.state-folder = null
                 swell.replica-host.resources { cpu = 0.5, pooled = 10 }
                 swell.deployments { %s }
-                """
-                        .formatted(port, BenchNode.address(seed), roles, SoakCluster.ACTORS)));
+                """.formatted(port, BenchNode.address(seed), roles, SoakCluster.ACTORS)));
     }
 
     @Test
@@ -68,8 +67,9 @@ class SoakActorsTest {
                     .toCompletableFuture()
                     .join();
             server.deployments().remove(SoakChain.SECOND).toCompletableFuture().join();
-            Rig.await("the receiver's end", () -> !journal.read(Event.RECEIVER_ENDED)
-                    .isEmpty());
+            Rig.await(
+                    "the receiver's end",
+                    () -> !journal.read(Event.RECEIVER_ENDED).isEmpty());
             sender.send();
             Rig.await(
                     "a dead letter", () -> !journal.read(Event.MESSAGE_GIVEN_UP).isEmpty());

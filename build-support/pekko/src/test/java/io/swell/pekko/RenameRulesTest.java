@@ -12,10 +12,7 @@ class RenameRulesTest {
     private final RenameRules rules = new RenameRules(List.of("swell", "swell-node", "swell-page", "swell-bom"));
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     import akka.actor.typed.*;                 | import org.apache.pekko.actor.typed.*;
                     private akka.actor.@Nullable ActorRef ref; | private org.apache.pekko.actor.@Nullable ActorRef ref;
                     akka.loggers = [akka.event.slf4j.Logger]   | pekko.loggers = [org.apache.pekko.event.slf4j.Logger]

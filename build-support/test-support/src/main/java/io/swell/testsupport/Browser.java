@@ -156,10 +156,7 @@ public final class Browser implements AutoCloseable {
     /** Clicks the first visible link or button with this text, once there is one that nothing covers. */
     public void click(String text) {
         String quoted = quoted(text);
-        await(
-                "'" + text + "' to click on",
-                PATIENCE,
-                """
+        await("'" + text + "' to click on", PATIENCE, """
                 [...document.querySelectorAll("a, button")].some((each) => {
                   if (!each.textContent.trim().startsWith(%s) || each.disabled) return false;
                   each.scrollIntoView({ block: "center" });
@@ -168,8 +165,7 @@ public final class Browser implements AutoCloseable {
                   if (box.width === 0 || !each.contains(top)) return false;
                   each.click();
                   return true;
-                })"""
-                        .formatted(quoted));
+                })""".formatted(quoted));
     }
 
     /** As a string of JavaScript. */

@@ -10,8 +10,7 @@ import java.util.List;
 public final class KafkaBroker implements AutoCloseable {
 
     private static final String CLUSTER_ID = "c3dlbGwtdGVzdC1icm9rZQ";
-    private static final String LOGGING =
-            """
+    private static final String LOGGING = """
             <configuration>
               <appender name="OUT" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%msg%n</pattern></encoder></appender>
               <logger name="kafka.server.KafkaRaftServer" level="INFO"/>
@@ -34,8 +33,7 @@ public final class KafkaBroker implements AutoCloseable {
     public KafkaBroker(Path folder, String classPath, String... moreSettings) throws IOException {
         this.classPath = classPath;
         this.logging = Files.writeString(folder.resolve("logback.xml"), LOGGING);
-        String usual =
-                """
+        String usual = """
                 process.roles=broker,controller
                 node.id=1
                 listeners=PLAINTEXT://%1$s,CONTROLLER://127.0.0.1:%2$s
@@ -50,8 +48,7 @@ public final class KafkaBroker implements AutoCloseable {
                 transaction.state.log.min.isr=1
                 group.initial.rebalance.delay.ms=0
                 initial.broker.registration.timeout.ms=180000
-                """
-                        .formatted(address(), ports.get(1), folder.resolve("data"));
+                """.formatted(address(), ports.get(1), folder.resolve("data"));
         this.settings = Files.writeString(folder.resolve("server.properties"), usual + String.join("\n", moreSettings))
                 .toString();
         try (ForkedJvm format =

@@ -69,9 +69,7 @@ public final class PostgresServer {
     public String behindPgBouncer(String poolMode) throws IOException {
         int front = FreePorts.one();
         Path users = Files.writeString(folder.resolve("users"), "\"swell\" \"\"\n");
-        Path settings = Files.writeString(
-                folder.resolve(front + ".ini"),
-                """
+        Path settings = Files.writeString(folder.resolve(front + ".ini"), """
                 [databases]
                 postgres = host=127.0.0.1 port=%d
                 [pgbouncer]
@@ -83,8 +81,7 @@ public final class PostgresServer {
                 pool_mode = %s
                 server_round_robin = 1
                 ignore_startup_parameters = extra_float_digits
-                """
-                        .formatted(port, front, users, poolMode));
+                """.formatted(port, front, users, poolMode));
         poolers.add(begin(List.of(PGBOUNCER.orElseThrow().toString(), settings.toString())));
         return url(front);
     }

@@ -30,15 +30,12 @@ public final class RabbitBroker implements AutoCloseable {
 
     /** Starts it on the loopback address, with its files in this folder. */
     public RabbitBroker(Path home) throws IOException {
-        Path settings = Files.writeString(
-                home.resolve("rabbitmq.conf"),
-                """
+        Path settings = Files.writeString(home.resolve("rabbitmq.conf"), """
                 listeners.tcp.1 = 127.0.0.1:%d
                 default_permissions.configure = .*
                 default_permissions.read = ^(?!secret).*
                 default_permissions.write = ^(?!secret).*
-                """
-                        .formatted(ports.get(0)));
+                """.formatted(ports.get(0)));
         this.home = home;
         Map<String, String> variables = server.environment();
         variables.put("HOME", home.toString());

@@ -285,15 +285,14 @@ final class Decider {
         long soon = now + rules.intervalMicros();
         boolean saysWhen = policy.hasMemory() && reason != DecisionReason.COLD_START;
         boolean isSettled = saysWhen || (load.isSteady() && !policy.mayGoByTime());
-        long due =
-                switch (reason.course) {
-                    case DELAYED -> {
-                        long over = now + Math.max(0, delay.ofMicros() - delay.lastedMicros());
-                        yield isSettled ? over : Math.min(soon, over);
-                    }
-                    case SETTLED -> isSettled && !changes ? Long.MAX_VALUE : soon;
-                    case OPEN, FROZEN -> soon;
-                };
+        long due = switch (reason.course) {
+            case DELAYED -> {
+                long over = now + Math.max(0, delay.ofMicros() - delay.lastedMicros());
+                yield isSettled ? over : Math.min(soon, over);
+            }
+            case SETTLED -> isSettled && !changes ? Long.MAX_VALUE : soon;
+            case OPEN, FROZEN -> soon;
+        };
         return saysWhen ? Math.min(policy.dueMicros(), due) : due;
     }
 }

@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param reason the rule that decided in the end
  * @param overridden the decision that this one overrides; null for none
  */
-public record Decision(int before, int target, DecisionReason reason, Basis basis, @Nullable Overridden overridden) {
+public record Decision(
+        int before,
+        int target,
+        DecisionReason reason,
+        Basis basis,
+        @Nullable Overridden overridden) {
 
     /**
      * The numbers behind a decision.

@@ -17,5 +17,6 @@ record Evaluation(Decision decision, Memory memory, long dueMicros) {
      * @param delay since when another number has been wanted
      * @param recentPeak null without {@code downscale-to-recent-peak}
      */
-    record Memory(int replicas, ScalingDelay delay, @Nullable RecentPeak recentPeak) {}
+    record Memory(
+            int replicas, ScalingDelay delay, @Nullable RecentPeak recentPeak) {}
 }

@@ -160,13 +160,12 @@ enum TargetRule {
         int from = sequel != Sequel.IGNORED ? last.before() : bound.least() > 0 ? to : Math.min(last.before(), to);
         Decision next = its.overrides().override(last, bound.reason(), from, to);
         Memory memory = soFar.memory();
-        Memory continued =
-                switch (sequel) {
-                    case IGNORED -> memory;
-                    case ADOPTED -> new Memory(to, memory.delay(), memory.recentPeak());
-                    case PAUSES -> new Memory(to, its.delay(), memory.recentPeak());
-                    case RESTARTS -> new Memory(to, ScalingDelay.NONE, memory.recentPeak());
-                };
+        Memory continued = switch (sequel) {
+            case IGNORED -> memory;
+            case ADOPTED -> new Memory(to, memory.delay(), memory.recentPeak());
+            case PAUSES -> new Memory(to, its.delay(), memory.recentPeak());
+            case RESTARTS -> new Memory(to, ScalingDelay.NONE, memory.recentPeak());
+        };
         return new Evaluation(next, continued, soFar.dueMicros());
     }
 

@@ -70,13 +70,15 @@ public final class OperatorRequests {
     }
 
     private void addQuestions(MessageCases cases, StatusBoard status) {
-        cases.onQuestion(GetStatus.class, (get, now) -> get.replyTo()
-                        .tell(status.page(get.from(), get.decisions(), now, state.pace())))
+        cases.onQuestion(
+                        GetStatus.class,
+                        (get, now) -> get.replyTo().tell(status.page(get.from(), get.decisions(), now, state.pace())))
                 .onQuestion(
                         GetDeployment.class, (get, now) -> get.replyTo().tell(status.deployment(get.deployment(), now)))
                 .onQuestion(GetMetrics.class, (get, now) -> get.replyTo().tell(status.metrics(now, state.pace())))
-                .onQuestion(GetConfiguration.class, (get, now) -> get.replyTo()
-                        .tell(status.configuration(get.deployment())))
+                .onQuestion(
+                        GetConfiguration.class,
+                        (get, now) -> get.replyTo().tell(status.configuration(get.deployment())))
                 .onQuestion(GetHosts.class, (get, now) -> get.replyTo().tell(status.hosts(get.after())))
                 .onQuestion(FindRemoved.class, (find, now) -> find.replyTo().tell(status.removed(find.deployments())));
     }

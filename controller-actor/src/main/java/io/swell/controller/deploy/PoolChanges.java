@@ -115,13 +115,12 @@ public final class PoolChanges {
             return;
         }
         List<PoolOrders> before = planner.orders();
-        Optional<String> refusal =
-                switch (order.action()) {
-                    case ROLL -> planner.roll(name);
-                    case CANCEL_ROLL -> planner.cancelRoll(name);
-                    case DRAIN -> planner.drain(name);
-                    case CANCEL_DRAIN -> planner.cancelDrain(name);
-                };
+        Optional<String> refusal = switch (order.action()) {
+            case ROLL -> planner.roll(name);
+            case CANCEL_ROLL -> planner.cancelRoll(name);
+            case DRAIN -> planner.drain(name);
+            case CANCEL_DRAIN -> planner.cancelDrain(name);
+        };
         if (refusal.isPresent()) {
             order.replyTo().tell(PoolAnswer.of(Result.REFUSED, refusal.get()));
             return;
@@ -138,8 +137,9 @@ public final class PoolChanges {
                 .map(PoolOrders::pool)
                 .findFirst()
                 .or(() -> unconfirmed.stream().findFirst())
-                .ifPresentOrElse(pool -> saveAndAnswer(pool, order.replyTo(), done), () -> order.replyTo()
-                        .tell(done));
+                .ifPresentOrElse(
+                        pool -> saveAndAnswer(pool, order.replyTo(), done),
+                        () -> order.replyTo().tell(done));
     }
 
     private void saveAndAnswer(String pool, ActorRef<PoolAnswer> replyTo, PoolAnswer answer) {

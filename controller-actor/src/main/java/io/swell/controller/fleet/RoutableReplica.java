@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param isWarming whether its code is still slow; handles give it fewer calls
  */
 public record RoutableReplica(
-        ReplicaId replica, ProcessId host, boolean hostReachable, @Nullable ReplicaPlace place, boolean isWarming) {
+        ReplicaId replica,
+        ProcessId host,
+        boolean hostReachable,
+        @Nullable ReplicaPlace place,
+        boolean isWarming) {
 
     /** The running replicas of the version on trial, or else all others; in order of replica. */
     static List<RoutableReplica> of(DeploymentState deployment, boolean onTrial) {

@@ -258,9 +258,12 @@ public final class NodePlanner implements NodeSupply {
 
     /** Has one node retired, by its id or its address. */
     public Optional<String> drain(String node) {
-        return withNode(node, (pool, id) -> pool.retirements
-                .drain(id)
-                .map(why -> "node " + ProviderText.shortened(id) + " cannot be drained: " + ReasonText.ofMachine(why)));
+        return withNode(
+                node,
+                (pool, id) -> pool.retirements
+                        .drain(id)
+                        .map(why -> "node " + ProviderText.shortened(id) + " cannot be drained: "
+                                + ReasonText.ofMachine(why)));
     }
 
     public Optional<String> cancelDrain(String node) {

@@ -302,13 +302,12 @@ record Plan(
 
     private NodeStatus describe(Room room, String why) {
         HostState host = room.member();
-        String state =
-                switch (host.phase()) {
-                    case OPEN -> "open";
-                    case CLOSED -> "closed";
-                    case SEALED -> "sealed";
-                    case LEAVING -> "ending";
-                };
+        String state = switch (host.phase()) {
+            case OPEN -> "open";
+            case CLOSED -> "closed";
+            case SEALED -> "sealed";
+            case LEAVING -> "ending";
+        };
         return new NodeStatus(
                 host.node().id(),
                 host.process().address(),

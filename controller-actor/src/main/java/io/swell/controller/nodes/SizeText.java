@@ -41,9 +41,11 @@ final class SizeText {
         Map<String, Double> held = new TreeMap<>();
         for (HostState host : pool.hosts()) {
             used += host.serves() ? host.use().map(HostUse::cpu).orElse(0.0) : 0;
-            host.replicas().stream().filter(Held::serving).forEach(replica -> replica.resources()
-                    .amounts()
-                    .forEach((name, amount) -> held.merge(name, amount, Double::sum)));
+            host.replicas().stream()
+                    .filter(Held::serving)
+                    .forEach(replica -> replica.resources()
+                            .amounts()
+                            .forEach((name, amount) -> held.merge(name, amount, Double::sum)));
         }
         double reserved = held.getOrDefault(Packing.CPU, 0.0);
         int byCpu = Math.min(wanted, Math.max(held.isEmpty() ? 0 : 1, nodes(reserved, size)));

@@ -114,8 +114,9 @@ public final class Recall {
         return deployed.stream()
                 .filter(config -> config.measuresSlots()
                         || AutoscalingPolicy.remembers(config.autoscaling().policy()))
-                .collect(Collectors.toMap(config -> Kind.POLICY.key(config.id().name()), config -> config.autoscaling()
-                        .policy()));
+                .collect(Collectors.toMap(
+                        config -> Kind.POLICY.key(config.id().name()),
+                        config -> config.autoscaling().policy()));
     }
 
     /** The first controller of a cluster has nothing to read. */

@@ -81,7 +81,12 @@ public final class SavedTexts {
      * @param commandMillis when an operator gave the command, in milliseconds since 1970; or {@link #DECIDED}
      * @param known the text of another controller that this one had read by then; null for none
      */
-    private record Change(Kind kind, String name, @Nullable String text, long commandMillis, @Nullable String known) {
+    private record Change(
+            Kind kind,
+            String name,
+            @Nullable String text,
+            long commandMillis,
+            @Nullable String known) {
 
         long timeAfter(long previous) {
             return commandMillis == DECIDED

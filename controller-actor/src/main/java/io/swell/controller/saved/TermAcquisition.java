@@ -99,8 +99,10 @@ public final class TermAcquisition {
         MajorityChanged.subscribe(context);
         read();
         return Behaviors.receive(ControllerCommand.class)
-                .onMessage(Step.class, step -> step.attempt().equals(attempt), step -> step.action()
-                        .get())
+                .onMessage(
+                        Step.class,
+                        step -> step.attempt().equals(attempt),
+                        step -> step.action().get())
                 .onMessage(MajorityChanged.class, changed -> read())
                 .onAnyMessage(dropped -> Behaviors.same())
                 .build();

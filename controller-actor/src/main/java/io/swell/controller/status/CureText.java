@@ -142,17 +142,16 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
 
     private static String unproven(Remedy.UnprovenPool pool) {
         Remedy.Held held = pool.held();
-        String why =
-                switch (pool.doubt()) {
-                    case NO_CALM_TIME -> "Swell has not seen the same routes at half this load";
-                    case CHANGED_HOLDS ->
-                        "one is held for %s instead of %s".formatted(time(held.seconds()), time(held.calmSeconds()));
-                    case OPEN_HOLDS -> "many are held by work that has not ended, such as long queries, or have leaked";
-                    case BUSY_NODES ->
-                        "one is held for %s instead of %s, which a busy CPU or heap may explain"
-                                .formatted(time(held.seconds()), time(held.calmSeconds()));
-                    case DATABASE_WAS_FULL -> "the database seemed full under a higher load in the last day";
-                };
+        String why = switch (pool.doubt()) {
+            case NO_CALM_TIME -> "Swell has not seen the same routes at half this load";
+            case CHANGED_HOLDS ->
+                "one is held for %s instead of %s".formatted(time(held.seconds()), time(held.calmSeconds()));
+            case OPEN_HOLDS -> "many are held by work that has not ended, such as long queries, or have leaked";
+            case BUSY_NODES ->
+                "one is held for %s instead of %s, which a busy CPU or heap may explain"
+                        .formatted(time(held.seconds()), time(held.calmSeconds()));
+            case DATABASE_WAS_FULL -> "the database seemed full under a higher load in the last day";
+        };
         // Holders are known only by the holds that have ended.
         return "it is not known whether more %ss would help, since %s%s. Check what they wait for before you raise %s or add nodes"
                 .formatted(

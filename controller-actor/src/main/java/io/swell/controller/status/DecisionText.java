@@ -339,12 +339,11 @@ public final class DecisionText {
         if (load.assumed() == 0) {
             return "no " + unit() + "s" + span(load);
         }
-        String how =
-                switch (basis.config().aggregationFunction()) {
-                    case MEAN -> " on average";
-                    case MAX -> " at the highest";
-                    case MIN -> " at the lowest";
-                };
+        String how = switch (basis.config().aggregationFunction()) {
+            case MEAN -> " on average";
+            case MAX -> " at the highest";
+            case MIN -> " at the lowest";
+        };
         return requests(load.assumed()) + (load.windowMicros() == 0 ? " now" : how + span(load));
     }
 

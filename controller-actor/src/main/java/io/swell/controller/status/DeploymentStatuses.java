@@ -107,8 +107,10 @@ final class DeploymentStatuses {
                 server);
         Optional<Lateness> lateness = LatenessText.of(diagnosis, unit);
         boolean seesLateOnes = lateness.filter(it -> it.late() > 0).isPresent();
-        Optional<String> unmeasured = config.autoscaling().sloWait().flatMap(goal -> scaler.unmeasured()
-                .or(() -> FindingsText.unmeasured(findings).filter(any -> !seesLateOnes)));
+        Optional<String> unmeasured = config.autoscaling()
+                .sloWait()
+                .flatMap(goal -> scaler.unmeasured()
+                        .or(() -> FindingsText.unmeasured(findings).filter(any -> !seesLateOnes)));
         Availability health = diagnosis.isUnhealthy() ? Availability.UNHEALTHY : Availability.DEPLOYED;
         return new DeploymentStatus(
                 config.id(),

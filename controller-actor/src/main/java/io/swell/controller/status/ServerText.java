@@ -17,14 +17,13 @@ final class ServerText {
 
     /** Empty while that is not known. */
     static String reason(Diagnosis diagnosis, Symptoms.NodeSize size) {
-        String limit =
-                switch (diagnosis.cause()) {
-                    case HEAP ->
-                        Part.HEAP.words() + ": the garbage collector stops it for "
-                                + Math.round(100 * diagnosis.evidence().hosts().paused()) + " % of the time";
-                    case DATABASE -> Part.DATABASE.words();
-                    default -> size.limit().words();
-                };
+        String limit = switch (diagnosis.cause()) {
+            case HEAP ->
+                Part.HEAP.words() + ": the garbage collector stops it for "
+                        + Math.round(100 * diagnosis.evidence().hosts().paused()) + " % of the time";
+            case DATABASE -> Part.DATABASE.words();
+            default -> size.limit().words();
+        };
         return size.requests() == 0
                 ? ""
                 : "a node is full at about " + number(size.requests()) + " running requests, limited by " + limit

@@ -60,21 +60,19 @@ final class SlotText {
         int lanes = hasWindows ? account.calls().actor().lanes() : 0;
         int limit = slots instanceof AutoSlots auto ? auto.most() : lanes > 0 ? lanes : slots.atHosts();
         String takes = "a replica takes " + (slots.present() < limit || hasWindows ? "up to " : "") + limit;
-        String most =
-                switch (hasWindows && lanes == 0 ? SlotLimit.BOUND : slots.limit()) {
-                    case FIXED ->
-                        times() + "; " + takes + (isListener() ? " (concurrency)" : " (max-ongoing-requests)");
-                    case BOUND -> times() + ", so " + takes + " (max-auto-requests)";
-                    case CPU -> times() + ", so " + takes;
-                    case CONTENTION ->
-                        "more " + unit + "s only wait for each other, as for a lock or a connection, so " + takes;
-                    case FAILURES -> unit + "s failed or stalled at a higher concurrency, so " + takes;
-                    case HEAP -> "more " + unit + "s would fill the heap, so " + takes;
-                    case ACTOR ->
-                        "its actor takes " + (limit == 1 ? "one call" : limit + " calls") + " at a time: "
-                                + duration(calls.cpuSeconds() + calls.waitSeconds()) + " each, "
-                                + duration(calls.cpuSeconds()) + " of it CPU";
-                };
+        String most = switch (hasWindows && lanes == 0 ? SlotLimit.BOUND : slots.limit()) {
+            case FIXED -> times() + "; " + takes + (isListener() ? " (concurrency)" : " (max-ongoing-requests)");
+            case BOUND -> times() + ", so " + takes + " (max-auto-requests)";
+            case CPU -> times() + ", so " + takes;
+            case CONTENTION ->
+                "more " + unit + "s only wait for each other, as for a lock or a connection, so " + takes;
+            case FAILURES -> unit + "s failed or stalled at a higher concurrency, so " + takes;
+            case HEAP -> "more " + unit + "s would fill the heap, so " + takes;
+            case ACTOR ->
+                "its actor takes " + (limit == 1 ? "one call" : limit + " calls") + " at a time: "
+                        + duration(calls.cpuSeconds() + calls.waitSeconds()) + " each, "
+                        + duration(calls.cpuSeconds()) + " of it CPU";
+        };
         return slots.present() == limit || hasWindows
                 ? most
                 : most + "; it has " + slots.present() + (slots.present() == 1 ? " slot now" : " slots now");

@@ -211,13 +211,12 @@ class AdaptiveMemoryTest {
     @ValueSource(strings = {"nothing", "cut", "damaged", "of another version"})
     void unreadableStateIsNotUsed(String how) {
         SimulatedLoad simulated = new SimulatedLoad(3);
-        UnaryOperator<byte[]> spoil =
-                switch (how) {
-                    case "nothing" -> bytes -> new byte[0];
-                    case "cut" -> bytes -> Arrays.copyOf(bytes, bytes.length - 1);
-                    case "damaged" -> bytes -> changed(bytes, bytes.length / 2);
-                    default -> bytes -> changed(bytes, 3);
-                };
+        UnaryOperator<byte[]> spoil = switch (how) {
+            case "nothing" -> bytes -> new byte[0];
+            case "cut" -> bytes -> Arrays.copyOf(bytes, bytes.length - 1);
+            case "damaged" -> bytes -> changed(bytes, bytes.length / 2);
+            default -> bytes -> changed(bytes, 3);
+        };
 
         requireStartWithoutState(simulated, observer(simulated, 0), spoil.apply(learned(simulated)));
     }

@@ -33,12 +33,9 @@ class BacklogPolicyTest {
         long integralMicros;
 
         PlayedQueue(int drainSeconds, int serviceSeconds) {
-            AutoscalingConfig config = DeploymentText.read(
-                            Timeline.ID,
-                            """
+            AutoscalingConfig config = DeploymentText.read(Timeline.ID, """
                     {"autoscaling": {"min-replicas": 0, "upscale-delay": "3s", "downscale-delay": "30s",
-                     "backlog": {"drain-within": "%ss"}}}"""
-                                    .formatted(drainSeconds))
+                     "backlog": {"drain-within": "%ss"}}}""".formatted(drainSeconds))
                     .autoscaling();
             this.scaler = Timeline.scaler(config, 4, AutoscalingPolicy.named(config.policy()), 1_000_000, 10);
             this.serviceSeconds = serviceSeconds;

@@ -63,12 +63,9 @@ class JobGoalTest {
         }
 
         Worker(int goal, double service, int start, String more) {
-            this.config = DeploymentText.read(
-                            Timeline.ID,
-                            """
-                            {"autoscaling": {"min-replicas": 0, "slo": {"wait": "%ss"}, %s}}"""
-                                    .formatted(goal, more))
-                    .autoscaling();
+            this.config =
+                    DeploymentText.read(Timeline.ID, """
+                            {"autoscaling": {"min-replicas": 0, "slo": {"wait": "%ss"}, %s}}""".formatted(goal, more)).autoscaling();
             this.goal = goal;
             this.service = service;
             this.start = start;

@@ -60,13 +60,15 @@ class RayServeVectorsTest {
 
     @Test
     void applyScalingFactor() {
-        each("apply_scaling_factor", (vector, policy) -> assertThat(
-                        ScalingFactors.of(RayServeVectors.deployment(vector).config())
+        each(
+                "apply_scaling_factor",
+                (vector, policy) -> assertThat(ScalingFactors.of(
+                                        RayServeVectors.deployment(vector).config())
                                 .next(
                                         vector.get("desired").asDouble(),
                                         vector.get("current").asInt()))
-                .as(vector.toString())
-                .isEqualTo(vector.get("expected").asInt()));
+                        .as(vector.toString())
+                        .isEqualTo(vector.get("expected").asInt()));
     }
 
     @Test

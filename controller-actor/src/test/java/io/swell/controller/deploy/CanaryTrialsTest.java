@@ -209,8 +209,10 @@ class CanaryTrialsTest {
         apply(OLD.replace("Old", "Newer"), 60_000);
         answerAboutHandlers();
 
-        operator.awaitAssert(Duration.ofSeconds(20), () -> assertThat(applied().why())
-                .isEqualTo("0 % of 0 calls to the new configuration failed, and 0 % of 0 others"));
+        operator.awaitAssert(
+                Duration.ofSeconds(20),
+                () -> assertThat(applied().why())
+                        .isEqualTo("0 % of 0 calls to the new configuration failed, and 0 % of 0 others"));
     }
 
     @Test
@@ -228,13 +230,15 @@ class CanaryTrialsTest {
         long version = expectTrial(1).version();
         count(next, version, new Calls(30, 0), new Calls(270, 0));
 
-        operator.awaitAssert(Duration.ofSeconds(20), () -> assertThat(cluster.status(next)
-                        .deployments()
-                        .get(0)
-                        .applied()
-                        .orElseThrow()
-                        .trial())
-                .isEqualTo(Trial.PASSED));
+        operator.awaitAssert(
+                Duration.ofSeconds(20),
+                () -> assertThat(cluster.status(next)
+                                .deployments()
+                                .get(0)
+                                .applied()
+                                .orElseThrow()
+                                .trial())
+                        .isEqualTo(Trial.PASSED));
     }
 
     private StartReplica tryNew(long millis) {

@@ -42,12 +42,11 @@ final class FleetReplicaLifeTest {
         "Draining, CRASHED, Stopped",
     })
     void followsTheReportedPhase(String before, ReplicaPhase phase, String after) {
-        ReplicaLife life =
-                switch (before) {
-                    case "Starting" -> new Starting(10);
-                    case "Running" -> new Running(10);
-                    default -> new Draining(10, 90, "why");
-                };
+        ReplicaLife life = switch (before) {
+            case "Starting" -> new Starting(10);
+            case "Running" -> new Running(10);
+            default -> new Draining(10, 90, "why");
+        };
 
         assertThat(life.seen(observed(phase), 20, 99).getClass().getSimpleName())
                 .isEqualTo(after);

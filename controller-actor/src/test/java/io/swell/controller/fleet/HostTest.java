@@ -57,8 +57,9 @@ final class HostTest {
         scene.host("b").show(first.replica(), ReplicaPhase.RUNNING, "");
         scene.report(scene.host("b"));
         scene.settle();
-        assertThat(scene.drains()).singleElement().satisfies(drain -> assertThat(drain.host())
-                .isEqualTo(scene.process("a")));
+        assertThat(scene.drains())
+                .singleElement()
+                .satisfies(drain -> assertThat(drain.host()).isEqualTo(scene.process("a")));
 
         scene.settleAndProgress();
         assertThat(scene.on("a")).isEmpty();
@@ -82,8 +83,9 @@ final class HostTest {
         leave("a");
         scene.plan();
 
-        assertThat(scene.stops()).singleElement().satisfies(stop -> assertThat(stop.host())
-                .isEqualTo(scene.process("a")));
+        assertThat(scene.stops())
+                .singleElement()
+                .satisfies(stop -> assertThat(stop.host()).isEqualTo(scene.process("a")));
         assertThat(scene.starts()).hasSize(1);
     }
 

@@ -106,9 +106,11 @@ final class Invariants {
                 .filter(replica -> !cluster.deployed.containsKey(replica.deployment()) && !ownStarts.contains(replica))
                 .forEach(ofUnknownSize::add);
         for (FakeHost host : cluster.hosts.values()) {
-            host.replicas.keySet().forEach(replica -> assertThat(seen.add(replica))
-                    .as("%s on one host only", replica)
-                    .isTrue());
+            host.replicas
+                    .keySet()
+                    .forEach(replica -> assertThat(seen.add(replica))
+                            .as("%s on one host only", replica)
+                            .isTrue());
             if (host.replicas.keySet().stream().noneMatch(ofUnknownSize::contains)) {
                 assertThat(load(host))
                         .as("load of %s: %s", host.id, host.replicas)
@@ -162,8 +164,9 @@ final class Invariants {
                     .isFalse();
             ReplicaTemplate template = cluster.deployed.get(id);
             if (view.pending() == 0 && template != null) {
-                assertThat(real).as("%s is up to date", id).allMatch(r -> r.version()
-                        .equals(template.version()));
+                assertThat(real)
+                        .as("%s is up to date", id)
+                        .allMatch(r -> r.version().equals(template.version()));
                 assertThat(view.running()).as("%s meets its target", id).isEqualTo(target);
             } else if (template != null) {
                 requireNoRoom(template, view);

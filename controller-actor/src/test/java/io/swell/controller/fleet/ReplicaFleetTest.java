@@ -134,8 +134,9 @@ final class ReplicaFleetTest {
         assertThat(scene.seconds(21.9).plan()).isEmpty();
         scene.seconds(0.1).plan();
 
-        assertThat(scene.stops()).singleElement().satisfies(stop -> assertThat(stop.toString())
-                .contains("did not finish in time"));
+        assertThat(scene.stops())
+                .singleElement()
+                .satisfies(stop -> assertThat(stop.toString()).contains("did not finish in time"));
     }
 
     @Test
@@ -363,9 +364,10 @@ final class ReplicaFleetTest {
     void aStartOrderHasTheTemplateOfItsDeployment() {
         scene.deploy("v1", 1);
 
-        assertThat(scene.plan()).singleElement().isInstanceOfSatisfying(Start.class, start -> assertThat(
-                        start.template())
-                .isEqualTo(version("v1")));
+        assertThat(scene.plan())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Start.class, start -> assertThat(start.template()).isEqualTo(version("v1")));
     }
 
     private void deploy(DeploymentId deployment, int target) {

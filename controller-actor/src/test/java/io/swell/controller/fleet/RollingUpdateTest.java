@@ -234,8 +234,9 @@ final class RollingUpdateTest {
         small.fleet.setTarget(ID, 2);
         small.settleAndProgress();
 
-        assertThat(small.on("a")).hasSize(2).allMatch(replica -> replica.version()
-                .equals("v2"));
+        assertThat(small.on("a"))
+                .hasSize(2)
+                .allMatch(replica -> replica.version().equals("v2"));
     }
 
     // Another deployment takes all resources that are freed, so the update must stop draining.

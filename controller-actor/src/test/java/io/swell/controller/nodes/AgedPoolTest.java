@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 class AgedPoolTest {
 
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "f");
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             node-pools.general { resources.cpu = 2, max-nodes = 30, spare = 0, start-time = 10s, keep-empty = 5s, poll-interval = 2s }
             deployment-defaults.autoscaling { min-replicas = 0, max-replicas = 20 }
             deployments { a {}, b {}, c {}, d {}, e {}, f {} }
@@ -41,13 +40,10 @@ class AgedPoolTest {
     void theBillKeepsTheCostOfDeploymentsThatHaveGoneButNotAllTheirNames() {
         List<String> names =
                 IntStream.range(0, 1_000).mapToObj(i -> "tenant-" + i).toList();
-        PooledCluster cluster = new PooledCluster(
-                        """
+        PooledCluster cluster = new PooledCluster("""
         node-pools.general { resources.cpu = 100, min-nodes = 1, max-nodes = 1, start-time = 1s }
         deployments { %s {} }
-        """
-                                .formatted(String.join(" {}, ", names)))
-                .run(30);
+        """.formatted(String.join(" {}, ", names))).run(30);
         for (int from = 0; from < names.size(); from += 100) {
             List<String> present = names.subList(from, from + 100);
             present.forEach(name -> cluster.scale(name, 1));

@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Machines fail, run out and get old. Nodes start in 10 s. */
 class CloudFaultsTest {
 
-    static final String SPOT =
-            """
+    static final String SPOT = """
             node-pool-defaults { resources.cpu = 2, max-nodes = 6, spare = 0, keep-empty = 10s, start-time = 10s, poll-interval = 1s }
             node-pools.a-spot.price-per-hour = 0.03
             deployment-defaults { graceful-shutdown-timeout = 2s, autoscaling.look-back-period = 2s }
@@ -178,9 +177,7 @@ class CloudFaultsTest {
 
     @Test
     void plainReplicasDoNotKeepAGpuNode() {
-        PooledCluster cluster = new PooledCluster(
-                SPOT
-                        + """
+        PooledCluster cluster = new PooledCluster(SPOT + """
                 node-pools.gpu { resources { cpu = 8, gpu = 1 }, price-per-hour = 3 }
                 deployments.model.resources.gpu = 1""");
         cluster.scale("web", 2)

@@ -295,10 +295,7 @@ class CpuReservationsTest {
 
     @Test
     void aQuietReplicaGoesToANodeThatHoldsItWhenBusyAndStaysThere() {
-        start(
-                3,
-                POOL
-                        + """
+        start(3, POOL + """
                 node-pools.general.price-per-hour = 1
                 node-pools.large { resources.cpu = 8, max-nodes = 2, spare = 0, keep-empty = 10s, price-per-hour = 9 }
                 deployments.d0.resources.cpu = 8
@@ -320,10 +317,11 @@ class CpuReservationsTest {
 
         play(30, deployment -> 0);
 
-        assertThat(names).allSatisfy(name -> assertThat(nodesThatStarted(name))
-                .singleElement()
-                .asString()
-                .contains("large"));
+        assertThat(names)
+                .allSatisfy(name -> assertThat(nodesThatStarted(name))
+                        .singleElement()
+                        .asString()
+                        .contains("large"));
     }
 
     /** Hosts measure so much CPU for each running call, and {@code unassigned} more that they cannot assign. */
@@ -440,9 +438,10 @@ class CpuReservationsTest {
     }
 
     private void assertTwoNodesEach() {
-        assertThat(names).allSatisfy(name -> assertThat(cluster.hosts())
-                .filteredOn(host -> !host.running(name).isEmpty())
-                .hasSize(2));
+        assertThat(names)
+                .allSatisfy(name -> assertThat(cluster.hosts())
+                        .filteredOn(host -> !host.running(name).isEmpty())
+                        .hasSize(2));
     }
 
     @Test
@@ -466,10 +465,7 @@ class CpuReservationsTest {
 
     @Test
     void onlySmallDeploymentsThatReserveNothingElseHaveCheapReplicas() {
-        start(
-                5,
-                POOL
-                        + """
+        start(5, POOL + """
                 node-pools.general.resources { gpu = 2, memory = 4G }
                 deployments { d2.resources.gpu = 1, d3.resources.memory = 1G, d4.autoscaling.share-when-quiet = false }
                 """);

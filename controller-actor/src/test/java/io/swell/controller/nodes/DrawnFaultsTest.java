@@ -22,8 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class DrawnFaultsTest {
 
-    private static final String POOLS =
-            """
+    private static final String POOLS = """
             node-pool-defaults { resources.cpu = 2, max-nodes = 40, spare = 0, start-time = 10s, start-timeout = 1m, poll-interval = 1s }
             node-pools { a-spot.price-per-hour = 0.03, regular.price-per-hour = 0.09 }
             deployment-defaults { graceful-shutdown-timeout = 2s, autoscaling.look-back-period = 2s }

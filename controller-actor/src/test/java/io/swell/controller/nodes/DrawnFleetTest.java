@@ -140,12 +140,10 @@ class DrawnFleetTest {
         }
 
         private String drawSettings() {
-            StringBuilder hocon = new StringBuilder(
-                    """
+            StringBuilder hocon = new StringBuilder("""
                     node-pool-defaults { spare = %s, keep-empty = 10s, start-time = 10s, poll-interval = 2s }
                     deployment-defaults { graceful-shutdown-timeout = 5s, autoscaling.look-back-period = 2s }
-                    """
-                            .formatted(oneOf("0", "0", "auto")));
+                    """.formatted(oneOf("0", "0", "auto")));
             int pools = oneOf(0, 1, 1, 1, 2);
             if (pools > 0) {
                 hocon.append("node-pools.general { resources.cpu = 4, price-per-hour = 0.1, max-nodes = %d }\n"
@@ -351,10 +349,13 @@ class DrawnFleetTest {
                 tell(code.id.name(), cluster.fleet.of(code.id));
                 tell(code.id + " canary", cluster.fleet.trialShortage(code.id) + cluster.fleet.trialTrouble(code.id));
             }
-            cluster.scaler.planner().status().ifPresent(status -> status.pools().forEach(pool -> {
-                tell(pool.name(), pool.wanted() + " wanted " + pool.troubles());
-                pool.nodes().forEach(node -> tell(node.id(), node.state() + " " + node.why()));
-            }));
+            cluster.scaler
+                    .planner()
+                    .status()
+                    .ifPresent(status -> status.pools().forEach(pool -> {
+                        tell(pool.name(), pool.wanted() + " wanted " + pool.troubles());
+                        pool.nodes().forEach(node -> tell(node.id(), node.state() + " " + node.why()));
+                    }));
             if (cluster.platforms.isEmpty()) {
                 tell("nodes", cluster.scaler.nodeDemand(cluster.now).get());
             }

@@ -35,8 +35,7 @@ class DrawnOperationsTest {
     private static final DeploymentId SHOP = new DeploymentId("shop");
     private static final ProcessId CALLER = new ProcessId("caller:2551", 1);
     private static final String POOL = "node-pools.general { resources.cpu = 4, max-nodes = 20, start-time = 10s }\n";
-    private static final String SCHEDULE =
-            """
+    private static final String SCHEDULE = """
             deployments.shop.autoscaling.schedule.sale { cron = "15,40 * * * *", duration = 4m, zone = UTC, min-replicas = 12 }
             """;
 

@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class DrawnRemovalsTest {
 
-    private static final String CLUSTER =
-            """
+    private static final String CLUSTER = """
             node-pools.general { resources.cpu = 1, min-nodes = %d, max-nodes = 8, spare = 0, keep-empty = 4s, start-time = 10s }
             deployments.shop { %s, autoscaling { look-back-period = 2s, max-replicas = 8 } }
             """;
@@ -35,9 +34,10 @@ class DrawnRemovalsTest {
     }
 
     static Stream<Arguments> pairs() {
-        return Stream.of(Incident.values()).flatMap(first -> Stream.of(Incident.values())
-                .filter(second -> second != first)
-                .map(second -> Arguments.of(first, second)));
+        return Stream.of(Incident.values())
+                .flatMap(first -> Stream.of(Incident.values())
+                        .filter(second -> second != first)
+                        .map(second -> Arguments.of(first, second)));
     }
 
     @ParameterizedTest(name = "{0}, then {1}")

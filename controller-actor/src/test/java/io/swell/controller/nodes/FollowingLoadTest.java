@@ -19,8 +19,7 @@ class FollowingLoadTest {
     private static final DeploymentId WEB = new DeploymentId("web");
     private static final ProcessId CALLER = new ProcessId("caller:2551", 1);
 
-    private final PooledCluster cluster = new PooledCluster(
-            """
+    private final PooledCluster cluster = new PooledCluster("""
             node-pools.general { resources.cpu = 2, min-nodes = 2, max-nodes = 10 }
             deployments.web.autoscaling.max-replicas = 20""");
 

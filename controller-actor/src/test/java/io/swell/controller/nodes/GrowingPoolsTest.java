@@ -69,9 +69,7 @@ class GrowingPoolsTest {
 
     @Test
     void leavesGpuNodesToReplicasThatNeedThem() {
-        PooledCluster cluster = new PooledCluster(
-                WEB
-                        + """
+        PooledCluster cluster = new PooledCluster(WEB + """
                 node-pools.gpu { resources { cpu = 8, gpu = 1 }, max-nodes = 5, spare = 0 }
                 deployments.model.resources.gpu = 1""");
         cluster.scale("web", 20).run(60);
@@ -85,9 +83,7 @@ class GrowingPoolsTest {
     @ParameterizedTest
     @CsvSource({"1, 1, 0", "8, 0, 1", "10, 1, 1"})
     void ordersFromThePoolThatIsCheapestForTheMissingReplicas(int replicas, int small, int large) {
-        PooledCluster cluster = new PooledCluster(
-                WEB
-                        + """
+        PooledCluster cluster = new PooledCluster(WEB + """
                 node-pools.general.price-per-hour = 1
                 node-pools.large { resources.cpu = 8, max-nodes = 5, spare = 0, price-per-hour = 3 }""");
         cluster.run(5).scale("web", replicas).run(60);

@@ -28,8 +28,7 @@ class HangingCallsTest {
     private static final ProcessId CALLER = new ProcessId("caller:2551", 1);
     private static final int PER_SECOND = 5;
 
-    private final PooledCluster cluster = new PooledCluster(
-            """
+    private final PooledCluster cluster = new PooledCluster("""
             node-pools.general { resources.cpu = 2, max-nodes = 40 }
             deployments.web.autoscaling { min-replicas = 3, max-replicas = 50 }""");
     private final long[] counters = new long[LoadCounters.REPORTED];

@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Test;
 /** The control: on a cloud that delivers, the rules for faults and prices order no more nodes and move no more replicas than version 0.3. */
 class HealthyCloudTest {
 
-    private static final String COMMON =
-            """
+    private static final String COMMON = """
             node-pool-defaults { resources.cpu = 4, max-nodes = 12, spare = 0, start-time = 10s }
             node-pools.general.price-per-hour = 0.05
             deployment-defaults.autoscaling { look-back-period = 2s, max-replicas = 20 }

@@ -16,8 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LastNodesTest {
 
     /** Each replica fills a node. */
-    private static final String CLUSTER =
-            """
+    private static final String CLUSTER = """
             node-pools.general { resources.cpu = 1, min-nodes = %d, max-nodes = 5, spare = 0, keep-empty = 4s, start-time = 10s, start-timeout = 1m }
             deployments.web { resources.cpu = 1, autoscaling { look-back-period = 2s, max-replicas = 8 } }
             """;

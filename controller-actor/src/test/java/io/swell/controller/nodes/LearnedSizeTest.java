@@ -13,13 +13,11 @@ import org.junit.jupiter.api.Test;
 class LearnedSizeTest {
 
     private static PooledCluster withNodesOf(double cpu, String more) {
-        PooledCluster cluster = new PooledCluster(
-                """
+        PooledCluster cluster = new PooledCluster("""
                 node-pools.general { max-nodes = 9, spare = 0, keep-empty = 5s }
                 deployment-defaults.autoscaling.look-back-period = 2s
                 deployments { web {}, large.resources.cpu = 4 }
-                """
-                        + more);
+                """ + more);
         cluster.platform().offered = new ResourceAmounts(Map.of("cpu", cpu, "memory", 1e9));
         return cluster;
     }

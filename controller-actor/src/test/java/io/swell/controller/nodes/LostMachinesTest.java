@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Test;
 /** The three machines of a pool are removed from the cluster, and keep running. */
 class LostMachinesTest {
 
-    private final PooledCluster cluster = new PooledCluster(
-            """
+    private final PooledCluster cluster = new PooledCluster("""
             node-pools.general { resources.cpu = 1, max-nodes = 9, spare = 0, start-time = 10s, poll-interval = 1s }
             deployments.web {}
             """);

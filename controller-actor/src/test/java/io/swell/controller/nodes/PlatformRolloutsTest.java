@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 class PlatformRolloutsTest {
 
     /** Each replica fills a node. */
-    private static final String CLUSTER =
-            """
+    private static final String CLUSTER = """
             node-pools.general { resources.cpu = 1, max-nodes = 8, spare = 0, keep-empty = 4s, start-time = 10s, poll-interval = 1s }
             deployments.web { resources.cpu = 1, graceful-shutdown-timeout = 60s, autoscaling { look-back-period = 2s, max-replicas = 8 } }
             """;

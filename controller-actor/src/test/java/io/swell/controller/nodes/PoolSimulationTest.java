@@ -20,8 +20,7 @@ class PoolSimulationTest {
     private static final int MAX_NODES = 6;
 
     /** Jobs outlast the drain of {@code web} and {@code api}, so a move with a deadline would cut them off. */
-    private static final String CLUSTER =
-            """
+    private static final String CLUSTER = """
             node-pools.general { resources.cpu = 4, max-nodes = 6, spare = 0, keep-empty = 4s, start-timeout = 40s, poll-interval = 1s }
             deployment-defaults { graceful-shutdown-timeout = 2s, autoscaling.look-back-period = 2s }
             deployments { web.resources.cpu = 0.5, api.resources.cpu = 1, batch.resources.cpu = 2 }
@@ -37,8 +36,9 @@ class PoolSimulationTest {
                 case 0 -> cluster.scale("api", 1).scale("web", 6);
                 case 25 -> cluster.scale("api", 2).scale("batch", 3);
                 case 55 -> {
-                    cluster.hosts().forEach(host -> host.running("api")
-                            .forEach(replica -> replica.jobEndsMicros = cluster.now + 30 * Times.SECOND));
+                    cluster.hosts()
+                            .forEach(host -> host.running("api")
+                                    .forEach(replica -> replica.jobEndsMicros = cluster.now + 30 * Times.SECOND));
                     cluster.scale("web", 0).scale("batch", 0);
                 }
                 default -> {}

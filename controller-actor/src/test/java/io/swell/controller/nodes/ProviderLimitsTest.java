@@ -35,8 +35,9 @@ class ProviderLimitsTest {
         PooledCluster cluster = new PooledCluster(SPOT).scale("web", 6).run(25);
         cluster.platform().minimum = 2;
 
-        assertThat(cluster.scale("web", 0).run(60).pool().nodes()).hasSize(2).allMatch(node -> node.why()
-                .equals("the provider's minimum is 2"));
+        assertThat(cluster.scale("web", 0).run(60).pool().nodes())
+                .hasSize(2)
+                .allMatch(node -> node.why().equals("the provider's minimum is 2"));
     }
 
     @Test

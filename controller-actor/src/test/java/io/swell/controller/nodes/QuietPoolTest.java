@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
 /** A pool whose replicas all run. A node holds four of them. */
 class QuietPoolTest {
 
-    private static final String POOL =
-            """
+    private static final String POOL = """
             node-pools.general { resources.cpu = 4, max-nodes = 6, spare = 0, keep-empty = 10s, start-time = 10s }
             deployment-defaults.autoscaling.look-back-period = 2s
             deployments.web {}

@@ -56,8 +56,9 @@ class RetiringNodesTest {
     void aRollThatIsCancelledAtAnyStepCutsOffNoJobAndLeavesNoNodeTooMany() {
         for (int steps = 1; steps < 60; steps += 2) {
             PooledCluster cluster = new PooledCluster(SPOT).scale("web", 4).run(25);
-            cluster.hosts().forEach(host -> host.running("web")
-                    .forEach(replica -> replica.jobEndsMicros = cluster.now + 40 * Times.SECOND));
+            cluster.hosts()
+                    .forEach(host -> host.running("web")
+                            .forEach(replica -> replica.jobEndsMicros = cluster.now + 40 * Times.SECOND));
             cluster.scaler.planner().roll("a-spot");
             cluster.run(steps / 2.0).scaler.planner().cancelRoll("a-spot");
 

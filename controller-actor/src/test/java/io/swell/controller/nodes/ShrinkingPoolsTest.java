@@ -17,8 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ShrinkingPoolsTest {
 
-    private static final String CLUSTER =
-            """
+    private static final String CLUSTER = """
             node-pools.general { resources.cpu = 2, max-nodes = 5, spare = 0, keep-empty = 20s, price-per-hour = 36 }
             deployments { small {}, other {}, large.resources.cpu = 2 }
             """;

@@ -9,8 +9,7 @@ class SuspendedPoolsTest {
 
     private static final String WHY = "only 1 of 3 voters is in this cluster";
 
-    private final PooledCluster cluster = new PooledCluster(
-            """
+    private final PooledCluster cluster = new PooledCluster("""
             node-pools.general { resources.cpu = 2, max-nodes = 5, spare = 0, keep-empty = 20s, start-timeout = 1m }
             deployments.web {}
             """);

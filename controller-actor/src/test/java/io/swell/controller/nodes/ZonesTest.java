@@ -12,8 +12,7 @@ class ZonesTest {
 
     /** One node for each zone, with room for four replicas. All are empty, and go after a minute. */
     private static PooledCluster nodesIn(String... zones) {
-        PooledCluster cluster = new PooledCluster(
-                """
+        PooledCluster cluster = new PooledCluster("""
                 node-pools.general { resources.cpu = 4, max-nodes = 5, spare = 0, keep-empty = 60s }
                 deployments { small {}, large.resources.cpu = 4 }
                 """);

@@ -29,8 +29,7 @@ class LearnedMemoryTest {
     /** Part of the reason while no request was late. */
     private static final String NONE_LATE = "; 0.00 % waited";
 
-    private final ControllerFixture cluster = new ControllerFixture(
-            """
+    private final ControllerFixture cluster = new ControllerFixture("""
             swell.deployments.echo.autoscaling { policy = adaptive, slo.wait = 1s, min-replicas = 1 }
             """);
 

@@ -50,11 +50,9 @@ class PolicyMemoryTest {
         }
     }
 
-    private final ControllerFixture cluster = new ControllerFixture(
-            """
+    private final ControllerFixture cluster = new ControllerFixture("""
             swell.deployments.echo.autoscaling { policy = "%s", upscale-delay = 0 }
-            """
-                    .formatted(DIARY));
+            """.formatted(DIARY));
 
     @AfterEach
     void stop() {

@@ -41,13 +41,15 @@ class PoolMemoryTest {
 
     private static void awaitCounted(
             ControllerFixture cluster, ActorRef<ControllerCommand> controller, double seconds) {
-        cluster.host.awaitAssert(LONG, () -> assertThat(cluster.status(controller)
-                        .nodes()
-                        .orElseThrow()
-                        .pools()
-                        .get(0)
-                        .usage()
-                        .seconds())
-                .isEqualTo(seconds));
+        cluster.host.awaitAssert(
+                LONG,
+                () -> assertThat(cluster.status(controller)
+                                .nodes()
+                                .orElseThrow()
+                                .pools()
+                                .get(0)
+                                .usage()
+                                .seconds())
+                        .isEqualTo(seconds));
     }
 }

@@ -30,8 +30,7 @@ import org.junit.jupiter.api.Test;
 class QuorumTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final String NODE =
-            """
+    private static final String NODE = """
             akka {
               actor.provider = cluster
               actor.testkit.typed.filter-leeway = 1m
@@ -145,11 +144,14 @@ class QuorumTest {
     }
 
     private static void awaitStatus(ActorTestKit witness, ActorTestKit node, MemberStatus status) {
-        witness.createTestProbe().awaitAssert(PATIENCE, () -> assertThat(
-                        Cluster.get(witness.system()).state().getMembers())
-                .filteredOn(member -> member.address().equals(node.system().address()))
-                .extracting(Member::status)
-                .containsExactly(status));
+        witness.createTestProbe()
+                .awaitAssert(
+                        PATIENCE,
+                        () -> assertThat(Cluster.get(witness.system()).state().getMembers())
+                                .filteredOn(member ->
+                                        member.address().equals(node.system().address()))
+                                .extracting(Member::status)
+                                .containsExactly(status));
     }
 
     /** Takes a term and reads the targets, as a controller does before it decides. */

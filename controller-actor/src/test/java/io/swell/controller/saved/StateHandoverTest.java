@@ -26,8 +26,7 @@ import org.junit.jupiter.api.Test;
 /** The only node that may run the controller leaves as soon as its successor has joined, as in a rolling update. */
 class StateHandoverTest {
 
-    private static final String WITHOUT_GOSSIP_OF_DATA =
-            """
+    private static final String WITHOUT_GOSSIP_OF_DATA = """
             akka {
               actor.provider = cluster
               remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
@@ -92,10 +91,13 @@ class StateHandoverTest {
         join(successor);
 
         leaver.system().terminate();
-        successor.createTestProbe().awaitAssert(Duration.ofMinutes(1), () -> assertThat(
-                        inherited(Kind.TERM, "controller"))
-                .as("while the controller still runs")
-                .isNotEmpty());
+        successor
+                .createTestProbe()
+                .awaitAssert(
+                        Duration.ofMinutes(1),
+                        () -> assertThat(inherited(Kind.TERM, "controller"))
+                                .as("while the controller still runs")
+                                .isNotEmpty());
         save(Kind.POLICY, SavedTexts.VERDICTS, state(SavedTexts.VERDICTS));
         save(Kind.POLICY, SavedTexts.NODE_POOLS, state(SavedTexts.NODE_POOLS));
         controllerEnded.complete(Done.done());
@@ -141,9 +143,10 @@ class StateHandoverTest {
     private void join(ActorTestKit node) {
         Cluster cluster = Cluster.get(node.system());
         cluster.manager().tell(Join.create(leaver.system().address()));
-        node.createTestProbe().awaitAssert(Duration.ofMinutes(1), () -> assertThat(
-                        cluster.selfMember().status())
-                .isEqualTo(MemberStatus.up()));
+        node.createTestProbe()
+                .awaitAssert(
+                        Duration.ofMinutes(1),
+                        () -> assertThat(cluster.selfMember().status()).isEqualTo(MemberStatus.up()));
     }
 
     private static String state(String policy) {

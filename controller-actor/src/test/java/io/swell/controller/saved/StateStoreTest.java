@@ -287,9 +287,11 @@ class StateStoreTest {
         try (ControllerFixture cluster = start()) {
             ActorRef<ControllerCommand> controller = LoggingTestKit.warn(
                             "Ignored saved targets that this version of Swell cannot read. Upgrade this node to use them. entries=1 first=[added]")
-                    .expect(cluster.kit.system(), () -> LoggingTestKit.warn(
-                                    "Ignored saved applied configurations that this version of Swell cannot read. Upgrade this node to use them. entries=1 first=[added]")
-                            .expect(cluster.kit.system(), cluster::start));
+                    .expect(
+                            cluster.kit.system(),
+                            () -> LoggingTestKit.warn(
+                                            "Ignored saved applied configurations that this version of Swell cannot read. Upgrade this node to use them. entries=1 first=[added]")
+                                    .expect(cluster.kit.system(), cluster::start));
             assertThat(cluster.introduced(controller).number()).isGreaterThan(3);
             assertThat(cluster.status(controller).deployments().get(0).target()).isEqualTo(2);
         }
@@ -353,12 +355,10 @@ class StateStoreTest {
     }
 
     private ControllerFixture start(Path stateFolder) {
-        return new ControllerFixture(
-                """
+        return new ControllerFixture("""
                 akka.remote.artery.canonical.port = %d
                 swell.cluster.state-folder = "%s"
-                """
-                        .formatted(port, stateFolder));
+                """.formatted(port, stateFolder));
     }
 
     /** Merges an entry as gossip delivers it, from a node whose entries lose if timestamps are equal. */

@@ -160,14 +160,12 @@ class TargetMemoryTest {
         cluster.introduced(first);
         cluster.kit.stop(first);
 
-        ActorRef<ControllerCommand> successor = cluster.start(
-                """
+        ActorRef<ControllerCommand> successor = cluster.start("""
                 swell.deployments.other {
                   handler = "com.acme.Other"
                   autoscaling { min-replicas = 1, initial-replicas = 2, recommend-only = %s }
                 }
-                """
-                        .formatted(recommendOnly));
+                """.formatted(recommendOnly));
         cluster.expectHost(IntroduceController.class);
         cluster.report(successor, List.of());
 

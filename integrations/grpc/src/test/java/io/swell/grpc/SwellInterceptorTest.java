@@ -54,15 +54,12 @@ class SwellInterceptorTest {
             method("grpc.health.v1.Health/Check", MethodType.UNARY);
 
     private final MeterRegistry meters = new SimpleMeterRegistry();
-    private final Swell swell = Swell.node(
-                    ConfigFactory.parseString(
-                            """
+    private final Swell swell =
+            Swell.node(ConfigFactory.parseString("""
                     akka.remote.artery.canonical.port = 0
                     swell.metrics-pusher.interval = 100ms
                     swell.deployments.shop { server = true, max-ongoing-requests = 1, max-queued-requests = 1 }
-                    """))
-            .metrics(meters)
-            .start();
+                    """)).metrics(meters).start();
 
     /** Of the calls that have reached their method and have not ended. */
     private final BlockingQueue<StreamObserver<String>> open = new LinkedBlockingQueue<>();
@@ -214,13 +211,10 @@ class SwellInterceptorTest {
 
     @Test
     void aCallWithoutADeadlineDoesNotWaitForEver() throws Exception {
-        try (Swell impatient = Swell.node(
-                        ConfigFactory.parseString(
-                                """
+        try (Swell impatient = Swell.node(ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = 0
                 swell { handle.request-timeout = 100ms, deployments.shop { server = true, max-ongoing-requests = 1 } }
-                """))
-                .start()) {
+                """)).start()) {
             Server server = ShopServer.start(
                     impatient,
                     NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),

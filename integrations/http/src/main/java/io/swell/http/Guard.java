@@ -95,9 +95,10 @@ final class Guard {
         String token = credentials(request, BEARER)
                 .orElseThrow(() -> Problem.refusal(401, "a token is needed, as Authorization: Bearer TOKEN")
                         .with(WWW_AUTHENTICATE, "Bearer"));
-        return tokens.get().find(token).orElseThrow(() -> Problem.refusal(
-                        401, "this token is not in swell.http.token-file")
-                .with(WWW_AUTHENTICATE, "Bearer error=\"invalid_token\""));
+        return tokens.get()
+                .find(token)
+                .orElseThrow(() -> Problem.refusal(401, "this token is not in swell.http.token-file")
+                        .with(WWW_AUTHENTICATE, "Bearer error=\"invalid_token\""));
     }
 
     /**

@@ -77,12 +77,11 @@ final class Problem extends RuntimeException {
         if (call.failure() instanceof HandlerFailed failed) {
             return ofHandler(failed);
         }
-        int status =
-                switch (call.kind()) {
-                    case TIMEOUT -> 504;
-                    case REPLICA_LOST -> 502;
-                    default -> 503;
-                };
+        int status = switch (call.kind()) {
+            case TIMEOUT -> 504;
+            case REPLICA_LOST -> 502;
+            default -> 503;
+        };
         Problem problem = new Problem(status, detail(call.failure()), call.isRetryable());
         call.retryAfter().ifPresent(time -> problem.with(HttpHeaderNames.RETRY_AFTER, wholeSeconds(time)));
         return problem;

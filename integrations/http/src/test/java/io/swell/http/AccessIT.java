@@ -35,12 +35,11 @@ class AccessIT {
 
     @Test
     void eachPortAcceptsOnlyItsOwnTokens() throws Exception {
-        try (TestNode node = TestNode.start(
-                """
+        try (TestNode node =
+                TestNode.start("""
                 swell.http.token-file = "%s"
                 swell.management { enabled = true, port = 0, token-file = "%s" }
-                """
-                        .formatted(tokens("caller shop " + CALLER), tokens("operator anna " + OPERATOR)))) {
+                """.formatted(tokens("caller shop " + CALLER), tokens("operator anna " + OPERATOR)))) {
             assertThat(node.post("/shop/echo", "\"a\"", "authorization: bearer " + CALLER, "Host: shop.example")
                             .status())
                     .isEqualTo(200);

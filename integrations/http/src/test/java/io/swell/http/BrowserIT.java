@@ -21,8 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BrowserIT {
 
     /** Reads an endless stream up to its element 999, and then cancels it. */
-    private static final String READ =
-            """
+    private static final String READ = """
             (async () => {
               const response = await fetch("%s/shop/count", {
                 method: "POST",

@@ -41,8 +41,7 @@ class CallsTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(
-                """
+        node = TestNode.start("""
                 swell.deployments {
                   private {}
                   switched {}

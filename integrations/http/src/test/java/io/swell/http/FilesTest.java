@@ -66,14 +66,12 @@ class FilesTest {
     static void start() throws IOException {
         Path tokens = Files.writeString(folder.resolve("tokens"), "caller shop " + TOKEN);
         Files.setPosixFilePermissions(tokens, PosixFilePermissions.fromString("rw-------"));
-        String config =
-                """
+        String config = """
                 swell.values.copy-local = true
                 swell.http { token-file = "%s", access-log = "%s", passed-headers = [Accept-Language] }
                 swell.management { enabled = true, port = 0 }
                 swell.deployments { shop.replicas = 3, front.http = true }
-                """
-                        .formatted(tokens, folder.resolve("access.log"));
+                """.formatted(tokens, folder.resolve("access.log"));
         swell = Swell.node(TestNode.config(config))
                 .service("shop", Media.class, replica -> new Media() {})
                 .service(
@@ -140,10 +138,7 @@ class FilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             KOI8-R       | чай  | ''                   | ''           | text/plain; Charset="koi8-r"
             Shift_JIS    | 表示 | ; charset=Shift_JIS  | ''           | text/plain
             windows-1251 | чай  | ''                   | windows-1251 | ''
@@ -209,10 +204,7 @@ class FilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             bytes   | "YQ=="           | */*                               | "YQ=="
             bytes   | "YQ=="           | application/json, */*             | "YQ=="
             bytes   | "YQ=="           | application/octet-stream, */*     | a

@@ -33,8 +33,7 @@ class HandOverIT {
 
     private static final Duration LONG = Duration.ofMinutes(2);
 
-    private static final String COMMON =
-            """
+    private static final String COMMON = """
             akka.remote.artery.canonical.port = 0
             akka.coordinated-shutdown.exit-jvm = off
             akka.cluster { failure-detector.acceptable-heartbeat-pause = 60s, gossip-interval = 100ms, leader-actions-interval = 100ms }
@@ -86,14 +85,11 @@ class HandOverIT {
     }
 
     private Swell startInPool(String id, Swell controller) {
-        return start(
-                id,
-                """
+        return start(id, """
                 akka.cluster { roles = [handle, replica], seed-nodes = ["%s"] }
                 swell.http { enabled = true, port = 0 }
                 swell.replica-host { pool = general, node-id = %s }
-                """
-                        .formatted(controller.system().address(), id));
+                """.formatted(controller.system().address(), id));
     }
 
     @AfterEach

@@ -75,8 +75,7 @@ class LimitsIT {
     void uploadsWithoutMemoryWaitAndScaleTheirDeployment() throws Exception {
         String name = "x".repeat(12_000);
         ExecutorService threads = Executors.newCachedThreadPool();
-        try (TestNode node = TestNode.start(
-                """
+        try (TestNode node = TestNode.start("""
                 swell.http.max-buffered-size = 1MiB
                 swell.handle.request-timeout = 3m
                 swell.deployments.shop.autoscaling {
@@ -146,8 +145,8 @@ class LimitsIT {
         try (TestNode node = TestNode.start("")) {
             int[] sizes = {0, 100, 16_382, 16_383, 65_534, 70_000};
             for (int i = 0; i < 200; i++) {
-                clients.add(
-                        node.connect().send(request("/shop/echo", '"' + "x".repeat(sizes[i % sizes.length]) + '"')));
+                clients.add(node.connect()
+                        .send(request("/shop/echo", '"' + "x".repeat(sizes[i % sizes.length]) + '"')));
             }
             for (int i = 0; i < clients.size(); i++) {
                 try (Client client = clients.get(i)) {

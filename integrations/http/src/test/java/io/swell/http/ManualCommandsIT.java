@@ -47,12 +47,10 @@ class ManualCommandsIT {
         Path tokens = Files.writeString(
                 folder.resolve("tokens"), "caller shop " + TOKEN + " accounts\ncaller billing " + TOKEN_FOR_ALL);
         Files.setPosixFilePermissions(tokens, PosixFilePermissions.fromString("rw-------"));
-        String config =
-                """
+        String config = """
                 swell.http { token-file = "%s", passed-headers = [Accept-Language] }
                 swell.deployments { accounts.http = true, shop.http = true }
-                """
-                        .formatted(tokens);
+                """.formatted(tokens);
         ManualPage files = new ManualPage("http-files.md");
         config += new ManualPage("http.md").configuration("orders")
                 + files.configuration("images")

@@ -46,8 +46,7 @@ class OpenApiTest {
 
     @BeforeAll
     static void start() throws IOException {
-        String deployments =
-                """
+        String deployments = """
                 swell.deployments {
                   shop { http = false, autoscaling.min-replicas = 0 }
                   zoo.http = true
@@ -79,11 +78,7 @@ class OpenApiTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             /zoo/scalars   | {'flag':true,'small':-1,'letter':'a','count':9007199254740993,'weight':2,'price':0.10,'huge':100000000000000000000,'id':'00000000-0000-4000-8000-000000000000','link':'../a','photo':'QQ==','sizes':[1],'diet':'plants'}
             /zoo/times     | {'instant':'2030-01-31T12:00:00.5Z','offset':'2030-01-31T12:00:00+01:00','zoned':'2030-01-31T12:00:00+01:00[Europe/Berlin]','local':'2030-01-31T12:00:00','date':'2030-01-31','time':'12:00:00','month':'2030-01','duration':'PT0.5S'}
             /zoo/maybe     | {}
@@ -112,11 +107,7 @@ class OpenApiTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             /zoo/maybe     | {'diet':'PLANTS'}
             /zoo/maybe     | {'age':1.5}
             /zoo/maybe     | {'notes':{}}
@@ -196,8 +187,9 @@ class OpenApiTest {
         JsonNode schema =
                 response("/zoo/parade", 200, stream.header("Content-Type")).path("x-itemSchema");
 
-        assertThat(stream.body().lines()).hasSize(2).allSatisfy(line -> assertThat(errors(schema, line))
-                .isEmpty());
+        assertThat(stream.body().lines())
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(errors(schema, line)).isEmpty());
         assertThat(operation("/zoo/parade").has("requestBody")).isFalse();
     }
 

@@ -72,7 +72,9 @@ class OrdinaryJsonIT {
 
     public record Line(@NotBlank String itemName, @Min(1) int count) {}
 
-    public record Cart(@Email @JsonProperty("mail") String address, @Size(min = 2) List<@Valid Line> lines) {}
+    public record Cart(
+            @Email @JsonProperty("mail") String address,
+            @Size(min = 2) List<@Valid Line> lines) {}
 
     public record Catalog(ImmutableList<String> names, Multimap<String, Integer> sizes) {}
 
@@ -134,10 +136,7 @@ class OrdinaryJsonIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             /shop/customer   | {"full_name":"Ann","age":3}
             /shop/cart       | {"mail":"a@b.example","lines":[{"item_name":"tea","count":1},{"item_name":"milk","count":2}]}
             /shop/catalog    | {"names":["a"],"sizes":{"a":[1,2]}}
@@ -167,10 +166,7 @@ class OrdinaryJsonIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             /shop/customer   | {"credit_limit":9999}                              | request.credit_limit is not known
             /shop/customer   | {"age":-1}                                         | request.age is not valid: age is negative
             /shop/cart       | {"mail":"a","lines":[]}                            | request.mail is not valid

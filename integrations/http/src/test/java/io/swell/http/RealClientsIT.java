@@ -95,14 +95,12 @@ class RealClientsIT {
     }
 
     private static ForkedJvm node(String roles, int port, int seed) {
-        String config =
-                """
+        String config = """
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
                 akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s], shutdown-after-unsuccessful-join-seed-nodes = 5m }
                 swell { cluster.state-folder = null, handle.request-timeout = 3m }
                 swell.http { allowed-origins = ["%s"], max-buffered-size = 12MiB }
-                """
-                        .formatted(port, seed, roles, siteUrl());
+                """.formatted(port, seed, roles, siteUrl());
         ForkedJvm node = ForkedJvm.of(Main.class, config)
                 .jvmFlags("-Xmx128m", "-XX:+ExitOnOutOfMemoryError")
                 .start("node-" + port);
@@ -116,9 +114,7 @@ class RealClientsIT {
                 .block("nginx", "")
                 .replace("127.0.0.1:8000", node.getAuthority())
                 .replace("listen 8080", "listen 127.0.0.1:" + port);
-        Path config = Files.writeString(
-                folder.resolve("nginx.conf"),
-                """
+        Path config = Files.writeString(folder.resolve("nginx.conf"), """
                 daemon off; master_process off; pid nginx.pid; events {}
                 http {
                   access_log off;
@@ -126,8 +122,7 @@ class RealClientsIT {
                   %s
                   server { listen 127.0.0.1:%d; location / { proxy_pass %s; } }
                 }
-                """
-                        .formatted(manual, defaultPort, node));
+                """.formatted(manual, defaultPort, node));
         Process nginx = new ProcessBuilder(
                         NGINX.orElseThrow().toString(),
                         "-p",
@@ -256,8 +251,9 @@ class RealClientsIT {
     private static int run(String... command) throws Exception {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
-        builder.environment().keySet().removeIf(name -> name.toLowerCase(Locale.ROOT)
-                .endsWith("_proxy"));
+        builder.environment()
+                .keySet()
+                .removeIf(name -> name.toLowerCase(Locale.ROOT).endsWith("_proxy"));
         Process process = builder.start();
         System.out.print(new String(process.getInputStream().readAllBytes(), UTF_8));
         return process.waitFor();

@@ -324,8 +324,7 @@ class ServiceUpgradeIT {
     }
 
     private ForkedJvm start(String name, String roles, String classPath) {
-        String config =
-                """
+        String config = """
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
                 akka.cluster {
                   seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s]
@@ -340,8 +339,7 @@ class ServiceUpgradeIT {
                   replica-host.resources.cpu = 10
                   deployments.shop { http = true, replicas = 1 }
                 }
-                """
-                        .formatted(ports.get(nodes.size()), ports.get(0), roles);
+                """.formatted(ports.get(nodes.size()), ports.get(0), roles);
         ForkedJvm node = ForkedJvm.of(ShopNode.class, name, config)
                 .jvmFlags("-Xmx192m")
                 .classPath(classPath)

@@ -20,16 +20,14 @@ import java.util.concurrent.Callable;
 record TestNode(Swell swell, MeterRegistry meters) implements AutoCloseable {
 
     static Config config(String more) {
-        return ConfigFactory.parseString(
-                """
+        return ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = 0
                 akka.cluster { failure-detector.acceptable-heartbeat-pause = 60s, gossip-interval = 100ms }
                 akka.cluster { leader-actions-interval = 100ms, periodic-tasks-initial-delay = 10ms }
                 swell.replica-host.resources { cpu = 100, memory = 1TiB }
                 swell.http { enabled = true, port = 0 }
                 swell.deployments.shop { http = true, max-ongoing-requests = 64 }
-                """
-                        + more);
+                """ + more);
     }
 
     static TestNode start(String more) {

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads the lag of a queue's group and of its dead-letter topic. It connects at the first reading. Thread-safe. */
 final class BacklogReader {
 
-    private record Connection(Admin admin, GroupLag waiting, @Nullable GroupLag dead) {}
+    private record Connection(
+            Admin admin, GroupLag waiting, @Nullable GroupLag dead) {}
 
     private final ConsumerSettings settings;
     private final @Nullable ConsumerSettings deadSettings;

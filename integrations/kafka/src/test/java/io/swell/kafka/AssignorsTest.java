@@ -46,10 +46,11 @@ class AssignorsTest {
         List<TopicPartition> partitions = partitions("jobs", 9);
         Map<TopicPartition, Long> lags = Map.of(partitions.get(0), 5L, partitions.get(3), 9L, partitions.get(6), 7L);
 
-        assertThat(LagAssignor.deal(partitions, lags, members(3)).values()).allSatisfy(share -> assertThat(share)
-                .hasSize(3)
-                .filteredOn(lags::containsKey)
-                .hasSize(1));
+        assertThat(LagAssignor.deal(partitions, lags, members(3)).values())
+                .allSatisfy(share -> assertThat(share)
+                        .hasSize(3)
+                        .filteredOn(lags::containsKey)
+                        .hasSize(1));
     }
 
     @Test

@@ -34,8 +34,9 @@ class BrokerOutageIT {
                 "max.poll.interval.ms",
                 1_000);
         try (Replica replica = new Replica(new KafkaQueue<>(settings, "jobs"))) {
-            eventually().untilAsserted(() -> assertThatThrownBy(replica::work)
-                    .hasRootCauseMessage("no place in group workers within max.poll.interval.ms"));
+            eventually()
+                    .untilAsserted(() -> assertThatThrownBy(replica::work)
+                            .hasRootCauseMessage("no place in group workers within max.poll.interval.ms"));
         }
     }
 
@@ -49,8 +50,9 @@ class BrokerOutageIT {
 
                 cluster.broker().kill();
                 assertThatThrownBy(replica.queue::backlog).isInstanceOf(ExecutionException.class);
-                eventually().untilAsserted(() -> assertThatThrownBy(replica::work)
-                        .hasRootCauseMessage("the broker does not confirm commits of group " + topic.name()));
+                eventually()
+                        .untilAsserted(() -> assertThatThrownBy(replica::work)
+                                .hasRootCauseMessage("the broker does not confirm commits of group " + topic.name()));
                 replica.finish(running);
                 assertThat(replica.queue.next(running)).isEmpty();
 

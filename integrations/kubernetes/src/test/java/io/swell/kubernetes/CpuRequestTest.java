@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class CpuRequestTest {
 
-    private static final String PODS =
-            """
+    private static final String PODS = """
             {"items": [
               {"status": {"phase": "Failed", "podIP": "127.0.0.1"}},
               {"status": {"phase": "Running", "podIP": "127.0.0.1"}, "spec": {"containers": [

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.Test;
 /** The probes of an application that has Akka Management. */
 class ManagementProbesTest {
 
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             include "swell-discovery.conf"
             akka.remote.artery.canonical.port = 0
             akka.coordinated-shutdown { run-by-actor-system-terminate = off, exit-jvm = off }

@@ -13,8 +13,7 @@ class PodTest {
 
     @Test
     void reportsTheLastExitOfTheNodeAndNotThatOfASidecar() throws IOException {
-        JsonNode pod = Json.MAPPER.readTree(
-                """
+        JsonNode pod = Json.MAPPER.readTree("""
         {"metadata": {"name": "p", "labels": {"pod-template-hash": "h"}, "ownerReferences": [{"name": "pool-h"}]},
          "spec": {"containers": [{"name": "proxy"}, {"name": "app", "env": [{"name": "SWELL_NODE_ID"}]}]},
          "status": {"phase": "Running", "containerStatuses": [

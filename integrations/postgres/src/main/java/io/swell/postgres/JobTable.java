@@ -30,14 +30,12 @@ record JobTable(String name, int oid, Map<String, Column> columns, boolean hasDu
     private static final String PART = "[\\p{L}_][\\p{L}\\p{N}_$]*|\"(?:[^\"\\x00]|\"\")+\"";
     private static final Pattern NAME = Pattern.compile("(?:" + PART + ")(?:\\.(?:" + PART + "))?");
 
-    private static final String COLUMNS =
-            """
+    private static final String COLUMNS = """
             SELECT attname, format_type(atttypid, atttypmod), typcategory, NOT attnotnull AND NOT atthasdef
             FROM pg_attribute JOIN pg_type ON pg_type.oid = atttypid
             WHERE attrelid = to_regclass(?) AND attnum > 0 AND NOT attisdropped""";
 
-    private static final String INDEX_AND_TRIGGER =
-            """
+    private static final String INDEX_AND_TRIGGER = """
             SELECT t::oid::int,
               EXISTS (SELECT FROM pg_index WHERE indrelid = t AND indisvalid AND pg_get_indexdef(indexrelid)
                 ~ 'USING btree [(]run_at, id[,)]' AND coalesce(pg_get_expr(indpred, t), '(done_at IS NULL)') = '(done_at IS NULL)'),
@@ -64,8 +62,9 @@ record JobTable(String name, int oid, Map<String, Column> columns, boolean hasDu
 
     /** PostgreSQL changes only the letters of ASCII. */
     private static String lowerCase(String name) {
-        return Pattern.compile("[A-Z]").matcher(name).replaceAll(letter -> letter.group()
-                .toLowerCase(Locale.ROOT));
+        return Pattern.compile("[A-Z]")
+                .matcher(name)
+                .replaceAll(letter -> letter.group().toLowerCase(Locale.ROOT));
     }
 
     /** Reads the catalog, and fails with all that the table lacks. */
@@ -167,8 +166,7 @@ record JobTable(String name, int oid, Map<String, Column> columns, boolean hasDu
                   SELECT l.objid::int FROM pg_lock_status() l
                   WHERE l.locktype = 'advisory' AND l.classid::int = %s AND l.objsubid = 2
                     AND l.database = (SELECT oid FROM pg_database WHERE datname = current_database())
-                    AND coalesce((SELECT state_change FROM pg_stat_get_activity(l.pid)), now()) > now() - %s * interval '1 millisecond'))"""
-                .formatted(oid, leaseMillis);
+                    AND coalesce((SELECT state_change FROM pg_stat_get_activity(l.pid)), now()) > now() - %s * interval '1 millisecond'))""".formatted(oid, leaseMillis);
     }
 
     /** The rows {@code (id, attempts, n)} from two parameters: the keys as text, and the attempts. */

@@ -266,14 +266,13 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
     /** A value that needs no connection. The take is committed by now, so one that the driver cannot convert stays text. */
     private static @Nullable Object value(ResultSet row, int column) throws SQLException {
         try {
-            Object value =
-                    switch (row.getMetaData().getColumnTypeName(column)) {
-                        case "timestamptz" -> row.getObject(column, OffsetDateTime.class);
-                        case "timestamp" -> row.getObject(column, LocalDateTime.class);
-                        case "date" -> row.getObject(column, LocalDate.class);
-                        case "xml" -> row.getString(column);
-                        default -> row.getObject(column);
-                    };
+            Object value = switch (row.getMetaData().getColumnTypeName(column)) {
+                case "timestamptz" -> row.getObject(column, OffsetDateTime.class);
+                case "timestamp" -> row.getObject(column, LocalDateTime.class);
+                case "date" -> row.getObject(column, LocalDate.class);
+                case "xml" -> row.getString(column);
+                default -> row.getObject(column);
+            };
             if (value instanceof Array array) {
                 return array.getArray();
             }

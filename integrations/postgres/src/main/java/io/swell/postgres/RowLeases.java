@@ -32,8 +32,7 @@ final class RowLeases {
 
     private record Renewal(Job job, boolean exists, boolean isOwn, boolean isRenewed, String before, String until) {}
 
-    private static final String RENEW =
-            """
+    private static final String RENEW = """
             WITH swell_given AS (SELECT * FROM %2$s),
             swell_renewed AS (
               UPDATE %1$s SET run_at = greatest(run_at, %3$s) WHERE id = ANY (ARRAY(

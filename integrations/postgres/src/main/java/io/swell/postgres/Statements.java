@@ -18,8 +18,7 @@ record Statements(JobTable table, Transaction take, Transaction done, String fai
      * Parameter: most rows. The error is cleared for the last attempt, so that it is not mistaken for the reason of a crash. The last
      * subquery sees the row before the update, and returns for how many milliseconds it was due.
      */
-    private static final String TAKE =
-            """
+    private static final String TAKE = """
             UPDATE %1$s swell_taken SET run_at = %2$s, attempts = attempts + 1, error = CASE WHEN attempts + 1 < %3$s THEN error END
             WHERE id = ANY (ARRAY(
               SELECT id FROM %1$s WHERE %4$s AND attempts < %3$s ORDER BY %5$s LIMIT ? FOR UPDATE SKIP LOCKED))
@@ -34,8 +33,7 @@ record Statements(JobTable table, Transaction take, Transaction done, String fai
             "UPDATE %s job SET done_at = coalesce(done_at, now()), error = NULL%s RETURNING 1";
 
     /** Parameters: error, end of the lease, the time that the job has asked for earlier, pause, key, attempt. */
-    private static final String FAIL =
-            """
+    private static final String FAIL = """
             UPDATE %1$s SET error = ?::%2$s, run_at = CASE
               WHEN attempts >= %3$s THEN 'infinity'
               WHEN run_at <> coalesce(?::%4$s, least(run_at, %5$s)) THEN run_at
@@ -43,8 +41,7 @@ record Statements(JobTable table, Transaction take, Transaction done, String fai
             WHERE id = ?::%7$s AND attempts = ? AND num_nulls(done_at) = 1 RETURNING 1""";
 
     /** A job goes back to the front, unless it has asked for a time beyond its lease. */
-    private static final String RELEASE =
-            """
+    private static final String RELEASE = """
             UPDATE %1$s job SET attempts = job.attempts - 1, run_at = CASE WHEN run_at > %2$s THEN run_at ELSE %3$s END%4$s
               AND num_nulls(done_at) = 1 RETURNING 1""";
 

@@ -33,8 +33,7 @@ final class TableBacklog {
     private static final int DEAD_COUNT_REUSE = 100;
 
     /** Takes pass over rows without attempts, so these gather at the front. */
-    private static final String GIVE_UP =
-            """
+    private static final String GIVE_UP = """
             UPDATE %1$s SET run_at = 'infinity',
               error = coalesce(error, ('attempt ' || attempts || ' ended without a result: its node died or lost the lease')::%5$s)
             WHERE id = ANY (ARRAY(
@@ -74,11 +73,9 @@ final class TableBacklog {
 
     /** Without the index, this would read all waiting rows. */
     private Optional<Duration> oldest(Borrowed connection, JobTable table) throws SQLException {
-        String sql =
-                """
+        String sql = """
                 SELECT (1000 * extract(epoch FROM now() - run_at))::bigint FROM %s
-                WHERE %s AND attempts < %s AND run_at > '-infinity' ORDER BY run_at LIMIT 1"""
-                        .formatted(table.name(), table.due(leaseMillis), maxAttempts);
+                WHERE %s AND attempts < %s AND run_at > '-infinity' ORDER BY run_at LIMIT 1""".formatted(table.name(), table.due(leaseMillis), maxAttempts);
         return connection.query(sql, row -> Duration.ofMillis(row.getLong(1))).stream()
                 .findAny();
     }
@@ -128,18 +125,16 @@ final class TableBacklog {
             range += " AND (" + table.order() + ") <= " + key;
             bounds.addAll(upTo);
         }
-        String sql =
-                """
+        String sql = """
                 WITH swell_part AS (SELECT %2$s FROM %1$s WHERE %3$s AND attempts < %4$s%5$s ORDER BY %2$s LIMIT %6$s)
-                SELECT count(*), (SELECT ARRAY[%7$s] FROM (SELECT * FROM swell_part OFFSET %6$s - 1) last) FROM swell_part"""
-                        .formatted(
-                                table.name(),
-                                table.order(),
-                                table.due(leaseMillis),
-                                maxAttempts,
-                                range,
-                                PART,
-                                columns.stream().map(each -> each + "::text").collect(joining(", ")));
+                SELECT count(*), (SELECT ARRAY[%7$s] FROM (SELECT * FROM swell_part OFFSET %6$s - 1) last) FROM swell_part""".formatted(
+                        table.name(),
+                        table.order(),
+                        table.due(leaseMillis),
+                        maxAttempts,
+                        range,
+                        PART,
+                        columns.stream().map(each -> each + "::text").collect(joining(", ")));
         return connection
                 .query(
                         sql,

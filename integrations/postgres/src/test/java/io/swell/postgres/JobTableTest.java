@@ -25,11 +25,7 @@ class JobTableTest extends WithPostgres {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     order            | "order"    | uuid        | gen_random_uuid()        | timestamptz
                     public."Job ?%s" | "Job ?%s"  | text        | concat('it''s {"a", \\b}', n)| timestamp(3)
                     PUBLIC.Aufträge  | aufträge   | char(8)     | concat('k', n)           | timestamptz(0)
@@ -121,8 +117,7 @@ class JobTableTest extends WithPostgres {
 
     @Test
     void readsNoRowsThatAreDelayedOrDeadEvenWithOldStatistics() throws SQLException {
-        sql(
-                """
+        sql("""
                 ALTER TABLE jobs SET (autovacuum_enabled = off);
                 CREATE INDEX ON jobs (id) WHERE done_at IS NULL;
                 INSERT INTO jobs (done_at) SELECT now() FROM generate_series(1, 1000);

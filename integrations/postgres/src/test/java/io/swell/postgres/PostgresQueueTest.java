@@ -244,8 +244,7 @@ class PostgresQueueTest extends WithPostgres {
 
     @Test
     void aJobComesWithTheColumnsThatWereAskedFor() throws SQLException {
-        sql(
-                """
+        sql("""
                 ALTER TABLE jobs ADD "Body" jsonb DEFAULT '{"a": 1}', ADD tags text[] DEFAULT '{x,y}', ADD size int,
                   ADD sent timestamptz DEFAULT '2020-01-02 03:04Z'""");
         Job job = closing(queue.withColumns("Body", "tags", "size", "sent"))

@@ -30,8 +30,7 @@ abstract class WithPostgres {
 
     static final Duration LEASE = Duration.ofHours(1);
 
-    static final String TABLE_OF_0_2 =
-            """
+    static final String TABLE_OF_0_2 = """
             DROP TABLE jobs;
             CREATE TABLE jobs (id bigserial PRIMARY KEY, run_at timestamptz NOT NULL DEFAULT now(),
               attempts int NOT NULL DEFAULT 0, done_at timestamptz, error text);

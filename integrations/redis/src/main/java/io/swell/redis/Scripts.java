@@ -10,8 +10,7 @@ final class Scripts {
 
     private static final String BEGIN = "local stream, group = KEYS[1], ARGV[1]\n";
 
-    private static final String TOOLS =
-            """
+    private static final String TOOLS = """
             local function now()
               local time = redis.call('TIME')
               return time[1] * 1000 + math.floor(time[2] / 1000)
@@ -24,8 +23,7 @@ final class Scripts {
             """;
 
     /** 1 if the consumer has the entry in this attempt, 0 if another has it, -1 if it is not pending. Attempt 0 is any. */
-    private static final String OWNERSHIP =
-            """
+    private static final String OWNERSHIP = """
             local function ownership(id, attempt)
               local pending = redis.call('XPENDING', stream, group, id, id, 1)[1]
               if not pending then return -1 end
@@ -35,8 +33,7 @@ final class Scripts {
             """;
 
     /** The consumers that may have entries to claim. Removes Swell's unused ones, which Redis would keep for ever. */
-    private static final String CLAIMABLE =
-            """
+    private static final String CLAIMABLE = """
             local function claimable(lease)
               local found, time = {}, now()
               for _, fields in ipairs(redis.call('XINFO', 'CONSUMERS', stream, group)) do
@@ -53,8 +50,7 @@ final class Scripts {
             """;
 
     /** Returns the key's type, 1 if the server has the commands of 6.2, and its settings for memory. */
-    static final String CHECK =
-            """
+    static final String CHECK = """
             local kind = redis.call('TYPE', KEYS[1]).ok
             local range = redis.pcall('XRANGE', KEYS[1], '(0-1', '0-2')
             local memory = redis.pcall('INFO', 'memory')
@@ -66,8 +62,7 @@ final class Scripts {
      * the unread entries, and the age of the first in milliseconds. The last two are negative if they are not known: Redis' lag is wrong
      * once entries were deleted or trimmed, and an id that the producer chose need not be a time.
      */
-    static final String BACKLOG = BEGIN + TOOLS + CLAIMABLE
-            + """
+    static final String BACKLOG = BEGIN + TOOLS + CLAIMABLE + """
             local again = 0
             for _, consumer in ipairs(claimable(ARGV[2])) do
               again = again + (consumer.due and consumer.pending
@@ -87,8 +82,7 @@ final class Scripts {
             """;
 
     /** Arguments: after which id, up to which. Stops after about 1,000 entries or 1 MB, and then also returns the last id. */
-    static final String COUNT = BEGIN
-            + """
+    static final String COUNT = BEGIN + """
             local last, count, bytes = ARGV[2], 0, 0
             while count < 1000 and bytes < 1000000 do
               local entries = redis.call('XRANGE', stream, '(' .. last, ARGV[3], 'COUNT', 16)
@@ -103,8 +97,7 @@ final class Scripts {
             """;
 
     /** Arguments: consumer, lease, most entries. Returns id, attempt and fields of each; no fields if it was deleted. */
-    static final String CLAIM = BEGIN + TOOLS + CLAIMABLE
-            + """
+    static final String CLAIM = BEGIN + TOOLS + CLAIMABLE + """
             local claimed, most = {}, tonumber(ARGV[4])
             for _, from in ipairs(claimable(ARGV[3])) do
               if #claimed == most then break end
@@ -119,8 +112,7 @@ final class Scripts {
             """;
 
     /** Arguments: consumer, and id and attempt of each entry. Returns the ownership of each. */
-    static final String RENEW = BEGIN + OWNERSHIP
-            + """
+    static final String RENEW = BEGIN + OWNERSHIP + """
             local result = {}
             for i = 3, #ARGV, 2 do
               result[#result + 1] = ownership(ARGV[i], ARGV[i + 1])
@@ -130,8 +122,7 @@ final class Scripts {
             """;
 
     /** Arguments: as for {@link #RENEW}. */
-    static final String ACKNOWLEDGE = BEGIN + OWNERSHIP
-            + """
+    static final String ACKNOWLEDGE = BEGIN + OWNERSHIP + """
             for i = 3, #ARGV, 2 do
               if ownership(ARGV[i], ARGV[i + 1]) == 1 then redis.call('XACK', stream, group, ARGV[i]) end
             end
@@ -141,8 +132,7 @@ final class Scripts {
      * Arguments: consumer, id, attempt, most attempts, pause. After the last attempt it returns a list with the fields. Times are
      * rounded up by at most a 16th of the pause, which keeps the consumers for retries to a few hundred.
      */
-    static final String FAIL = BEGIN + TOOLS + OWNERSHIP
-            + """
+    static final String FAIL = BEGIN + TOOLS + OWNERSHIP + """
             local owned, attempt = ownership(ARGV[3], ARGV[4])
             if owned ~= 1 then return {} end
             if attempt >= tonumber(ARGV[5]) then
@@ -157,8 +147,7 @@ final class Scripts {
             """;
 
     /** Arguments: consumer, id, attempt, lease. The idle time is for consumers of version 0.2. */
-    static final String RELEASE = BEGIN + OWNERSHIP
-            + """
+    static final String RELEASE = BEGIN + OWNERSHIP + """
             local owned, attempt = ownership(ARGV[3], ARGV[4])
             if owned == 1 then
               redis.call('XCLAIM', stream, group, 'swell-retry-0', 0, ARGV[3], 'IDLE', ARGV[5], 'RETRYCOUNT', attempt - 1, 'JUSTID')
@@ -166,15 +155,13 @@ final class Scripts {
             """;
 
     /** Arguments: id. Makes an acknowledged entry pending again; returns 0 if it is no longer in the stream. */
-    static final String REVIVE = BEGIN
-            + """
+    static final String REVIVE = BEGIN + """
             if redis.call('XPENDING', stream, group, ARGV[2], ARGV[2], 1)[1] then return 1 end
             return #redis.call('XCLAIM', stream, group, 'swell-retry-0', 0, ARGV[2], 'RETRYCOUNT', 0, 'FORCE', 'JUSTID')
             """;
 
     /** Arguments: consumer. Its pending entries would be lost with it. */
-    static final String LEAVE = BEGIN
-            + """
+    static final String LEAVE = BEGIN + """
             if not redis.call('XPENDING', stream, group, '-', '+', 1, ARGV[2])[1] then
               redis.call('XGROUP', 'DELCONSUMER', stream, group, ARGV[2])
             end

@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class DaemonProcessesTest {
 
-    private static final Config CONFIG = ConfigFactory.parseString(
-            """
+    private static final Config CONFIG = ConfigFactory.parseString("""
             akka.cluster.sharded-daemon-process.keep-alive-interval = 1s
             swell.deployments.carts {
               hosted = false
@@ -71,11 +70,12 @@ class DaemonProcessesTest {
             kit.swell().scale("carts", DaemonProcesses.of(kit.system(), carts), () -> 0);
             eventually().untilAsserted(() -> assertThat(running).containsOnly("0/2", "1/2"));
 
-            eventually().untilAsserted(() -> kit.swell()
-                    .orders()
-                    .scale("carts", 0, Optional.empty())
-                    .toCompletableFuture()
-                    .join());
+            eventually()
+                    .untilAsserted(() -> kit.swell()
+                            .orders()
+                            .scale("carts", 0, Optional.empty())
+                            .toCompletableFuture()
+                            .join());
             eventually().untilAsserted(() -> {
                 assertThat(running).containsOnly("0/1");
                 var status = kit.swell()
@@ -90,9 +90,10 @@ class DaemonProcessesTest {
 
             var none = DaemonProcesses.of(
                     kit.system(), daemons.initWithContext(String.class, "none", 0, process -> Behaviors.empty()));
-            eventually().untilAsserted(() -> assertThatThrownBy(
-                            () -> none.size().toCompletableFuture().join())
-                    .hasMessageContaining("cannot be rescaled from 0"));
+            eventually()
+                    .untilAsserted(() -> assertThatThrownBy(
+                                    () -> none.size().toCompletableFuture().join())
+                            .hasMessageContaining("cannot be rescaled from 0"));
         }
     }
 

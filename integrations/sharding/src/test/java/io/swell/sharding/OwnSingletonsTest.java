@@ -90,13 +90,12 @@ class OwnSingletonsTest {
 
     /** @param cluster settings under {@code akka.cluster} */
     private ActorSystem<?> node(String host, String cluster) {
-        ActorSystem<?> system = NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString(
-                """
+        ActorSystem<?> system =
+                NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString("""
                 akka.remote.artery.canonical { hostname = "%s", port = 0 }
                 akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
                 akka.cluster { %s }
-                """
-                        .formatted(host, cluster))));
+                """.formatted(host, cluster))));
         systems.add(system);
         CompletableFuture<Boolean> up = new CompletableFuture<>();
         Runnable complete = () -> up.complete(true);

@@ -163,8 +163,9 @@ class DeploymentBeansTest {
                                     "[{\"text\": \"abc\"}]")
                             .body())
                     .isEqualToIgnoringNewLines("3");
-            await().atMost(PATIENCE).until(() -> context.getBean(MeterRegistry.class).getMeters().stream()
-                    .anyMatch(meter -> "lengths".equals(meter.getId().getTag("deployment"))));
+            await().atMost(PATIENCE)
+                    .until(() -> context.getBean(MeterRegistry.class).getMeters().stream()
+                            .anyMatch(meter -> "lengths".equals(meter.getId().getTag("deployment"))));
         }
 
         assertThat(events)

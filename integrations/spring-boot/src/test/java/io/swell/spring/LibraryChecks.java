@@ -163,10 +163,13 @@ abstract class LibraryChecks {
                 .isExactlyInstanceOf(RuntimeException.class)
                 .hasMessage("the lamp is broken");
         assertThatThrownBy(desk()::checkForm)
-                .isInstanceOfSatisfying(BindException.class, errors -> assertThat(errors.getFieldErrors("age"))
-                        .singleElement()
-                        .satisfies(error -> assertThat(error.getCode()).isEqualTo("tooYoung"))
-                        .satisfies(error -> assertThat(error.getArguments()).containsExactly(16)));
+                .isInstanceOfSatisfying(
+                        BindException.class,
+                        errors -> assertThat(errors.getFieldErrors("age"))
+                                .singleElement()
+                                .satisfies(error -> assertThat(error.getCode()).isEqualTo("tooYoung"))
+                                .satisfies(error ->
+                                        assertThat(error.getArguments()).containsExactly(16)));
     }
 
     @Test
@@ -197,8 +200,9 @@ abstract class LibraryChecks {
     @Test
     void anExceptionLosesTheFieldsThatCannotBeSent(CapturedOutput output) throws IOException {
         assertThatThrownBy(() -> desk().fail("attached"))
-                .isInstanceOfSatisfying(Desk.Attached.class, arrived -> assertThat(arrived.thread == null)
-                        .isEqualTo(way != Way.PLAIN));
+                .isInstanceOfSatisfying(
+                        Desk.Attached.class,
+                        arrived -> assertThat(arrived.thread == null).isEqualTo(way != Way.PLAIN));
         assertNamedAtReplica(output, "fields of exceptions", "without some fields", "Attached.thread");
     }
 

@@ -45,11 +45,12 @@ class RestartsIT {
             assertThat(ports).allMatch(Applications::isFree);
         }
 
-        await().atMost(Duration.ofSeconds(30)).pollInSameThread().untilAsserted(() -> assertThat(
-                        Thread.getAllStackTraces().keySet())
-                .filteredOn(thread -> !before.contains(thread))
-                .extracting(Thread::getName)
-                .filteredOn(name -> !SHARED.matcher(name).matches())
-                .isEmpty());
+        await().atMost(Duration.ofSeconds(30))
+                .pollInSameThread()
+                .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+                        .filteredOn(thread -> !before.contains(thread))
+                        .extracting(Thread::getName)
+                        .filteredOn(name -> !SHARED.matcher(name).matches())
+                        .isEmpty());
     }
 }

@@ -131,9 +131,13 @@ class StartChecksTest {
     void aDeploymentThatCannotRunHereLeavesTheNodeReadyAndShowsInHealth(CapturedOutput output) {
         try (ConfigurableApplicationContext context =
                 Applications.small(Post.class).run("--swell.deployments.mailer.resources.gpu=1")) {
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                            health(context, "swellDeployments").getDetails().toString())
-                    .contains("healthy=1 of 1 replicas run", "mailer=0 of 1 replicas run; no node has capacity for 1"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(health(context, "swellDeployments")
+                                    .getDetails()
+                                    .toString())
+                            .contains(
+                                    "healthy=1 of 1 replicas run",
+                                    "mailer=0 of 1 replicas run; no node has capacity for 1"));
 
             assertThat(health(context, "swellDeployments").getStatus().getCode())
                     .isEqualTo("DEGRADED");
@@ -146,9 +150,10 @@ class StartChecksTest {
     void aBeanThatThrowsAtTheStartKeepsItsNodeFromBeingReady() {
         try (ConfigurableApplicationContext context =
                 Applications.small(Throwing.class).run()) {
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                            context.getBean(Swell.class).condition().whyNotReady())
-                    .hasValueSatisfying(why -> assertThat(why).contains("throwing", "no licence")));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(
+                                    context.getBean(Swell.class).condition().whyNotReady())
+                            .hasValueSatisfying(why -> assertThat(why).contains("throwing", "no licence")));
         }
     }
 
@@ -184,7 +189,8 @@ class StartChecksTest {
         Thread worker();
     }
 
-    record Reader(UnchangedShelf shelf, @SwellClient("remote") Remote remote) {}
+    record Reader(
+            UnchangedShelf shelf, @SwellClient("remote") Remote remote) {}
 
     @Transactional
     record Lending(Shelf shelf) {

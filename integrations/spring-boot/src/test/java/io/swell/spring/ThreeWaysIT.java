@@ -110,8 +110,11 @@ class ThreeWaysIT {
 
         @Override
         void assertMethodLogged(CapturedOutput output, String... texts) {
-            requireNonNull(host).awaitLine("the method's line", PATIENCE, line -> Stream.of(texts)
-                    .allMatch(line::contains));
+            requireNonNull(host)
+                    .awaitLine(
+                            "the method's line",
+                            PATIENCE,
+                            line -> Stream.of(texts).allMatch(line::contains));
         }
 
         @AfterAll

@@ -58,10 +58,13 @@ class WebApplicationIT {
             await().atMost(PATIENCE).until(() -> status(server, "/actuator/health/readiness") == 200);
             assertThat(Applications.get(server, "/actuator/health").join().body())
                     .contains("\"swell\":{\"status\":\"UP\"}");
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                            Applications.get(server, "/actuator/health").join().body())
-                    .contains(
-                            "\"swellDeployments\":{\"status\":\"UP\",\"details\":{\"greeter\":\"1 of 1 replicas run"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(Applications.get(server, "/actuator/health")
+                                            .join()
+                                            .body())
+                                    .contains(
+                                            "\"swellDeployments\":{\"status\":\"UP\",\"details\":{\"greeter\":\"1 of 1 replicas run"));
             assertThat(status(server, "/actuator/metrics/swell.up")).isEqualTo(200);
 
             Web web = context.getBean(Web.class);

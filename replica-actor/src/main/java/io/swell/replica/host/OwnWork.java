@@ -33,7 +33,10 @@ public final class OwnWork implements Extension {
      * @param finish blocks until it has ended
      * @param resume begins it again afterwards; null if that is impossible
      */
-    public record Part(Supplier<String> name, AutoCloseable finish, @Nullable Runnable resume) {
+    public record Part(
+            Supplier<String> name,
+            AutoCloseable finish,
+            @Nullable Runnable resume) {
 
         public Part(Supplier<String> name, AutoCloseable finish) {
             this(name, finish, null);

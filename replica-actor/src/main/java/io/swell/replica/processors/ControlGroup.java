@@ -46,9 +46,9 @@ public final class ControlGroup {
                 .reduce((covered, later) -> later)
                 .map(line -> line.split(" ", -1));
         try {
-            return new ControlGroup(
-                    mount.map(fields -> upwards(Path.of(own), Path.of(fields[3]), root.resolve(fields[4].substring(1))))
-                            .orElse(List.of()));
+            return new ControlGroup(mount.map(
+                            fields -> upwards(Path.of(own), Path.of(fields[3]), root.resolve(fields[4].substring(1))))
+                    .orElse(List.of()));
         } catch (InvalidPathException e) {
             return new ControlGroup(List.of()); // a name that this JVM's locale cannot encode
         }

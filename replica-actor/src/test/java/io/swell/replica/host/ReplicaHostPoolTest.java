@@ -133,8 +133,10 @@ final class ReplicaHostPoolTest {
     void ownWorkBeginsAgainWhenTheSealIsNotRenewed() {
         TestProbe<String> steps = fixture.kit.createTestProbe(String.class);
         OwnWork work = OwnWork.get(fixture.kit.system());
-        work.add(new OwnWork.Part(() -> "the export", () -> steps.ref().tell("finish"), () -> steps.ref()
-                .tell("resume")));
+        work.add(new OwnWork.Part(
+                () -> "the export",
+                () -> steps.ref().tell("finish"),
+                () -> steps.ref().tell("resume")));
         for (int renewal = 0; renewal < 3; renewal++) {
             fixture.host.tell(new HostCommand.SealHost(HostFixture.TERM, false));
             fixture.letHostCatchUp();

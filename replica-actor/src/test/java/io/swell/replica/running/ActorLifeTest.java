@@ -197,7 +197,8 @@ final class ActorLifeTest {
         piped.replyTo().tell("survived");
         assertThat(fixture.expectResponse(1)).isEqualTo("survived");
         fixture.whileTimersRun(
-                Duration.ofSeconds(1), () -> assertThat(fixture.expectFailure(2).message())
+                Duration.ofSeconds(1),
+                () -> assertThat(fixture.expectFailure(2).message())
                         .contains("failed while it had the request", "cannot parse"));
     }
 

@@ -49,16 +49,14 @@ final class ActorMailboxTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             noting.mailbox-type = "%1$s"
             noting-threads { type = Dispatcher, mailbox-type = "%1$s" }
             insisting-threads { type = Dispatcher, mailbox-requirement = "%2$s" }
             small-stash { mailbox-type = akka.dispatch.UnboundedDequeBasedMailbox, stash-capacity = 2 }
             akka.actor.mailbox.requirements { "%2$s" = noting }
             akka.actor.deployment { "/*/handler-3".mailbox = noting, "/*/handler-3/*/actor-3".mailbox = noting }
-            """
-                    .formatted(Noting.class.getName(), Notes.class.getName());
+            """.formatted(Noting.class.getName(), Notes.class.getName());
 
     /** What has entered any {@link Noting} mailbox. */
     private static final Queue<Object> ENQUEUED = new ConcurrentLinkedQueue<>();
@@ -202,12 +200,11 @@ final class ActorMailboxTest {
     @ParameterizedTest
     @ValueSource(strings = {"props", "dispatcher", "class"})
     void theProgramsMailboxHasOnlyTheActorsOwnMessages(String chosenBy) {
-        Props props =
-                switch (chosenBy) {
-                    case "props" -> clerk.withMailbox("noting");
-                    case "dispatcher" -> clerk.withDispatcher("noting-threads");
-                    default -> Props.create(Demanding.class, Demanding::new);
-                };
+        Props props = switch (chosenBy) {
+            case "props" -> clerk.withMailbox("noting");
+            case "dispatcher" -> clerk.withDispatcher("noting-threads");
+            default -> Props.create(Demanding.class, Demanding::new);
+        };
 
         fixture.route(fixture.routee(Routee.ofClassic(props)), "a", "remind", "b");
 

@@ -65,8 +65,7 @@ final class RemoteCallerTest {
     private final ActorRef<ReplicaCommand> remote = fromAfar(local);
 
     private static Config remote(String... bound) {
-        Config config = ConfigFactory.parseString(
-                """
+        Config config = ConfigFactory.parseString("""
                 akka.actor.provider = cluster
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.cluster.jmx.enabled = off

@@ -275,10 +275,12 @@ final class ReplicaLifeTest {
 
         fixture.host.expectMessage(
                 new ReplicaNews.Failed(REPLICA, "the actor child failed: IllegalStateException: died"));
-        fixture.handle.receiveSeveralMessages(2).forEach(answer -> assertThat(answer)
-                .asString()
-                .contains("ReplicaStopped")
-                .contains("failed while it had the request", "crashed=true"));
+        fixture.handle
+                .receiveSeveralMessages(2)
+                .forEach(answer -> assertThat(answer)
+                        .asString()
+                        .contains("ReplicaStopped")
+                        .contains("failed while it had the request", "crashed=true"));
         fixture.host.expectTerminated(replica);
     }
 

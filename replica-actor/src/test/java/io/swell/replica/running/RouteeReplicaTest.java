@@ -347,8 +347,8 @@ final class RouteeReplicaTest {
     @ValueSource(strings = {"error", "warning", "info", "debug"})
     void aFailureCountsBelowAClassicSupervisorOfTheProgram(String level) {
         int logLevel = Logging.levelFor(level).get().asInt();
-        start(Routee.ofClassic(
-                Props.create(Resuming.class, () -> new Resuming(Props.create(Classic.class, Classic::new), logLevel))));
+        start(Routee.ofClassic(Props.create(
+                Resuming.class, () -> new Resuming(Props.create(Classic.class, Classic::new), logLevel))));
 
         send("a", "bad", "b");
 

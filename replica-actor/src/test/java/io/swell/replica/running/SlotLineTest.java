@@ -27,13 +27,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SlotLineTest {
 
     /** Only resolves refs of other processes; nothing is sent. */
-    private static final ActorTestKit KIT = ActorTestKit.create(ConfigFactory.parseString(
-                    """
+    private static final ActorTestKit KIT =
+            ActorTestKit.create(ConfigFactory.parseString("""
                     akka.actor.provider = cluster
                     akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                     akka.cluster.jmx.enabled = off
-                    """)
-            .withFallback(ConfigFactory.load()));
+                    """).withFallback(ConfigFactory.load()));
 
     private static final ActorRef<HandleCommand> A = handle(1);
     private static final ActorRef<HandleCommand> B = handle(2);

@@ -148,9 +148,9 @@ public final class ProcessParts implements HandleRegistry {
             BacklogTakers.start(system, parts::spawnHandle, NodeHealth.get(system)::isLeaving);
         }
         FirstRuns.get(system).add(parts.metrics::refresh);
-        parts.management.ifPresent(
-                endpoint -> settings.deployments().stream().findFirst().ifPresent(any -> FirstRuns.get(system)
-                        .add(() -> endpoint.answerItself(any.id(), system))));
+        parts.management.ifPresent(endpoint -> settings.deployments().stream()
+                .findFirst()
+                .ifPresent(any -> FirstRuns.get(system).add(() -> endpoint.answerItself(any.id(), system))));
         LoneNode.hurryStart(system, parts.controller, parts.pusher);
         Joining.warnIfOutside(system);
         OtherToolkitWatch.start(system);
@@ -258,8 +258,9 @@ public final class ProcessParts implements HandleRegistry {
         servers.connect(new Servers.Links(system, process, pusher, directory, this));
         QueueWorkers.get(system)
                 .connect(
-                        pusher, (worker, nanos) -> slotUsed(worker, nanos, 1), (worker, jobs) -> NodeMetrics.get(system)
-                                .bind(new WorkerMeters(worker, jobs)));
+                        pusher,
+                        (worker, nanos) -> slotUsed(worker, nanos, 1),
+                        (worker, jobs) -> NodeMetrics.get(system).bind(new WorkerMeters(worker, jobs)));
         this.management = settings.management().enabled()
                 ? Optional.of(ManagementEndpoint.start(system, settings, controller, this::outsideCalls))
                 : Optional.empty();

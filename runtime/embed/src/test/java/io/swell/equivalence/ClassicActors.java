@@ -409,9 +409,10 @@ final class ClassicActors {
         final class Turnstile extends AbstractFSM<String, Integer> {
             Turnstile(Trace trace) {
                 startWith("locked", 0);
-                when("locked", matchAnyEvent((coin, coins) -> goTo("open")
-                        .using(coins + 1)
-                        .replying("coins: " + (coins + 1))));
+                when(
+                        "locked",
+                        matchAnyEvent(
+                                (coin, coins) -> goTo("open").using(coins + 1).replying("coins: " + (coins + 1))));
                 when("open", SOON, matchEventEquals(StateTimeout(), (silence, coins) -> goTo("locked")));
                 onTransition((String from, String to) -> trace.actor(from + " to " + to));
                 initialize();

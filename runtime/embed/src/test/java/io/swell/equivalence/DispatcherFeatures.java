@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 /** Akka's chapters on dispatchers. */
 final class DispatcherFeatures {
 
-    static final String SETTINGS =
-            """
+    static final String SETTINGS = """
             files-dispatcher { type = Dispatcher, executor = thread-pool-executor, thread-pool-executor.fixed-pool-size = 2 }
             pinned-dispatcher { type = PinnedDispatcher, executor = thread-pool-executor, thread-pool-executor.allow-core-timeout = off }
             """;
@@ -50,9 +49,11 @@ final class DispatcherFeatures {
     }
 
     static Feature runsFuturesOnItsDispatcher() {
-        return classic(trace -> props(trace, (actor, message, same) -> actor.getContext()
-                                .getDispatcher()
-                                .execute(() -> trace.note("future", dispatcher())))
+        return classic(trace -> props(
+                                trace,
+                                (actor, message, same) -> actor.getContext()
+                                        .getDispatcher()
+                                        .execute(() -> trace.note("future", dispatcher())))
                         .withDispatcher("files-dispatcher"))
                 .whenSent("a")
                 .shows("future: files-dispatcher");

@@ -32,8 +32,7 @@ import scala.Option;
 /** Akka's chapters on mailboxes. */
 final class MailboxFeatures {
 
-    static final String SETTINGS =
-            """
+    static final String SETTINGS = """
             shortest-first.mailbox-type = "io.swell.equivalence.MailboxFeatures$ShortestFirst"
             stamping.mailbox-type = "io.swell.equivalence.MailboxFeatures$Stamping"
             akka.actor.mailbox.requirements."io.swell.equivalence.MailboxFeatures$Stamps" = stamping

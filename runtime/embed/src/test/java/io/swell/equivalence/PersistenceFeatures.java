@@ -138,8 +138,7 @@ final class PersistenceFeatures {
         return """
                 akka.persistence.journal.plugin = akka.persistence.journal.inmem
                 akka.persistence.snapshot-store { plugin = akka.persistence.snapshot-store.local, local.dir = %s }
-                """
-                .formatted(ConfigUtil.quoteString(snapshots.toString()));
+                """.formatted(ConfigUtil.quoteString(snapshots.toString()));
     }
 
     private static Feature restartingDiary() {

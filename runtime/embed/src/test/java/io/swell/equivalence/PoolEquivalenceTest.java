@@ -144,8 +144,9 @@ class PoolEquivalenceTest {
                 + SerializationFeatures.SETTINGS
                 + PersistenceFeatures.settings(snapshots)
                 + cases.stream()
-                        .flatMap(it -> it.behindSwell().map(trace -> "swell.deployments.%s.replicas = %d\n"
-                                .formatted(trace.id(), it.feature().actors())))
+                        .flatMap(it -> it.behindSwell()
+                                .map(trace -> "swell.deployments.%s.replicas = %d\n"
+                                        .formatted(trace.id(), it.feature().actors())))
                         .collect(joining());
     }
 

@@ -44,8 +44,7 @@ import java.util.function.Function;
 /** Akka's chapters on serialization, and the messages that a pool takes without any. */
 final class SerializationFeatures {
 
-    static final String SETTINGS =
-            """
+    static final String SETTINGS = """
             akka.actor.serializers.stamping = "io.swell.equivalence.SerializationFeatures$TripCounter"
             akka.actor.serialization-bindings {
               "io.swell.equivalence.Protocol$Stamped" = stamping

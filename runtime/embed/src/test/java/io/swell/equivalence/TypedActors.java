@@ -454,18 +454,22 @@ final class TypedActors {
     }
 
     static Feature unstashesOneAtATimeIntoTheSameBehavior() {
-        return typed(trace -> Behaviors.withStash(10, stash -> Behaviors.receive(Object.class)
-                        .onMessage(Ask.class, ask -> {
-                            if (ask.is("next")) {
-                                return stash.unstash(Behaviors.same(), 1, first -> new Protocol.Envelope((Ask) first));
-                            }
-                            stash.stash(ask);
-                            return Behaviors.same();
-                        })
-                        .onMessage(
-                                Protocol.Envelope.class,
-                                unstashed -> unstashed.content().answer(unstashed.content() + " of " + stash.size()))
-                        .build()))
+        return typed(trace -> Behaviors.withStash(
+                        10,
+                        stash -> Behaviors.receive(Object.class)
+                                .onMessage(Ask.class, ask -> {
+                                    if (ask.is("next")) {
+                                        return stash.unstash(
+                                                Behaviors.same(), 1, first -> new Protocol.Envelope((Ask) first));
+                                    }
+                                    stash.stash(ask);
+                                    return Behaviors.same();
+                                })
+                                .onMessage(
+                                        Protocol.Envelope.class,
+                                        unstashed ->
+                                                unstashed.content().answer(unstashed.content() + " of " + stash.size()))
+                                .build()))
                 .whenSent("a", "b", "next", "c", "next")
                 .shows("caller: a of 1", "caller: b of 1");
     }

@@ -36,8 +36,7 @@ class AkkaSettingsTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private static final String CLUSTER =
-            """
+    private static final String CLUSTER = """
             akka {
               actor.provider = cluster
               actor.testkit.typed.filter-leeway = 60s
@@ -92,13 +91,15 @@ class AkkaSettingsTest {
     void eachDataCenterHasItsOwnControllerAndActors() {
         ActorSystem<?> first = system("akka.cluster.multi-data-center.self-data-center = north");
         ActorSystem<?> second = system("akka.cluster.multi-data-center.self-data-center = south");
-        await().atMost(PATIENCE).until(() -> systems.stream()
-                .allMatch(it -> Cluster.get(it).state().members().size() == 2));
+        await().atMost(PATIENCE)
+                .until(() -> systems.stream()
+                        .allMatch(it -> Cluster.get(it).state().members().size() == 2));
         ActorRef<Where> north = router(first, "north");
         ActorRef<Where> south = router(second, "south");
 
-        await().atMost(PATIENCE).during(Duration.ofSeconds(2)).until(() -> !ask(north)
-                .isEmpty());
+        await().atMost(PATIENCE)
+                .during(Duration.ofSeconds(2))
+                .until(() -> !ask(north).isEmpty());
         for (int i = 0; i < 20; i++) {
             assertThat(List.of(ask(north), ask(south))).containsExactly("north", "south");
         }

@@ -41,15 +41,14 @@ class ChainedCallsTest {
         }
     }
 
-    private static final ActorSystem<Void> SYSTEM = NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString(
-            """
+    private static final ActorSystem<Void> SYSTEM =
+            NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString("""
             akka.remote.artery.canonical.port = 0
             akka.coordinated-shutdown.exit-jvm = off
             swell.handle.request-timeout = 1h
             swell.deployment-defaults { handler = "%s", max-ongoing-requests = 1, resources.cpu = 0.01 }
             swell.deployments { page {}, report {}, orders {}, stock {}, left {}, right {} }
-            """
-                    .formatted(Scripted.class.getName()))));
+            """.formatted(Scripted.class.getName()))));
 
     @AfterAll
     static void stop() throws Exception {
@@ -116,12 +115,15 @@ class ChainedCallsTest {
                         .get())
                 .isEqualTo("done");
 
-        TestProbe.create(SYSTEM).awaitAssert(Duration.ofSeconds(60), () -> assertThat(Swell.get(SYSTEM)
-                        .status(Duration.ofSeconds(30))
-                        .toCompletableFuture()
-                        .join()
-                        .deployments())
-                .anyMatch(status -> status.reason().contains("the cycle orders → stock → orders")));
+        TestProbe.create(SYSTEM)
+                .awaitAssert(
+                        Duration.ofSeconds(60),
+                        () -> assertThat(Swell.get(SYSTEM)
+                                        .status(Duration.ofSeconds(30))
+                                        .toCompletableFuture()
+                                        .join()
+                                        .deployments())
+                                .anyMatch(status -> status.reason().contains("the cycle orders → stock → orders")));
     }
 
     @Test
@@ -146,7 +148,8 @@ class ChainedCallsTest {
                         .get())
                 .cause()
                 .hasMessageContaining("declined the request: loading")
-                .isInstanceOfSatisfying(RequestFailure.class, failure -> assertThat(failure.isRetryable())
-                        .isTrue());
+                .isInstanceOfSatisfying(
+                        RequestFailure.class,
+                        failure -> assertThat(failure.isRetryable()).isTrue());
     }
 }

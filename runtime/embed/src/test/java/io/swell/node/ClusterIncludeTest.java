@@ -32,16 +32,19 @@ class ClusterIncludeTest {
         @Override
         public Receive createReceive() {
             return receiveBuilder()
-                    .match(Print.class, print -> getSender()
-                            .tell(new Printed(print.text().length(), "x".repeat(print.replyLength())), getSelf()))
+                    .match(
+                            Print.class,
+                            print -> getSender()
+                                    .tell(
+                                            new Printed(print.text().length(), "x".repeat(print.replyLength())),
+                                            getSelf()))
                     .build();
         }
     }
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private static final String CLUSTER =
-            """
+    private static final String CLUSTER = """
             akka { actor.provider = cluster, loggers = ["akka.event.slf4j.Slf4jLogger"], logger-startup-timeout = 2m }
             akka.remote.artery { canonical { hostname = "127.0.0.1", port = 0 }, bind.bind-timeout = 2m }
             akka.coordinated-shutdown.run-by-actor-system-terminate = off
@@ -52,8 +55,7 @@ class ClusterIncludeTest {
             swell.deployments { printer {}, echo.handler = "io.swell.node.PayloadsBetweenNodesTest$Echo" }
             """;
 
-    private static final String LARGE_CONNECTION =
-            """
+    private static final String LARGE_CONNECTION = """
             akka.remote.artery {
               large-message-destinations += "/system/swell-large-messages"
               advanced { maximum-large-frame-size = 8200 KiB, large-buffer-pool-size = 4, inbound-lanes = 1 }

@@ -87,9 +87,7 @@ class CustomMetricTest {
     }
 
     private static Config config() {
-        return NodeMain.withDefaults(
-                ConfigFactory.parseString(
-                        """
+        return NodeMain.withDefaults(ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = 0
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.replica-host.report-interval = 100ms

@@ -18,9 +18,7 @@ class FatalErrorTest {
     public static final class Program {
 
         public static void main(String[] none) {
-            Swell swell = Swell.node(
-                            ConfigFactory.parseString(
-                                    """
+            Swell swell = Swell.node(ConfigFactory.parseString("""
                                     akka.remote.artery.canonical.port = 0
                                     swell.management.enabled = false
                                     swell.deployments.risky.autoscaling.max-replicas = 1

@@ -35,10 +35,7 @@ class HungDeploymentTest {
         }
     }
 
-    private final ActorSystem<Void> system = NodeMain.start(
-            NodeMain.withDefaults(
-                    ConfigFactory.parseString(
-                            """
+    private final ActorSystem<Void> system = NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString("""
                     akka.remote.artery.canonical.port = 0
                     akka.coordinated-shutdown.exit-jvm = off
                     swell.controller.start-backoff-min = 50ms

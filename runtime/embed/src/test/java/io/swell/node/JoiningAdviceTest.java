@@ -7,8 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class JoiningAdviceTest {
 
-    private static final String BOOTSTRAPS_DEFAULTS =
-            """
+    private static final String BOOTSTRAPS_DEFAULTS = """
             akka { extensions = [], cluster.seed-nodes = [], discovery.method = "<method>" }
             akka.management.cluster.bootstrap.contact-point-discovery.discovery-method = akka.discovery
             akka.management.cluster.bootstrap.contact-point-discovery.required-contact-point-nr = 2

@@ -18,18 +18,14 @@ import org.junit.jupiter.api.Test;
 class JoiningTest {
 
     private final ActorSystem<Void> system = ActorSystem.create(
-            Behaviors.empty(),
-            "any-name",
-            ConfigFactory.parseString(
-                            """
+            Behaviors.empty(), "any-name", ConfigFactory.parseString("""
                             akka {
                               actor.provider = cluster
                               remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                               cluster { roles = [controller, replicas, handle], jmx.enabled = off }
                               actor.testkit.typed.filter-leeway = 30s
                             }
-                            """)
-                    .withFallback(ConfigFactory.load()));
+                            """).withFallback(ConfigFactory.load()));
 
     @AfterEach
     void stop() throws Exception {

@@ -25,8 +25,7 @@ class LoneNodeTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private static final String SLOW_TIMERS =
-            """
+    private static final String SLOW_TIMERS = """
             include "swell-node.conf"
             akka.remote.artery.canonical.port = 0
             akka.cluster {

@@ -50,21 +50,18 @@ class MeasuredSlotsIT {
     private final CompletableFuture<String> answer = new CompletableFuture<>();
 
     private Swell start(String roles) {
-        Config config = ConfigFactory.parseString(
-                """
+        Config config = ConfigFactory.parseString("""
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
                 akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s], jmx.enabled = off }
                 akka.cluster.failure-detector.acceptable-heartbeat-pause = 3m
                 akka.coordinated-shutdown.exit-jvm = off
                 swell { cluster.state-folder = null, management.enabled = false, longest-job = 10m, recorder.file = %s }
                 swell.deployments.supplier { max-ongoing-requests = auto, max-auto-requests = 50 }
-                """
-                        .formatted(
-                                ports.get(systems.size()),
-                                ports.get(0),
-                                roles,
-                                ConfigUtil.quoteString(
-                                        folder.resolve(systems.size() + ".rec").toString())));
+                """.formatted(
+                ports.get(systems.size()),
+                ports.get(0),
+                roles,
+                ConfigUtil.quoteString(folder.resolve(systems.size() + ".rec").toString())));
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "swell", NodeMain.withDefaults(config));
         systems.add(system);
         return Swell.node(system)

@@ -47,8 +47,7 @@ class NodePoolIT {
 
     private static final BlockingQueue<ActorSystem<Void>> STARTED = new LinkedBlockingQueue<>();
 
-    private static final String COMMON =
-            """
+    private static final String COMMON = """
             akka.remote.artery.canonical.port = 0
             akka.coordinated-shutdown.exit-jvm = off
             akka.cluster.failure-detector.acceptable-heartbeat-pause = 60s
@@ -195,11 +194,13 @@ class NodePoolIT {
                 .scale(deployment, replicas, Optional.empty())
                 .toCompletableFuture()
                 .join();
-        TestProbe.create(front).awaitAssert(LONG, () -> assertThat(
-                        swell.status(LONG).toCompletableFuture().join().deployments().stream()
-                                .mapToInt(each -> each.running())
-                                .sum())
-                .isEqualTo(thenRunning));
+        TestProbe.create(front)
+                .awaitAssert(
+                        LONG,
+                        () -> assertThat(swell.status(LONG).toCompletableFuture().join().deployments().stream()
+                                        .mapToInt(each -> each.running())
+                                        .sum())
+                                .isEqualTo(thenRunning));
     }
 
     private static <T> @Nullable T next(BlockingQueue<T> queue) throws InterruptedException {

@@ -54,8 +54,7 @@ class PayloadsBetweenNodesTest {
         }
     }
 
-    private static final String CONFIG =
-            """
+    private static final String CONFIG = """
             akka.remote.artery.canonical.port = 0
             akka.coordinated-shutdown.exit-jvm = off
             swell.replica-host.resources.cpu = 4
@@ -122,8 +121,10 @@ class PayloadsBetweenNodesTest {
             try {
                 assertThat(handle.call("sent after it")).succeedsWithin(LONG);
                 assertThat(swell.orders().scale("removed", 0, Optional.empty())).succeedsWithin(LONG);
-                await().atMost(LONG).until(() -> swell.status(LONG).toCompletableFuture().join().deployments().stream()
-                        .anyMatch(it -> it.deployment().name().equals("removed") && it.running() + it.draining() == 0));
+                await().atMost(LONG)
+                        .until(() -> swell.status(LONG).toCompletableFuture().join().deployments().stream()
+                                .anyMatch(it ->
+                                        it.deployment().name().equals("removed") && it.running() + it.draining() == 0));
                 assertThat(swell.orders().scale("removed", 1, Optional.empty())).succeedsWithin(LONG);
                 assertThatThrownBy(() -> late.get(1, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
             } finally {

@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PlatformFileTest {
 
     private static final String ROLES = "akka.cluster.roles";
-    private static final String VARIABLES =
-            """
+    private static final String VARIABLES = """
             POD_IP = "::1", POD_ROLE = replica, SERVE_HTTP = "true", SERVE_CALLERS = "true"
             """;
 

@@ -16,8 +16,7 @@ class PodDefaultsTest {
             Map.of("KUBERNETES_SERVICE_HOST", "127.0.0.1", "POD_IP", "127.0.0.7");
     private static final String RECOMMENDS = "swell.deployment-defaults.autoscaling.recommend-only";
     private static final String EXITS = "akka.coordinated-shutdown.exit-jvm";
-    private static final String SHOP =
-            """
+    private static final String SHOP = """
             akka.discovery.swell-pods.class = Discovery
             swell { kubernetes.pods = "app=shop", deployments.shop.server = true }
             """;

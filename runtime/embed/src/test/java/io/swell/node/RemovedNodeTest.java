@@ -31,10 +31,7 @@ class RemovedNodeTest {
 
     @Test
     void aDownedNodeShutsDownWithoutWaitingForRequests() throws Exception {
-        ActorSystem<Void> system = NodeMain.start(
-                NodeMain.withDefaults(
-                        ConfigFactory.parseString(
-                                """
+        ActorSystem<Void> system = NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString("""
                                 akka.remote.artery.canonical.port = 0
                                 akka.coordinated-shutdown.exit-jvm = off
                                 swell.deployments.endless {

@@ -100,9 +100,7 @@ class SingleNodeTest {
     }
 
     private static Config config() {
-        return NodeMain.withDefaults(
-                ConfigFactory.parseString(
-                        """
+        return NodeMain.withDefaults(ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = 0
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.deployments.echo {

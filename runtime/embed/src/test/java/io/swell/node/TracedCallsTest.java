@@ -47,8 +47,7 @@ class TracedCallsTest {
     private static final InMemorySpanExporter SPANS = InMemorySpanExporter.create();
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    private static final String CONFIG =
-            """
+    private static final String CONFIG = """
             swell.replica-host.resources.cpu = 4
             swell.deployments {
               front.handler = "io.swell.node.TracedCallsTest$Front"

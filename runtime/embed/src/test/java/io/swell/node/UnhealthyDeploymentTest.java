@@ -40,10 +40,7 @@ class UnhealthyDeploymentTest {
         }
     }
 
-    private final ActorSystem<Void> system = NodeMain.start(
-            NodeMain.withDefaults(
-                    ConfigFactory.parseString(
-                            """
+    private final ActorSystem<Void> system = NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString("""
                     akka.remote.artery.canonical.port = 0
                     akka.coordinated-shutdown.exit-jvm = off
                     swell.controller { start-backoff-min = 50ms, max-start-failures = 3 }

@@ -96,10 +96,11 @@ class DrawnOutagesTest {
                     .map(it -> it.fault() + (it.fault() == Outage.Fault.REPLACEMENT ? "" : " at the " + it.victim()))
                     .collect(Collectors.joining(" and "))
                     .toLowerCase(Locale.ROOT);
-            result.flaws().forEach(flaw -> kinds.computeIfAbsent(
-                            flaw + (result.isKnown(flaw) ? " (known)" : "") + " after " + faults,
-                            any -> new ArrayList<>())
-                    .add(result.load().story()));
+            result.flaws()
+                    .forEach(flaw -> kinds.computeIfAbsent(
+                                    flaw + (result.isKnown(flaw) ? " (known)" : "") + " after " + faults,
+                                    any -> new ArrayList<>())
+                            .add(result.load().story()));
         }
         kinds.forEach((kind, stories) -> System.out.println("kind: " + kind + ": stories " + stories));
         System.out.printf(

@@ -36,8 +36,7 @@ class LostRepliesTest {
     private static final int BURST = 200;
 
     private static ActorTestKit start(int port, int boundPort) {
-        String settings =
-                """
+        String settings = """
                 akka.actor.provider = cluster
                 akka.cluster { roles = [handle], jmx.enabled = off }
                 akka.remote.artery { canonical { hostname = "127.0.0.1", port = %d }, bind.port = %d }

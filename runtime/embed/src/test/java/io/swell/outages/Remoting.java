@@ -35,15 +35,12 @@ record Remoting(int frameKib, boolean hasLarge, int outboundLanes, int queue) {
                  maximum-frame-size = %d KiB, outbound-lanes = %d, outbound-message-queue-size = %d
                  maximum-large-frame-size = 8200 KiB, large-buffer-pool-size = 4, buffer-pool-size = 32, inbound-lanes = 1
                }
-               """
-                .formatted(
-                        hasLarge ? "\"/system/swell-large-messages\", " : "",
-                        String.join(
-                                ", ",
-                                ofControl.stream().map("\"%s\""::formatted).toList()),
-                        frameKib,
-                        outboundLanes,
-                        queue);
+               """.formatted(
+                hasLarge ? "\"/system/swell-large-messages\", " : "",
+                String.join(", ", ofControl.stream().map("\"%s\""::formatted).toList()),
+                frameKib,
+                outboundLanes,
+                queue);
     }
 
     @Override

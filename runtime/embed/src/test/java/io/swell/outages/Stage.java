@@ -57,8 +57,7 @@ final class Stage implements AutoCloseable {
     private static final Pattern LOST_REPLY = Pattern.compile(
             "[Aa] reply (of \\S+ )?is lost: |Discarding oversized payload|Replies are lost: .* count=(?<count>\\d+)");
 
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             akka.remote.artery { canonical.port = %d, bind.port = %d }
             akka.cluster { roles = [%s], seed-nodes = [%s] }
             akka.actor.serialization-bindings {
@@ -69,8 +68,7 @@ final class Stage implements AutoCloseable {
             """;
 
     /** What a program has that includes {@code swell-cluster.conf}. */
-    private static final String OWN_CLUSTER =
-            """
+    private static final String OWN_CLUSTER = """
             akka { actor.provider = cluster, remote.artery.canonical.hostname = "127.0.0.1", log-dead-letters = off }
             akka.cluster { downing-provider-class = "akka.cluster.sbr.SplitBrainResolverProvider", jmx.enabled = off }
             """;

@@ -41,8 +41,7 @@ final class ClassicClerk {
             """
             stage.priority-mailbox.mailbox-type = "%s"
             stage.bounded-mailbox { mailbox-type = "%s", mailbox-capacity = 100 }
-            """
-                    .formatted(ResultsFirst.class.getName(), NonBlockingBoundedMailbox.class.getName());
+            """.formatted(ResultsFirst.class.getName(), NonBlockingBoundedMailbox.class.getName());
 
     private static final String BLOCKING = "akka.actor.default-blocking-io-dispatcher";
 
@@ -57,12 +56,11 @@ final class ClassicClerk {
     private int passedOn;
 
     static Props props(Side side) {
-        Props plain =
-                switch (side.story.kind().mailbox()) {
-                    case DEFAULT -> Props.create(WithStash.class, () -> new WithStash(side));
-                    case PRIORITY -> WithoutStash.props(side, "stage.priority-mailbox");
-                    case BOUNDED -> WithoutStash.props(side, "stage.bounded-mailbox");
-                };
+        Props plain = switch (side.story.kind().mailbox()) {
+            case DEFAULT -> Props.create(WithStash.class, () -> new WithStash(side));
+            case PRIORITY -> WithoutStash.props(side, "stage.priority-mailbox");
+            case BOUNDED -> WithoutStash.props(side, "stage.bounded-mailbox");
+        };
         Props clerk = side.story.kind().work() == Work.RECEIVE ? plain.withDispatcher(BLOCKING) : plain;
         return switch (side.story.kind().supervisor()) {
             case NONE -> clerk;
@@ -95,8 +93,9 @@ final class ClassicClerk {
                 due -> startTimer(due, Story.ROW_DELAY),
                 number -> context.actorOf(Props.create(RowChild.class, () -> new RowChild(side, number))));
         this.backlog = new Backlog(
-                side, due -> startTimer(due, Story.LINGER), write -> Patterns.pipe(write, context.getDispatcher())
-                        .to(context.getSelf()));
+                side,
+                due -> startTimer(due, Story.LINGER),
+                write -> Patterns.pipe(write, context.getDispatcher()).to(context.getSelf()));
         side.ledger.started(name);
         while (side.story.kind().work() == Work.CHILDREN && children.size() < Story.CHILDREN) {
             children.add(context.actorOf(

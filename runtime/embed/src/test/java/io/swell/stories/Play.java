@@ -75,8 +75,7 @@ final class Play {
                   max-ongoing-requests = auto
                   autoscaling { %smax-replicas = %d, slo.wait = 500ms }
                 }
-                """
-                .formatted(
+                """.formatted(
                         story.deployment(), minimum == 1 ? "" : "min-replicas = " + minimum + ", ", Story.MAX_REPLICAS);
     }
 
@@ -116,10 +115,12 @@ final class Play {
         }
         senders.add(new Sender(control, telling(control, groupRouter(nodes).narrow(), system), clock));
         if (story.trouble() == Trouble.DOWNSCALE) {
-            await().atMost(Stage.PATIENCE).ignoreExceptions().untilAsserted(() -> home.orders()
-                    .scale(name, firstReplicas(), Optional.empty())
-                    .toCompletableFuture()
-                    .join());
+            await().atMost(Stage.PATIENCE)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> home.orders()
+                            .scale(name, firstReplicas(), Optional.empty())
+                            .toCompletableFuture()
+                            .join());
         }
     }
 
@@ -182,8 +183,10 @@ final class Play {
         if (story.trouble() == Trouble.DOWNSCALE) {
             Duration lasting = Duration.ofSeconds(
                     (long) Math.max(Story.TROUBLE_SECONDS, story.load().meanWork()));
-            at(clock, story.troubleAt(), () -> home.orders()
-                    .scale(story.deployment(), firstReplicas() / 2, Optional.of(lasting)));
+            at(
+                    clock,
+                    story.troubleAt(),
+                    () -> home.orders().scale(story.deployment(), firstReplicas() / 2, Optional.of(lasting)));
         }
     }
 

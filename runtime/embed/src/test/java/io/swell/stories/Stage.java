@@ -45,8 +45,7 @@ final class Stage implements AutoCloseable {
     private static final Duration STARTS = Duration.ofSeconds(10);
 
     /** The actors only sleep, so a node has room and threads for all stories. No node crashes, and none needs to drain. */
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             akka.remote.artery { bind.port = %d, canonical.port = %d }
             akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%d"], roles = [%s] }
             stage.other-replier = "akka://swell@127.0.0.1:%d/system/replier"
@@ -190,8 +189,9 @@ final class Stage implements AutoCloseable {
         List<Outcome> outcomes =
                 plays.stream().map(play -> play.outcome(meters)).toList();
         plays.forEach(Play::windUp);
-        await().forever().dontCatchUncaughtExceptions().until(() -> plays.stream()
-                .allMatch(Play::isFinal));
+        await().forever()
+                .dontCatchUncaughtExceptions()
+                .until(() -> plays.stream().allMatch(Play::isFinal));
         return outcomes;
     }
 

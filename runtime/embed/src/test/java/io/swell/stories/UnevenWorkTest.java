@@ -44,8 +44,9 @@ class UnevenWorkTest {
         List<Outcome> outcomes = Stage.play(List.of(BESIDE_A_BROKEN_ACTOR, WITH_SOME_REPLIES), Duration.ofSeconds(5));
 
         outcomes.forEach(System.out::println);
-        assertThat(outcomes).allSatisfy(outcome -> assertThat(outcome.unlistedFaults())
-                .as(outcome.timeline())
-                .isEmpty());
+        assertThat(outcomes)
+                .allSatisfy(outcome -> assertThat(outcome.unlistedFaults())
+                        .as(outcome.timeline())
+                        .isEmpty());
     }
 }

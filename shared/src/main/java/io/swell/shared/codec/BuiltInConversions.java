@@ -265,12 +265,21 @@ final class BuiltInConversions {
                 Content.class,
                 it -> new Content<>(it.orElse(null)),
                 it -> Optional.ofNullable(it.of()));
-        types.convert(OptionalInt.class, int[].class, it -> it.stream().toArray(), it -> Arrays.stream(it)
-                .findAny());
-        types.convert(OptionalLong.class, long[].class, it -> it.stream().toArray(), it -> Arrays.stream(it)
-                .findAny());
-        types.convert(OptionalDouble.class, double[].class, it -> it.stream().toArray(), it -> Arrays.stream(it)
-                .findAny());
+        types.convert(
+                OptionalInt.class,
+                int[].class,
+                it -> it.stream().toArray(),
+                it -> Arrays.stream(it).findAny());
+        types.convert(
+                OptionalLong.class,
+                long[].class,
+                it -> it.stream().toArray(),
+                it -> Arrays.stream(it).findAny());
+        types.convert(
+                OptionalDouble.class,
+                double[].class,
+                it -> it.stream().toArray(),
+                it -> Arrays.stream(it).findAny());
         types.convert(
                 AtomicReference.class,
                 Content.class,

@@ -23,14 +23,12 @@ final class ChangedTypes {
         } else if (!isAbstract && (kind.shape() == Shape.PLAIN || kind.shape() == Shape.TRANSPARENT)) {
             return in.next(declared);
         }
-        boolean fits =
-                switch (own.shape()) {
-                    case TRANSPARENT -> true; // its form decides
-                    case LIST, MAP -> kind.shape() == own.shape();
-                    case FIELDS ->
-                        kind.shape() == Shape.FIELDS && isRenamed(kind, sent, declared.boxed(), own.fieldNames());
-                    default -> false;
-                };
+        boolean fits = switch (own.shape()) {
+            case TRANSPARENT -> true; // its form decides
+            case LIST, MAP -> kind.shape() == own.shape();
+            case FIELDS -> kind.shape() == Shape.FIELDS && isRenamed(kind, sent, declared.boxed(), own.fieldNames());
+            default -> false;
+        };
         if (!fits) {
             throw new ValueRefusal("is a " + (sent == null ? KnownClasses.printable(kind.name()) : sent.getTypeName())
                     + " at the sender, and " + in.mismatch(declared.boxed()).getMessage());

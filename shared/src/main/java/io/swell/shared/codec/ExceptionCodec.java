@@ -63,7 +63,8 @@ final class ExceptionCodec implements Codec {
 
     private static final int MOST_FRAMES = 48;
 
-    private record Frame(String type, String method, @Nullable String file, int line) {}
+    private record Frame(
+            String type, String method, @Nullable String file, int line) {}
 
     /**
      * @param classes its class, and then each superclass

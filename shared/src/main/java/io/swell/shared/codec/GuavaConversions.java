@@ -122,7 +122,11 @@ final class GuavaConversions {
     }
 
     /** A bound is null if there is none. */
-    private record Bounds<C>(@Nullable C lower, boolean containsLower, @Nullable C upper, boolean containsUpper) {
+    private record Bounds<C>(
+            @Nullable C lower,
+            boolean containsLower,
+            @Nullable C upper,
+            boolean containsUpper) {
         static Bounds of(Range<?> range) {
             return new Bounds<>(
                     range.hasLowerBound() ? range.lowerEndpoint() : null,

@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class JdkExceptions {
 
     /** The arguments of an exception's constructor, in order; the number is the last. */
-    public record Arguments(List<@Nullable String> texts, @Nullable Integer number) {
+    public record Arguments(
+            List<@Nullable String> texts, @Nullable Integer number) {
 
         private static Arguments of(@Nullable Integer number, @Nullable String... texts) {
             return new Arguments(new ArrayList<>(Arrays.asList(texts)), number);

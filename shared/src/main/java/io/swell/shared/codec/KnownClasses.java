@@ -147,9 +147,11 @@ public final class KnownClasses {
     /** The subclasses that a module has found, such as the cases of a sealed trait. */
     List<Class<?>> foundBelow(Class<?> type) {
         return isOfApplication(type) && Modifier.isAbstract(type.getModifiers())
-                ? foundByModules.computeIfAbsent(type, it -> modules.stream()
-                        .flatMap(module -> module.subclassesOf(it).stream())
-                        .toList())
+                ? foundByModules.computeIfAbsent(
+                        type,
+                        it -> modules.stream()
+                                .flatMap(module -> module.subclassesOf(it).stream())
+                                .toList())
                 : List.of();
     }
 

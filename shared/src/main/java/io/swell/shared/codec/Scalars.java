@@ -69,20 +69,19 @@ final class Scalars {
         public Object read(ValueReader in) throws IOException {
             ValueInput wire = in.wire();
             Token token = wire.token();
-            Object value =
-                    switch (this) {
-                        case BOOLEAN -> (token == Token.TRUE || token == Token.FALSE) ? token == Token.TRUE : null;
-                        case BYTE -> (byte) whole(in, Byte.MIN_VALUE, Byte.MAX_VALUE);
-                        case SHORT -> (short) whole(in, Short.MIN_VALUE, Short.MAX_VALUE);
-                        case CHARACTER -> (char) whole(in, Character.MIN_VALUE, Character.MAX_VALUE);
-                        case INTEGER -> (int) whole(in, Integer.MIN_VALUE, Integer.MAX_VALUE);
-                        case LONG -> whole(in, Long.MIN_VALUE, Long.MAX_VALUE);
-                        case FLOAT -> asFloat(fraction(in));
-                        case DOUBLE -> fraction(in);
-                        case TEXT -> wire.text();
-                        case BYTES -> token == Token.BYTES ? wire.bytes() : null;
-                        case LONGS -> wire.longs();
-                    };
+            Object value = switch (this) {
+                case BOOLEAN -> (token == Token.TRUE || token == Token.FALSE) ? token == Token.TRUE : null;
+                case BYTE -> (byte) whole(in, Byte.MIN_VALUE, Byte.MAX_VALUE);
+                case SHORT -> (short) whole(in, Short.MIN_VALUE, Short.MAX_VALUE);
+                case CHARACTER -> (char) whole(in, Character.MIN_VALUE, Character.MAX_VALUE);
+                case INTEGER -> (int) whole(in, Integer.MIN_VALUE, Integer.MAX_VALUE);
+                case LONG -> whole(in, Long.MIN_VALUE, Long.MAX_VALUE);
+                case FLOAT -> asFloat(fraction(in));
+                case DOUBLE -> fraction(in);
+                case TEXT -> wire.text();
+                case BYTES -> token == Token.BYTES ? wire.bytes() : null;
+                case LONGS -> wire.longs();
+            };
             if (value == null) {
                 throw in.mismatch(type);
             }

@@ -50,7 +50,8 @@ public final class TypeCodec {
      * @param kind null if the value is written without one
      * @param isDeclared whether the application had named the class by then
      */
-    private record Variant(Class<?> actual, Class<?> sent, @Nullable Kind kind, boolean isDeclared, Codec codec) {
+    private record Variant(
+            Class<?> actual, Class<?> sent, @Nullable Kind kind, boolean isDeclared, Codec codec) {
 
         Variant(Class<?> actual, Codec codec) {
             this(actual, actual, null, true, codec);

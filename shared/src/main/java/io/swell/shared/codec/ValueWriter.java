@@ -29,7 +29,11 @@ final class ValueWriter {
     }
 
     /** Something whose parts are being written. */
-    private record Open(Object value, Created created, int depth, @Nullable Open outer) {}
+    private record Open(
+            Object value,
+            Created created,
+            int depth,
+            @Nullable Open outer) {}
 
     private final ValueCodecs codecs;
     private final boolean isInspecting;

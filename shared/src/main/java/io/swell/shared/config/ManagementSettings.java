@@ -65,12 +65,11 @@ public record ManagementSettings(
 
     static URI url(String scheme, String host, int port) {
         String bare = host.replaceAll("[\\[\\]]", "");
-        String name =
-                switch (bare) {
-                    case "0.0.0.0" -> "127.0.0.1";
-                    case "::" -> "::1";
-                    default -> bare;
-                };
+        String name = switch (bare) {
+            case "0.0.0.0" -> "127.0.0.1";
+            case "::" -> "::1";
+            default -> bare;
+        };
         return URI.create(scheme + "://" + (name.contains(":") ? "[" + name + "]" : name) + ":" + port);
     }
 

@@ -20,7 +20,9 @@ public record PoolReading(
         DeploymentId deployment,
         double cpu,
         List<OfPool> pools,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RouteUse> routes) {
+
+        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<RouteUse> routes) {
 
     public static final int SECONDS = 2;
 

@@ -31,8 +31,9 @@ public record ClusterStatus(
         List<ProcessStatus> processes,
         MessageCounts messages,
         Optional<NodesStatus> nodes,
+
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-                List<String> unknownDeployments) {
+        List<String> unknownDeployments) {
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
     public ClusterStatus {}

@@ -195,9 +195,15 @@ public sealed interface ControllerCommand {
             ActorRef<ReplicaCommand> ref,
             OptionalInt requestsAtRisk,
             @JsonInclude(Include.NON_DEFAULT) long blockedMillis,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String cycle,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String cycle,
+
             @JsonInclude(Include.NON_DEFAULT) boolean reconfigurable,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String onlyLocal,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String onlyLocal,
+
             @JsonInclude(Include.NON_DEFAULT) boolean warming,
             @JsonInclude(Include.NON_DEFAULT) boolean hasWindow,
             @JsonInclude(Include.NON_ABSENT) Optional<Sickness> sickness,

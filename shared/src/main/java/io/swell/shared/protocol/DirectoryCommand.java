@@ -117,7 +117,9 @@ public sealed interface DirectoryCommand {
 
     /** A replica, its actor, and whether its code still warms up. */
     record ReplicaAddress(
-            ReplicaId replica, ActorRef<ReplicaCommand> ref, @JsonInclude(Include.NON_DEFAULT) boolean warming) {
+            ReplicaId replica,
+            ActorRef<ReplicaCommand> ref,
+            @JsonInclude(Include.NON_DEFAULT) boolean warming) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public ReplicaAddress {}

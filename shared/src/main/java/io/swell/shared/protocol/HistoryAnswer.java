@@ -27,7 +27,9 @@ public record HistoryAnswer(
         long watchedMillis,
         List<DeploymentHistory> found,
         boolean last,
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<ReplayHistory> replays)
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<ReplayHistory> replays)
         implements WireMessage {
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY

@@ -74,7 +74,9 @@ public sealed interface HostCommand {
             ReplicaId replica,
             boolean withoutDeadline,
             boolean awaitsCalls,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String reason)
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String reason)
             implements HostCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)

@@ -17,7 +17,9 @@ import java.time.Duration;
 public record IntervalAnswer(
         Duration before,
         String objection,
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String warning)
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        String warning)
         implements WireMessage {
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY

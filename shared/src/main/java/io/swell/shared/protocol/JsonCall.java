@@ -86,7 +86,10 @@ public record JsonCall(
     public record Reply(
             String json,
             String refusal,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String thrown,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String thrown,
+
             @JsonInclude(Include.NON_DEFAULT) boolean isUnknownMethod,
             @JsonInclude(Include.NON_NULL) @Nullable JsonRouting routing,
             @JsonInclude(Include.NON_DEFAULT) int status,

@@ -20,8 +20,12 @@ import java.util.List;
 public record NotableRequests(
         List<Notable> slowest,
         List<Notable> failed,
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<Waits> waits,
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<Count> counts)
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<Waits> waits,
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<Count> counts)
         implements WireMessage {
 
     public static final NotableRequests NONE = new NotableRequests(List.of(), List.of(), List.of(), List.of());
@@ -54,7 +58,9 @@ public record NotableRequests(
             long tookMicros,
             String failure,
             String error,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String method) {
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String method) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Notable {}

@@ -35,9 +35,15 @@ public record Readings(
         List<CanaryReading> canaries,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Unexplained> unexplained,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<PoolReading> pools,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EdgeUse> edges,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ErrorCounts> errors,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HoldUp> holdUps)
+
+        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<EdgeUse> edges,
+
+        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<ErrorCounts> errors,
+
+        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<HoldUp> holdUps)
         implements WireMessage {
 
     public static final Readings NONE = new Readings(List.of(), List.of(), List.of(), List.of());

@@ -44,19 +44,42 @@ public sealed interface ReplicaCommand {
             ActorRef<HandleCommand> replyTo,
             long waitedMicros,
             long nextWaitedMicros,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String callId,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String traceparent,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String tracestate,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String method,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> callers,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String cycle,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String callId,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String traceparent,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String tracestate,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String method,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<String> callers,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String cycle,
+
             @JsonInclude(Include.NON_DEFAULT) boolean repeated,
             @JsonInclude(Include.NON_DEFAULT) int priority,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> baggage,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) String callerName,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> callerHeaders,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            Map<String, String> baggage,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            String callerName,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            Map<String, String> callerHeaders,
+
             @JsonInclude(Include.NON_ABSENT) Optional<Routed> routed,
-            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) ThreadContext thread,
+
+            @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            ThreadContext thread,
+
             @JsonInclude(Include.NON_DEFAULT) boolean readsPace)
             implements ReplicaCommand, WireMessage {
 
@@ -193,7 +216,9 @@ public sealed interface ReplicaCommand {
      * @param superseded whether another attempt of the call has answered
      */
     record Abandon(
-            long requestId, ActorRef<HandleCommand> replyTo, @JsonInclude(Include.NON_DEFAULT) boolean superseded)
+            long requestId,
+            ActorRef<HandleCommand> replyTo,
+            @JsonInclude(Include.NON_DEFAULT) boolean superseded)
             implements ReplicaCommand, WireMessage, ControlMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)

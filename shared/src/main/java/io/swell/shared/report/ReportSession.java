@@ -88,8 +88,9 @@ final class ReportSession {
 
     /** Puts these deployments into the next report even if their counts have stood still, which shows that their messages still wait. */
     void include(Collection<DeploymentMeters> deployments) {
-        deployments.stream().filter(this::hasRow).forEach(meters -> rowOf(meters)
-                .sendAgain());
+        deployments.stream()
+                .filter(this::hasRow)
+                .forEach(meters -> rowOf(meters).sendAgain());
     }
 
     private boolean hasRow(DeploymentMeters meters) {

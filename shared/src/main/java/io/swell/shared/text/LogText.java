@@ -31,15 +31,14 @@ public final class LogText {
 
     private static String escaped(MatchResult found) {
         int character = found.group().codePointAt(0);
-        String escape =
-                switch (character) {
-                    case '\n' -> "\\n";
-                    case '\r' -> "\\r";
-                    case '\t' -> "\\t";
-                    case '"' -> "\\\"";
-                    case '\\' -> "\\\\";
-                    default -> String.format(Locale.ROOT, "\\u%04x", character);
-                };
+        String escape = switch (character) {
+            case '\n' -> "\\n";
+            case '\r' -> "\\r";
+            case '\t' -> "\\t";
+            case '"' -> "\\\"";
+            case '\\' -> "\\\\";
+            default -> String.format(Locale.ROOT, "\\u%04x", character);
+        };
         return Matcher.quoteReplacement(escape);
     }
 }

@@ -34,8 +34,9 @@ public final class LoggedFailure extends Exception {
     public static Throwable of(Throwable failure) {
         Set<Throwable> all = identities();
         collect(failure, all);
-        if (all.stream().map(Throwable::toString).allMatch(text -> LogText.oneLine(text)
-                .equals(text))) {
+        if (all.stream()
+                .map(Throwable::toString)
+                .allMatch(text -> LogText.oneLine(text).equals(text))) {
             return failure;
         }
         Set<Throwable> copied = identities();

@@ -61,8 +61,9 @@ public final class EndCallbacks {
     /** For what an interceptor throws when the outcome of its call is decided. */
     public static void logFailure(Throwable thrown) {
         synchronized (TRACES) {
-            TRACES.next(System.nanoTime()).ifPresent(leftOut -> LoggerFactory.getLogger(EndCallbacks.class)
-                    .warn("An interceptor failed after its call. failuresNotLogged={}", leftOut, thrown));
+            TRACES.next(System.nanoTime())
+                    .ifPresent(leftOut -> LoggerFactory.getLogger(EndCallbacks.class)
+                            .warn("An interceptor failed after its call. failuresNotLogged={}", leftOut, thrown));
         }
     }
 }

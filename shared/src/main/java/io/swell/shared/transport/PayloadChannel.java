@@ -348,8 +348,10 @@ public final class PayloadChannel implements Extension {
 
     private Passage sendStep(LargeMessage step, ActorRef<LargeMessage> receiver) {
         Route route = routeTo(receiver);
-        return route.outlet().follow(step instanceof Piece piece ? piece.bytes().length : 0, () -> route.relay()
-                .tell(step, akka.actor.ActorRef.noSender()));
+        return route.outlet()
+                .follow(
+                        step instanceof Piece piece ? piece.bytes().length : 0,
+                        () -> route.relay().tell(step, akka.actor.ActorRef.noSender()));
     }
 
     private Route routeTo(ActorRef<LargeMessage> relay) {
@@ -534,8 +536,9 @@ public final class PayloadChannel implements Extension {
                 new Outlet(ordinaryLimits, outlet -> mark(address, ordinary, outlet, Duration.ZERO), waitingBytes),
                 new Outlet(largeLimits, outlet -> mark(address, large, outlet, Duration.ZERO), waitingBytes),
                 new Outlet(pieceLimits, outlet -> mark(address, pieces, outlet, Duration.ZERO), waitingBytes),
-                new SharedFrames(() -> incarnationAt(address), () -> askForFrames(address)
-                        .thenApply(frames -> {
+                new SharedFrames(
+                        () -> incarnationAt(address),
+                        () -> askForFrames(address).thenApply(frames -> {
                             open.resize(Math.min(LARGE, frames.ordinaryPayload()));
                             return frames;
                         })),
@@ -608,8 +611,10 @@ public final class PayloadChannel implements Extension {
 
     private boolean isReachable(Address address) {
         return !isCluster
-                || !Cluster.get(system).state().unreachable().exists(member -> member.address()
-                        .equals(address));
+                || !Cluster.get(system)
+                        .state()
+                        .unreachable()
+                        .exists(member -> member.address().equals(address));
     }
 
     /** Whether the cluster has removed the process. Before this one has joined, nothing is known. */

@@ -66,7 +66,8 @@ public final class StreamReader<T> extends AbstractBehavior<Object> {
 
     private record Demand(long elements) {}
 
-    private record Answered(@Nullable Object response, @Nullable Throwable failure) {}
+    private record Answered(
+            @Nullable Object response, @Nullable Throwable failure) {}
 
     private final CompletableFuture<?> opening;
     private final Format<T> format;

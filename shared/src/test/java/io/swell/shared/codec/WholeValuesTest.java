@@ -113,7 +113,12 @@ class WholeValuesTest {
         long total;
     }
 
-    record Order(List<Payment> payments, Set<String> tags, Optional<Size> size, @Nullable Object any, Page page) {
+    record Order(
+            List<Payment> payments,
+            Set<String> tags,
+            Optional<Size> size,
+            @Nullable Object any,
+            Page page) {
         Order {
             payments = List.copyOf(payments);
         }
@@ -346,43 +351,40 @@ class WholeValuesTest {
         Object ofScala(int depth) {
             records++;
             Supplier<@Nullable Object> part = () -> any(depth - 1);
-            Object value =
-                    switch (random.nextInt(7)) {
-                        case 0 -> scala.Option.apply(part.get());
-                        case 1 -> new scala.util.Left<>(part.get());
-                        case 2 -> new Tuple2<>(random.nextLong(), part.get());
-                        case 3 -> CollectionConverters.asScala(some(part)).toList();
-                        case 4 -> CollectionConverters.asScala(some(part)).toVector();
-                        case 5 -> scala.collection.immutable.Map$.MODULE$.from(CollectionConverters.asScala(map(part)));
-                        default ->
-                            scala.collection.immutable.TreeSet$.MODULE$.from(
-                                    CollectionConverters.asScala(some(this::text)),
-                                    scala.math.Ordering.String$.MODULE$.reverse());
-                    };
+            Object value = switch (random.nextInt(7)) {
+                case 0 -> scala.Option.apply(part.get());
+                case 1 -> new scala.util.Left<>(part.get());
+                case 2 -> new Tuple2<>(random.nextLong(), part.get());
+                case 3 -> CollectionConverters.asScala(some(part)).toList();
+                case 4 -> CollectionConverters.asScala(some(part)).toVector();
+                case 5 -> scala.collection.immutable.Map$.MODULE$.from(CollectionConverters.asScala(map(part)));
+                default ->
+                    scala.collection.immutable.TreeSet$.MODULE$.from(
+                            CollectionConverters.asScala(some(this::text)),
+                            scala.math.Ordering.String$.MODULE$.reverse());
+            };
             records--;
             return value;
         }
 
         Map<Long, @Nullable Object> map(Supplier<@Nullable Object> part) {
-            Map<Long, @Nullable Object> map =
-                    switch (random.nextInt(3)) {
-                        case 0 -> new HashMap<>(1 << random.nextInt(6));
-                        case 1 -> new LinkedHashMap<>();
-                        default -> new TreeMap<>(Comparator.reverseOrder());
-                    };
+            Map<Long, @Nullable Object> map = switch (random.nextInt(3)) {
+                case 0 -> new HashMap<>(1 << random.nextInt(6));
+                case 1 -> new LinkedHashMap<>();
+                default -> new TreeMap<>(Comparator.reverseOrder());
+            };
             some(random::nextLong).forEach(key -> map.put(key, part.get()));
             return map;
         }
 
         Set<String> texts() {
             mayBeRefused |= random.nextInt(100) == 0;
-            Set<String> set =
-                    switch (random.nextInt(4)) {
-                        case 0 -> new HashSet<>();
-                        case 1 -> new LinkedHashSet<>();
-                        case 2 -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER.reversed());
-                        default -> mayBeRefused ? new TreeSet<>(Comparator.comparing(String::length)) : new TreeSet<>();
-                    };
+            Set<String> set = switch (random.nextInt(4)) {
+                case 0 -> new HashSet<>();
+                case 1 -> new LinkedHashSet<>();
+                case 2 -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER.reversed());
+                default -> mayBeRefused ? new TreeSet<>(Comparator.comparing(String::length)) : new TreeSet<>();
+            };
             set.addAll(some(this::text));
             return set;
         }

@@ -37,8 +37,7 @@ final class AutoscalingConfigTest {
 
     @Test
     void everyKeyIsMapped() {
-        assertThat(Reading.deployment(
-                                """
+        assertThat(Reading.deployment("""
                 autoscaling {
                   min-replicas = 2
                   initial-replicas = 3
@@ -54,8 +53,7 @@ final class AutoscalingConfigTest {
                   aggregation-function = min
                   policy = scheduled
                   slo { wait = 500ms, violations = 2% }
-                }""")
-                        .autoscaling())
+                }""").autoscaling())
                 .returns(2, AutoscalingConfig::minReplicas)
                 .returns(OptionalInt.of(3), AutoscalingConfig::initialReplicas)
                 .returns(4, AutoscalingConfig::maxReplicas)
@@ -130,10 +128,8 @@ final class AutoscalingConfigTest {
 
     @Test
     void aNullValueCountsAsNotSet() {
-        AutoscalingConfig config = Reading.deployment(
-                        """
-                autoscaling { initial-replicas = null, downscale-to-zero-delay = null, slo.wait = null }""")
-                .autoscaling();
+        AutoscalingConfig config = Reading.deployment("""
+                autoscaling { initial-replicas = null, downscale-to-zero-delay = null, slo.wait = null }""").autoscaling();
         assertThat(config.initialReplicas()).isEmpty();
         assertThat(config.downscaleToZeroDelay()).isEmpty();
         assertThat(config.sloWait()).isEmpty();
@@ -162,8 +158,7 @@ final class AutoscalingConfigTest {
 
     @Test
     void scalingStepsAreReadInOrderAndNamedByTheirIndex() {
-        assertThat(Reading.deployment(
-                                """
+        assertThat(Reading.deployment("""
                 autoscaling.target-tracking.scale-up.policies = [
                   { percent = 50, period = 1m }, { replicas = 2, period = 10s } ]""")
                         .autoscaling()
@@ -173,9 +168,7 @@ final class AutoscalingConfigTest {
                 .containsExactly(
                         new ScalingSpeedConfig.Step(OptionalInt.empty(), OptionalInt.of(50), Duration.ofMinutes(1)),
                         new ScalingSpeedConfig.Step(OptionalInt.of(2), OptionalInt.empty(), Duration.ofSeconds(10)));
-        assertThat(
-                        Reading.problemsOfDeployment(
-                                """
+        assertThat(Reading.problemsOfDeployment("""
                 autoscaling.target-tracking.scale-down.policies = [
                   { percent = 50, replicas = 1, period = 1m }, 7, { replicas = 0, period = 1h, pods = 3 } ]"""))
                 .containsExactly(

@@ -12,8 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class BudgetConfigTest {
 
-    private static final String DEPLOYED =
-            """
+    private static final String DEPLOYED = """
             swell.deployments {
               summarizer { resources { cpu = 4, gpu = 0.5 } }
               translator { resources { cpu = 2 } }
@@ -32,9 +31,7 @@ final class BudgetConfigTest {
 
     @Test
     void everyKeyIsMapped() {
-        assertThat(
-                        budget(
-                                """
+        assertThat(budget("""
                 resources { gpu = 2, cpu = 64 }
                 deployments { translator { weight = 0.5, priority = -1 }, summarizer { weight = 2, priority = 3 } }"""))
                 .isEqualTo(new BudgetConfig(

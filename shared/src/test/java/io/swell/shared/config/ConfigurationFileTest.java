@@ -96,10 +96,7 @@ final class ConfigurationFileTest {
     @Test
     void reportsIgnoredParts() throws IOException {
         save("there.conf", "include \"gone.conf\"");
-        ConfigurationFile file = ConfigurationFile.read(
-                save(
-                        "application.conf",
-                        """
+        ConfigurationFile file = ConfigurationFile.read(save("application.conf", """
                 include "there"
                 include file("/no/such/file.conf")
                 include classpath("reference.conf")
@@ -177,8 +174,9 @@ final class ConfigurationFileTest {
     private static Map<String, Integer> replicas(Path file) {
         List<DeploymentConfig> deployments =
                 ConfigurationFile.read(file).settings().deployments();
-        return deployments.stream().collect(Collectors.toMap(each -> each.id().name(), each -> each.autoscaling()
-                .minReplicas()));
+        return deployments.stream()
+                .collect(Collectors.toMap(
+                        each -> each.id().name(), each -> each.autoscaling().minReplicas()));
     }
 
     private Path save(String name, String text) throws IOException {

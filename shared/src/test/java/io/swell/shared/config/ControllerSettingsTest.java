@@ -29,8 +29,7 @@ final class ControllerSettingsTest {
 
     @Test
     void everyKeyIsMapped() {
-        assertThat(Reading.settings(
-                                """
+        assertThat(Reading.settings("""
                 swell.controller {
                   control-loop-interval = 1s
                   evaluation-interval = 2s
@@ -44,8 +43,7 @@ final class ControllerSettingsTest {
                   rehearsal = 0
                   dispatcher = my-dispatcher
                 }
-                my-dispatcher.type = PinnedDispatcher""")
-                        .controller())
+                my-dispatcher.type = PinnedDispatcher""").controller())
                 .isEqualTo(new ControllerSettings(
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(2),
@@ -84,8 +82,7 @@ final class ControllerSettingsTest {
         assertThatThrownBy(() -> new ControllerSettings(
                         second, second, second, 0, second, second, Duration.ofMillis(250), 0, second, " ", true))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(
-                        """
+                .hasMessage("""
                         decision-history must be from 1 to 1000, was: 0
                         start-backoff-max must be at least start-backoff-min, was: 250ms
                         max-start-failures must be at least 1, was: 0

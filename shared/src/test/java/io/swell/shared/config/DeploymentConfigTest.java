@@ -35,8 +35,7 @@ final class DeploymentConfigTest {
 
     @Test
     void everyKeyIsMapped() {
-        DeploymentConfig config = Reading.deployment(
-                """
+        DeploymentConfig config = Reading.deployment("""
                 handler = "com.acme.Summarizer"
                 handler-config { model = small }
                 max-ongoing-requests = 6
@@ -93,8 +92,7 @@ final class DeploymentConfigTest {
 
     @Test
     void aFixedNumberOverridesDefaultBounds() {
-        SwellSettings settings = Reading.settings(
-                """
+        SwellSettings settings = Reading.settings("""
                 swell.deployment-defaults { replicas = 2, autoscaling { min-replicas = 5, initial-replicas = 6 } }
                 swell.deployments { fixed {}, scaling { autoscaling {} } }""");
         assertFixed(settings.deployments().get(0), 2);

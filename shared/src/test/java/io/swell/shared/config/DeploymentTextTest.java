@@ -97,8 +97,7 @@ class DeploymentTextTest {
     /** Nodes of both versions compare and read each other's texts. */
     @Test
     void writesTheSameTextAsTheFirstVersion() {
-        String text =
-                """
+        String text = """
                 {"abandoned-request-timeout":null,"autoscaling":{"aggregation-function":"max","downscale-to-zero-delay":"90s",\
                 "fallback":{"after":"1m","replicas":2},"initial-replicas":3,"panic-window":{"max-scale-up-rate":3.0},\
                 "policy":"adaptive","recommend-only":true,"schedule":{"day":{"cron":"0 8 * * *","duration":"10h",\

@@ -23,8 +23,7 @@ final class HandleSettingsTest {
 
     @Test
     void everyKeyIsMapped() {
-        assertThat(Reading.settings(
-                                """
+        assertThat(Reading.settings("""
                 swell.handle {
                   request-timeout = 1m
                   refusal-backoff-min = 2s
@@ -32,8 +31,7 @@ final class HandleSettingsTest {
                   abandon-interval = 4s
                   death-grace = 0
                   reorder-under-overload = false
-                }""")
-                        .handle())
+                }""").handle())
                 .isEqualTo(new HandleSettings(
                         Duration.ofMinutes(1),
                         Duration.ofSeconds(2),

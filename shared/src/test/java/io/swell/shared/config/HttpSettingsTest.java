@@ -22,8 +22,7 @@ class HttpSettingsTest {
 
     @Test
     void readsEveryKey() {
-        HttpSettings settings = read(
-                """
+        HttpSettings settings = read("""
                 enabled = true, host = "0.0.0.0", port = 1, token-file = tokens, i-know-this-is-open = true
                 allowed-origins = ["https://Shop.example.com:443/", "http://localhost:3000"]
                 tls { certificate-file = chain, key-file = key }
@@ -51,10 +50,7 @@ class HttpSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             host = "0.0.0.0"                     | host must be of this machine only
             port = 65536                         | port must be from 0 to 65535
             allowed-origins = ["*"]              | allowed-origins must be a list of sites

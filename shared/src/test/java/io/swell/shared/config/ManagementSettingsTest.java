@@ -21,8 +21,7 @@ final class ManagementSettingsTest {
 
     @Test
     void everyKeyIsMapped() {
-        assertThat(Reading.settings(
-                                """
+        assertThat(Reading.settings("""
                 swell.management {
                   enabled = true
                   host = "10.0.0.7"
@@ -30,8 +29,7 @@ final class ManagementSettingsTest {
                   controller-timeout = 2s
                   token-file = "/etc/swell/tokens"
                   i-know-this-is-open = true
-                }""")
-                        .management())
+                }""").management())
                 .isEqualTo(new ManagementSettings(
                         true, "10.0.0.7", 0, Duration.ofSeconds(2), Optional.of(Path.of("/etc/swell/tokens")), true));
     }

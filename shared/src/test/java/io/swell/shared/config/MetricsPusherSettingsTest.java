@@ -19,16 +19,14 @@ final class MetricsPusherSettingsTest {
 
     @Test
     void everyKeyIsMapped() {
-        assertThat(Reading.settings(
-                                """
+        assertThat(Reading.settings("""
                 swell.metrics-pusher {
                   interval = 1500ms
                   ack-timeout = 1s
                   urgent-interval = 20ms
                   urgent-growth-factor = 1.5
                   max-part-bytes = 8KiB
-                }""")
-                        .metricsPusher())
+                }""").metricsPusher())
                 .isEqualTo(new MetricsPusherSettings(
                         Duration.ofMillis(1500), Duration.ofSeconds(1), Duration.ofMillis(20), 1.5, 8_192));
     }

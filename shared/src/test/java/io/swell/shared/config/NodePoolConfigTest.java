@@ -57,15 +57,13 @@ final class NodePoolConfigTest {
 
     @Test
     void readsEveryKey() {
-        assertThat(Reading.settings(
-                                """
+        assertThat(Reading.settings("""
                                 swell.node-pools.gpu {
                                   provider = com.acme.Cloud, provider-config.region = north, resources { cpu = 8, gpu = 1 }
                                   min-nodes = 1, max-nodes = 3, spare = 2, keep-empty = 3s, price-per-hour = 1.5
                                   start-time = 4s, start-timeout = 5s, poll-interval = 6s, call-timeout = 7s
                                   version = 1.10, move-replicas = false, max-retiring = 8
-                                }""")
-                        .nodePools())
+                                }""").nodePools())
                 .containsExactly(new NodePoolConfig(
                         "gpu",
                         "com.acme.Cloud",
@@ -86,10 +84,7 @@ final class NodePoolConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     max-nodes = null       | max-nodes must be set: it limits what the pool can cost
                     max-nodes = -1         | max-nodes must be from 0 to 1000
                     max-retiring = 0       | max-retiring must be from 1 to 1000
@@ -112,10 +107,7 @@ final class NodePoolConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     1    | replica-host.resources.cpu = auto
                     0.25 | replica-host.resources.cpu = 0.25
                     0.5  | node-pools.general.resources { cpu = 0.5, memory = 1GiB }

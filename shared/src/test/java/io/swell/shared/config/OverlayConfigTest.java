@@ -20,9 +20,7 @@ final class OverlayConfigTest {
 
     @Test
     void everyKeyIsMapped() {
-        assertThat(
-                        overlays(
-                                """
+        assertThat(overlays("""
                 schedule {
                   office-hours {
                     cron = "0 8 * * MON-FRI", duration = 10h, zone = "Europe/Berlin", min-replicas = 4, max-replicas = 9

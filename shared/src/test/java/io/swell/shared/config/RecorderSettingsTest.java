@@ -20,15 +20,13 @@ final class RecorderSettingsTest {
 
     @Test
     void everyKeyIsMapped() {
-        assertThat(Reading.settings(
-                                """
+        assertThat(Reading.settings("""
                 swell.recorder {
                   file = "night/load.rec"
                   interval = 500ms
                   flush-interval = 2s
                   max-bytes = 5GiB
-                }""")
-                        .recorder())
+                }""").recorder())
                 .isEqualTo(new RecorderSettings(
                         Optional.of(Path.of("night/load.rec")),
                         Duration.ofMillis(500),

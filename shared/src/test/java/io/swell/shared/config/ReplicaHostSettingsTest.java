@@ -33,16 +33,14 @@ final class ReplicaHostSettingsTest {
 
     @Test
     void everyKeyIsMapped() {
-        assertThat(Reading.settings(
-                                """
+        assertThat(Reading.settings("""
                 swell.replica-host {
                   resources { cpu = 1.5, memory = 2KiB, gpu = 3 }
                   report-interval = 4s
                   dispatcher = akka.actor.default-blocking-io-dispatcher
                   replacement-timeout = 5m
                   processor-guard = false
-                }""")
-                        .replicaHost())
+                }""").replicaHost())
                 .isEqualTo(new ReplicaHostSettings(
                         new ResourceAmounts(Map.of("cpu", 1.5, "memory", 2048.0, "gpu", 3.0)),
                         Duration.ofSeconds(4),

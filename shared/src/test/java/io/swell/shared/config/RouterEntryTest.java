@@ -17,10 +17,7 @@ class RouterEntryTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             /office/pricers.router = swell                                    | pricers
             /office/pdfWriters.router = swell                                 | pdf-writers
             "/*/pdf_writers".router = swell                                   | pdf-writers
@@ -35,10 +32,7 @@ class RouterEntryTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             /workers.router = swell                                | write swell.deployments.workers.autoscaling {
             /pricer.router = swell                                 | (nearest: pricers)
             /w { router = swell, nr-of-instances = 20 }            | { max-replicas = 80,
@@ -55,10 +49,7 @@ class RouterEntryTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             nr-of-instances = 7                                                                      | 7
             nr-of-instances = "7"                                                                    | 7
             optimal-size-exploring-resizer.enabled = on                                              | 1
@@ -72,8 +63,7 @@ class RouterEntryTest {
 
     @Test
     void allOtherSettingsOfThePoolAndItsRouteesHaveNoEffect() {
-        Config config = config(
-                """
+        Config config = config("""
                 /a { router = swell, deployment = pricers, nr-of-instances = 3, resizer.enabled = on }
                 "/a/*".dispatcher = blocking
                 """);

@@ -24,13 +24,10 @@ class ServerDeploymentsTest {
 
     @Test
     void defaultsThatAreMeantForServicesNeverLimitAServer() {
-        DeploymentConfig shop = settings(
-                        """
+        DeploymentConfig shop = settings("""
                         deployment-defaults { max-ongoing-requests = 3, max-queued-requests = 1, resources.cpu = 4 }
                         deployments.shop.server = true
-                        """)
-                .deployments()
-                .get(0);
+                        """).deployments().get(0);
 
         assertThat(ServerDeployments.limitOf(shop)).isEqualTo(Integer.MAX_VALUE);
         assertThat(shop.maxQueuedRequests()).isEqualTo(-1);
@@ -48,10 +45,7 @@ class ServerDeploymentsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     autoscaling { slo.wait = 1s, min-replicas = 0 }          | needs a node to notice a request
                     autoscaling { slo.wait = 1s, stop-at-bottleneck = true } | a node goes on serving
                     autoscaling.max-replicas = 5                             | must have slo.wait for a server
@@ -65,8 +59,7 @@ class ServerDeploymentsTest {
 
     @Test
     void onlyNodesThatCallersReachOfferAPlaceForItsReplica() {
-        String both =
-                """
+        String both = """
                 deployments.shop.server = true
                 node-pools.general { resources.cpu = 2, max-nodes = 3 }
                 node-pools.gpu { resources { cpu = 2, swell-server = null }, max-nodes = 3 }

@@ -35,8 +35,7 @@ final class SwellSettingsTest {
 
     @Test
     void operatorsMayChangeTheDefaultsOfDeployments() {
-        SwellSettings settings = Reading.settings(
-                """
+        SwellSettings settings = Reading.settings("""
                 swell.deployment-defaults { max-ongoing-requests = 7, autoscaling.upscale-delay = 1s }
                 swell.deployments { a {}, b { max-ongoing-requests = 8, autoscaling {} } }""");
         assertThat(settings.deployments())

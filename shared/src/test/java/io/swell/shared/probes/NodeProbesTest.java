@@ -60,14 +60,10 @@ class NodeProbesTest {
     }
 
     private static ActorTestKit node() {
-        return ActorTestKit.create(
-                "probes",
-                ConfigFactory.parseString(
-                                """
+        return ActorTestKit.create("probes", ConfigFactory.parseString("""
                         akka.actor.provider = cluster
                         akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                         akka.cluster.jmx.enabled = off
-                        """)
-                        .withFallback(ConfigFactory.load()));
+                        """).withFallback(ConfigFactory.load()));
     }
 }

@@ -25,8 +25,9 @@ class ClusterStatusTest {
             Serializer serializer = serialization.findSerializerFor(page);
             CBORMapper cbor = new CBORMapper();
             JsonNode tree = cbor.readTree(serializer.toBinary(page));
-            assertThat(tree.findParents("explanation")).hasSize(2).allSatisfy(parent -> ((ObjectNode) parent)
-                    .remove("explanation"));
+            assertThat(tree.findParents("explanation"))
+                    .hasSize(2)
+                    .allSatisfy(parent -> ((ObjectNode) parent).remove("explanation"));
 
             assertThat(((ObjectNode) tree.findParent("deadJobs")).remove("deadJobs"))
                     .isNotNull();

@@ -28,12 +28,11 @@ import org.junit.jupiter.api.Test;
 class ReportPartsTest {
 
     private static final int SEEDS = 400;
-    private static final ActorTestKit KIT = ActorTestKit.create(ConfigFactory.parseString(
-                    """
+    private static final ActorTestKit KIT =
+            ActorTestKit.create(ConfigFactory.parseString("""
                     akka.actor.provider = remote
                     akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
-                    """)
-            .withFallback(ConfigFactory.load()));
+                    """).withFallback(ConfigFactory.load()));
     private static final Serialization SERIALIZATION = SerializationExtension.get(KIT.system());
 
     /** The longest possible host name. */

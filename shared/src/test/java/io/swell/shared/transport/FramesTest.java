@@ -19,8 +19,7 @@ class FramesTest {
 
     @Test
     void classicRemotingHasTheFrameOfItsTransport() {
-        String settings =
-                """
+        String settings = """
                 akka.remote.artery { enabled = off, large-message-destinations = ["/system/swell-large-messages"] }
                 akka.remote.classic.enabled-transports = ["akka.remote.classic.netty.tcp"]
                 akka.remote.classic.netty.tcp.maximum-frame-size = 100000b

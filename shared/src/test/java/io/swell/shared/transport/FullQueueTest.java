@@ -27,8 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Two actor systems with Artery between them, whose queues hold few messages. */
 class FullQueueTest {
 
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             akka.actor.provider = cluster
             akka.remote.artery {
               canonical { hostname = "127.0.0.1", port = 0 }

@@ -23,8 +23,7 @@ class ReplyOutboxTest {
     private static final int[] LARGE = {30_000, 100_000, 500_000, 1_500_000};
 
     private static ActorTestKit start(String name, String settings) {
-        String common =
-                """
+        String common = """
                 akka.actor.provider = cluster
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.remote.artery { %s }

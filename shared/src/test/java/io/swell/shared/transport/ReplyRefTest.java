@@ -26,9 +26,7 @@ class ReplyRefTest {
     private final ActorRef<Object> ref = ReplyRef.completing(reply, HERE.system());
 
     private static ActorTestKit start() {
-        return ActorTestKit.create(
-                ConfigFactory.parseString(
-                        """
+        return ActorTestKit.create(ConfigFactory.parseString("""
                         akka.actor.provider = cluster
                         akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                         akka.cluster.jmx.enabled = off

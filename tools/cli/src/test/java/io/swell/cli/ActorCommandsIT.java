@@ -69,15 +69,13 @@ class ActorCommandsIT {
 
     @BeforeAll
     static void start() {
-        Config config = ConfigFactory.parseString(
-                """
+        Config config = ConfigFactory.parseString("""
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.management { enabled = true, port = %s }
                 swell.replica-host.resources.cpu = 2
                 swell.deployments { words.autoscaling { max-replicas = 10, slo.wait = 1m }, clerk {}, echo {} }
-                """
-                        .formatted(PORT));
+                """.formatted(PORT));
         swell = Swell.node(config)
                 .actor(
                         "words",

@@ -38,8 +38,7 @@ class ActorReplayIT {
     private static final int WORK_MILLIS = 200;
     private static final int GOAL_MILLIS = 500;
     private static final int SECONDS = 95;
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             swell.deployments.blocks.autoscaling { max-replicas = 10, slo.wait = 500ms }
             swell.deployments.stashes.autoscaling { max-replicas = 10, slo.wait = 500ms }
             """;
@@ -144,15 +143,13 @@ class ActorReplayIT {
     }
 
     private String settings(String recording, int port, String roles) {
-        return SETTINGS
-                + """
+        return SETTINGS + """
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = %s }
                 akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%s"], roles = [%s] }
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.replica-host.resources.cpu = 20 # a replay leaves out full nodes
                 swell.recorder.file = "%s"
-                """
-                        .formatted(port, seedPort, roles, folder.resolve(recording));
+                """.formatted(port, seedPort, roles, folder.resolve(recording));
     }
 
     /** Ten actors can take 50 messages a second. */

@@ -84,10 +84,11 @@ class AlertsIT {
                             readersAgree(json.treeToValue(get(ports.get(0), "deployments"), DeploymentsView.class));
                         });
                 logger.detachAppender(log);
-                assertThat(TROUBLED).allSatisfy(name -> assertThat(log.list)
-                        .filteredOn(line -> line.getFormattedMessage()
-                                .matches("A deployment is degraded.* deployment=" + name + " .*"))
-                        .hasSize(1));
+                assertThat(TROUBLED)
+                        .allSatisfy(name -> assertThat(log.list)
+                                .filteredOn(line -> line.getFormattedMessage()
+                                        .matches("A deployment is degraded.* deployment=" + name + " .*"))
+                                .hasSize(1));
             } finally {
                 clock.shutdownNow();
                 over.countDown();
@@ -141,26 +142,23 @@ class AlertsIT {
         String deployments = all().map(
                         "swell.deployments.%s.autoscaling { max-replicas = 2, slo.wait = 3s }\n"::formatted)
                 .collect(Collectors.joining());
-        NodeBuilder node = Swell.node(ConfigFactory.parseString(deployments
-                + """
+        NodeBuilder node = Swell.node(ConfigFactory.parseString(deployments + """
                 akka.remote.artery.canonical.port = 0
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.cluster.state-folder = null
                 swell.replica-host.resources.cpu = 64
                 swell.management { enabled = true, port = %d }
                 swell.deployments.dropping.max-queued-requests = 3
-                """
-                        .formatted(port)));
+                """.formatted(port)));
         all().forEach(name -> node.actor(name, Job.class, actor(name)));
         return node.start();
     }
 
     private Behavior<Job> actor(String name) {
-        long millis =
-                switch (name) {
-                    case "dropping", "expiring", "full" -> 800;
-                    default -> 10;
-                };
+        long millis = switch (name) {
+            case "dropping", "expiring", "full" -> 800;
+            default -> 10;
+        };
         return Behaviors.receiveMessage(job -> {
             var unused = over.await(
                     name.equals("hung") && job.number() > 30 ? Long.MAX_VALUE : millis, TimeUnit.MILLISECONDS);
@@ -197,14 +195,11 @@ class AlertsIT {
 
     private static Process startPrometheus(Path folder, int nodePort, int port) throws IOException {
         Files.copy(Path.of("..", "..", "deploy", "prometheus", "alerts.yaml"), folder.resolve("alerts.yaml"));
-        Files.writeString(
-                folder.resolve("prometheus.yaml"),
-                """
+        Files.writeString(folder.resolve("prometheus.yaml"), """
                 global: { scrape_interval: 5s, evaluation_interval: 5s }
                 rule_files: [alerts.yaml]
                 scrape_configs: [{ job_name: swell, static_configs: [{ targets: ["127.0.0.1:%d"] }] }]
-                """
-                        .formatted(nodePort));
+                """.formatted(nodePort));
         return new ProcessBuilder(
                         "prometheus",
                         "--config.file=prometheus.yaml",

@@ -204,9 +204,10 @@ class ApiListTest {
             Path sources = ROOT.resolve(module.group(1)).resolve("src/main/java");
             if (Files.isDirectory(sources)) {
                 try (Stream<Path> files = Files.walk(sources)) {
-                    files.filter(Files::isRegularFile).forEach(file -> packages.computeIfAbsent(
-                                    packageOf(sources.relativize(file)), name -> new ArrayList<>())
-                            .add(file));
+                    files.filter(Files::isRegularFile)
+                            .forEach(file -> packages.computeIfAbsent(
+                                            packageOf(sources.relativize(file)), name -> new ArrayList<>())
+                                    .add(file));
                 }
             }
         }

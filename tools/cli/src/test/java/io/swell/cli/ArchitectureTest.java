@@ -273,9 +273,12 @@ class ArchitectureTest {
                 .filter(used -> used != beyond && used.contains(via))
                 .forEach(used -> used.addAll(beyond)));
 
-        assertThat(reaches).isNotEmpty().allSatisfy((name, used) -> assertThat(used)
-                .filteredOn(other -> reaches.getOrDefault(other, Set.of()).contains(name))
-                .hasSizeLessThanOrEqualTo(3));
+        assertThat(reaches)
+                .isNotEmpty()
+                .allSatisfy((name, used) -> assertThat(used)
+                        .filteredOn(
+                                other -> reaches.getOrDefault(other, Set.of()).contains(name))
+                        .hasSizeLessThanOrEqualTo(3));
     }
 
     private static String outerName(JavaClass type) {

@@ -57,15 +57,13 @@ class DiscoveryTest {
         String contacts = ports.stream()
                 .map(each -> "{ host = 127.0.0.1, port = " + each + " }")
                 .collect(Collectors.joining(", "));
-        nodes.add(NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString(
-                """
+        nodes.add(NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString("""
                                 include "swell-discovery.conf"
                                 akka.remote.artery.canonical.port = 0
                                 akka.coordinated-shutdown.exit-jvm = off
                                 akka.management.http.port = %d
                                 akka.discovery.config.services.swell.endpoints = [%s]
-                                """
-                        .formatted(port, contacts)))));
+                                """.formatted(port, contacts)))));
     }
 
     private static List<String> membersUp(ActorSystem<Void> node) {

@@ -72,12 +72,10 @@ class LongListIT {
                 .mapToObj(number -> "swell.deployments.job-" + number
                         + " { handler = \"io.swell.node.demo.DemoHandler\", autoscaling.min-replicas = 0 }\n")
                 .collect(Collectors.joining());
-        return NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString(
-                """
+        return NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = 0
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.management { enabled = true, port = 0 }
-                """
-                        + deployments)));
+                """ + deployments)));
     }
 }

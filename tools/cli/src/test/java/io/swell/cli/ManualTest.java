@@ -131,8 +131,8 @@ class ManualTest {
         for (Path page : manual()) {
             KEY.matcher(prose(page)).results().forEach(key -> named.add(key.group(1)));
         }
-        named.removeIf(
-                path -> known.stream().noneMatch(key -> key.endsWith("." + path.substring(0, path.indexOf('.')))));
+        named.removeIf(path ->
+                known.stream().noneMatch(key -> key.endsWith("." + path.substring(0, path.indexOf('.')))));
         named.removeIf(path -> NO_KEYS.contains(path) || path.matches("swell\\.(deployments|node-pools|budgets)\\..*"));
 
         assertThat(named).hasSizeGreaterThan(10);

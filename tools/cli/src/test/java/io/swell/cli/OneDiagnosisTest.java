@@ -286,8 +286,9 @@ class OneDiagnosisTest {
         Stream.of(Part.values())
                 .filter(part -> part != Part.UNKNOWN && part.code().equals(expected.code()))
                 .forEach(part -> assertThat(shop.detail()).contains(part == Part.CALLEE ? "ledger" : part.awaited()));
-        assertThat(findings).isNotEmpty().allSatisfy(finding -> assertThat(finding)
-                .endsWith(cure));
+        assertThat(findings)
+                .isNotEmpty()
+                .allSatisfy(finding -> assertThat(finding).endsWith(cure));
     }
 
     /** The nodes that the planner wants beside the three. */

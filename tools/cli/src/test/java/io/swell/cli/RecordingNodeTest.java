@@ -42,12 +42,9 @@ class RecordingNodeTest {
     private Path folder;
 
     private Config config(Path file) {
-        return NodeMain.withDefaults(
-                ConfigFactory.parseMap(
-                                Map.of("swell.recorder.file", file.toString(), "swell.recorder.interval", "200ms"))
-                        .withFallback(
-                                ConfigFactory.parseString(
-                                        """
+        return NodeMain.withDefaults(ConfigFactory.parseMap(
+                        Map.of("swell.recorder.file", file.toString(), "swell.recorder.interval", "200ms"))
+                .withFallback(ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = 0
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.deployments.slow {

@@ -154,14 +154,12 @@ class SignInIT {
     }
 
     private static ActorSystem<Void> node(Path tokens) throws IOException {
-        return NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString(
-                """
+        return NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = 0
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.management { enabled = true, port = 0, token-file = "%s" }
                 swell.deployments.sample { handler = "io.swell.node.demo.DemoHandler", resources.cpu = 0.1 }
-                """
-                        .formatted(tokens))));
+                """.formatted(tokens))));
     }
 
     private static void enter(Browser browser, String token) {

@@ -68,8 +68,7 @@ class TroubleshootingTest {
     @Test
     void aNewSentenceIsFoundButNoLogLineOrComment() throws IOException {
         List<String> quotations = quotations("");
-        String source =
-                """
+        String source = """
                 // "raise the roof"
                 log.warn("Raise the flag");
                 return "it is at max-replicas; " + "replace the disk";
@@ -83,8 +82,9 @@ class TroubleshootingTest {
 
     /** Whether a quotation covers words of the text that ask for action. */
     private static boolean isQuoted(String text, List<String> quotations) {
-        return ACTION.matcher(text).results().anyMatch(action -> quotations.stream()
-                .anyMatch(quotation -> covers(text, quotation, action)));
+        return ACTION.matcher(text)
+                .results()
+                .anyMatch(action -> quotations.stream().anyMatch(quotation -> covers(text, quotation, action)));
     }
 
     private static boolean covers(String text, String quotation, MatchResult action) {

@@ -165,12 +165,11 @@ final class Execution {
     }
 
     void place(int replica, Cores.Tenant cores, double warmAt) {
-        Object owner =
-                switch (backend.scope()) {
-                    case CLUSTER -> this;
-                    case NODE -> cores.node();
-                    case REPLICA -> replica;
-                };
+        Object owner = switch (backend.scope()) {
+            case CLUSTER -> this;
+            case NODE -> cores.node();
+            case REPLICA -> replica;
+        };
         while (sites.size() <= replica) {
             sites.add(null);
         }

@@ -31,8 +31,7 @@ import java.util.function.Consumer;
  */
 public final class SwellTestKit implements AutoCloseable {
 
-    private static final Config TEST = ConfigFactory.parseString(
-            """
+    private static final Config TEST = ConfigFactory.parseString("""
             akka {
               stdout-loglevel = ERROR
               remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
@@ -59,14 +58,12 @@ public final class SwellTestKit implements AutoCloseable {
             """);
 
     /** The first message waits until the node and a replica have started, which may take more than Akka's 3 s. */
-    private static final Config PATIENT_PROBES = ConfigFactory.parseString(
-            """
+    private static final Config PATIENT_PROBES = ConfigFactory.parseString("""
             akka.test { single-expect-default = 30s, default-timeout = 30s }
             akka.actor.testkit.typed { single-expect-default = 30s, default-timeout = 30s }
             """);
 
-    private static final String CALLER =
-            """
+    private static final String CALLER = """
             akka.cluster { roles = [handle], seed-nodes = ["%s"], seed-node-timeout = 1s }
             swell { cluster.join-itself = false, management.enabled = false }
             """;

@@ -35,8 +35,7 @@ class CallersTest {
         }
     }
 
-    private static final Config VERIFYING = ConfigFactory.parseString(
-            """
+    private static final Config VERIFYING = ConfigFactory.parseString("""
             akka.actor { serialize-messages = on, serialization-bindings."com.acme.classic.CallersTest$Wire" = jackson-json }
             swell.deployments { twice {}, echo {} }
             """);

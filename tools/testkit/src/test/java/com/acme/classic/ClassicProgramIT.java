@@ -93,9 +93,7 @@ class ClassicProgramIT {
         /** It has room for half of each deployment's replicas. */
         static ActorSystem system(int port, int seed, String roles) {
             return ActorSystem.create(
-                    "office",
-                    ConfigFactory.load(ConfigFactory.parseString(
-                            """
+                    "office", ConfigFactory.load(ConfigFactory.parseString("""
                     include "swell-node.conf"
                     akka.remote.artery.canonical.port = %d
                     akka.cluster { seed-nodes = ["akka://office@127.0.0.1:%d"], roles = [%s] }
@@ -104,8 +102,7 @@ class ClassicProgramIT {
                     swell { cluster.state-folder = null, replica-host.resources { cpu = 4, desk = 2, press = 2 } }
                     swell.deployment-defaults.replicas = 4
                     swell.deployments { pricers.resources.desk = 1, printers.resources.press = 1 }
-                    """
-                                    .formatted(port, seed, roles))));
+                    """.formatted(port, seed, roles))));
         }
     }
 }

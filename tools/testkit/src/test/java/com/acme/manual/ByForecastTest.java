@@ -39,13 +39,10 @@ class ByForecastTest {
 
     /** As a controller saves and reads it. */
     private static DeploymentConfig applied(DeploymentId id, int visitors) {
-        DeploymentConfig declared = TestDeployment.of(
-                        """
+        DeploymentConfig declared = TestDeployment.of("""
                 autoscaling.policy = "com.acme.manual.ByForecast"
                 autoscaling.policy-config { visitors-per-replica = %d, byHour { "8.30" = [1.0, 2.5] }, lead = 5m }
-                """
-                                .formatted(visitors))
-                .config();
+                """.formatted(visitors)).config();
         DeploymentConfig read = DeploymentText.read(id, DeploymentText.of(declared));
         assertThat(read.autoscaling()).isEqualTo(declared.autoscaling());
         return read;

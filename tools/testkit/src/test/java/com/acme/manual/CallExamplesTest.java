@@ -155,15 +155,14 @@ class CallExamplesTest {
         }
     }
 
-    private static final Config CONFIG = ConfigFactory.parseString(
-            """
+    private static final Config CONFIG =
+            ConfigFactory.parseString("""
             swell.deployments {
               summarizer { handler = "%s", handler-config.length = 16 }
               spam { handler = "%s", handler-config.threshold = 0.9 }
               translations {}, inventory {}, scoring {}, digest {}, ids {}, loading {}
             }
-            """
-                    .formatted(Summarizer.class.getName(), SpamFilter.class.getName()));
+            """.formatted(Summarizer.class.getName(), SpamFilter.class.getName()));
 
     private static final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
@@ -219,8 +218,9 @@ class CallExamplesTest {
                 swell.handle("loading", String.class, String.class).call("tea").toCompletableFuture();
 
         assertThat(catchThrowableOfType(CompletionException.class, call::join).getCause())
-                .isInstanceOfSatisfying(RequestFailure.class, failure -> assertThat(failure.isRetryable())
-                        .isTrue());
+                .isInstanceOfSatisfying(
+                        RequestFailure.class,
+                        failure -> assertThat(failure.isRetryable()).isTrue());
     }
 
     @Test

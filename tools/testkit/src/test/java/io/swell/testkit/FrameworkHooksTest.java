@@ -63,9 +63,11 @@ class FrameworkHooksTest {
     @Test
     void aPolicyLetsUndeclaredExceptionsArriveAndAConditionKeepsTheNodeFromBeingReady() {
         AtomicReference<Optional<String>> whyNotReady = new AtomicReference<>(Optional.empty());
-        try (SwellTestKit kit = SwellTestKit.start(SHOP, node -> node.exceptions(new NotFoundIsAnAnswer())
-                .readiness(whyNotReady::get)
-                .service("shop", Shop.class, replica -> FrameworkHooksTest::fail))) {
+        try (SwellTestKit kit = SwellTestKit.start(
+                SHOP,
+                node -> node.exceptions(new NotFoundIsAnAnswer())
+                        .readiness(whyNotReady::get)
+                        .service("shop", Shop.class, replica -> FrameworkHooksTest::fail))) {
             Shop shop = kit.swell().client("shop", Shop.class);
 
             assertThatThrownBy(() -> shop.fail("missing"))
@@ -77,8 +79,9 @@ class FrameworkHooksTest {
             assertThatThrownBy(() -> shop.fail("other")).isInstanceOf(RequestFailure.class);
             assertThat(kit.swell().jsonClient("shop").call(CallOptions.defaults(), "fail", "\"missing\""))
                     .succeedsWithin(Duration.ofMinutes(1))
-                    .isInstanceOfSatisfying(JsonClient.Threw.class, threw -> assertThat(threw.status())
-                            .isEqualTo(404));
+                    .isInstanceOfSatisfying(
+                            JsonClient.Threw.class,
+                            threw -> assertThat(threw.status()).isEqualTo(404));
 
             assertThat(kit.swell().condition().whyNotReady()).isEmpty();
             whyNotReady.set(Optional.of("the cache is cold"));
@@ -88,8 +91,10 @@ class FrameworkHooksTest {
 
     @Test
     void oneStartNamesTheProblemsOfAllInterfaces() {
-        assertThatThrownBy(() -> SwellTestKit.start(SHOP, node -> node.checkService(Overloaded.class)
-                        .service("shop", Unsendable.class, replica -> Runnable::run)))
+        assertThatThrownBy(() -> SwellTestKit.start(
+                        SHOP,
+                        node -> node.checkService(Overloaded.class)
+                                .service("shop", Unsendable.class, replica -> Runnable::run)))
                 .hasMessageContainingAll(
                         "Overloaded.find is overloaded", "Overloaded.worker: result", "Unsendable.run: task");
     }

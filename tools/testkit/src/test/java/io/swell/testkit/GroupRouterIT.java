@@ -23,8 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GroupRouterIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             swell.deployments.fares { max-ongoing-requests = auto, autoscaling { max-replicas = 10, slo.wait = 500ms } }
             swell.deployments.routed { max-ongoing-requests = auto, autoscaling { max-replicas = 10, slo.wait = 500ms } }
             akka.actor.serialization-bindings { "io.swell.testkit.TicketOffice$Command" = jackson-cbor }
@@ -32,15 +31,13 @@ class GroupRouterIT {
             akka.remote.artery.canonical.port = %d
             """;
 
-    private static final String SWELL_NODE =
-            """
+    private static final String SWELL_NODE = """
             include "swell-node.conf"
             office { swell = on, changes-over = off }
             """;
 
     /** A cluster that runs already. The long times are for a busy machine. */
-    private static final String BEFORE =
-            """
+    private static final String BEFORE = """
             akka { actor.provider = cluster, coordinated-shutdown.exit-jvm = on, remote.artery.canonical.hostname = "127.0.0.1" }
             akka.cluster.downing-provider-class = "akka.cluster.sbr.SplitBrainResolverProvider"
             akka { logger-startup-timeout = 2m, actor.creation-timeout = 2m, remote.artery.bind.bind-timeout = 2m }
@@ -48,8 +45,7 @@ class GroupRouterIT {
             office.swell = off
             """;
 
-    private static final String AFTER = BEFORE
-            + """
+    private static final String AFTER = BEFORE + """
             include "swell-cluster.conf"
             office { swell = on, changes-over = on }
             """;

@@ -110,8 +110,7 @@ class ModelServiceTest {
 
     @BeforeAll
     static void start() {
-        Config config = ConfigFactory.parseString(
-                """
+        Config config = ConfigFactory.parseString("""
                 swell.deployment-defaults.replicas = 1
                 swell.deployments {
                   model { batch { max-size = 3, max-wait = 1h } }
@@ -122,10 +121,12 @@ class ModelServiceTest {
                 """);
         RequestHandler<String, Object> untyped =
                 (name, context) -> CompletableFuture.completedFuture(new Unknown(name));
-        kit = SwellTestKit.startTwoNodes(config, node -> node.service("model", Model.class, Embedder::new)
-                .service("quick", Model.class, Embedder::new)
-                .service("tuned", Model.class, Tuned::new)
-                .handler("untyped", replica -> untyped));
+        kit = SwellTestKit.startTwoNodes(
+                config,
+                node -> node.service("model", Model.class, Embedder::new)
+                        .service("quick", Model.class, Embedder::new)
+                        .service("tuned", Model.class, Tuned::new)
+                        .handler("untyped", replica -> untyped));
     }
 
     @AfterAll

@@ -162,15 +162,13 @@ class SameAnswersTest {
 
     private static final Duration LONG = Duration.ofMinutes(3);
 
-    private static final Config CONFIG = ConfigFactory.parseString(
-            """
+    private static final Config CONFIG = ConfigFactory.parseString("""
             swell.deployment-defaults.replicas = 1
             swell.deployments { shop {}, kotlin {}, lombok {} }
             swell.handle.request-timeout = 2m
             """);
 
-    private static final String CALLER =
-            """
+    private static final String CALLER = """
             include "swell-node.conf"
             akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
             akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
@@ -349,13 +347,14 @@ class SameAnswersTest {
     }
 
     private static void awaitFinding(SwellTestKit kit, String finding) {
-        await().atMost(LONG).untilAsserted(() -> assertThat(kit.swell()
-                        .status(Duration.ofSeconds(30))
-                        .toCompletableFuture()
-                        .get()
-                        .deployments()
-                        .get(0)
-                        .reason())
-                .contains("a call works only within one process: " + finding));
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(kit.swell()
+                                .status(Duration.ofSeconds(30))
+                                .toCompletableFuture()
+                                .get()
+                                .deployments()
+                                .get(0)
+                                .reason())
+                        .contains("a call works only within one process: " + finding));
     }
 }

@@ -41,8 +41,7 @@ import org.slf4j.MDC;
 /** Runs the examples on the manual's pages about services, and compares what they print with the output on the page. */
 class ServiceGuidesIT {
 
-    private static final Config IN_A_TEST = ConfigFactory.parseString(
-            """
+    private static final Config IN_A_TEST = ConfigFactory.parseString("""
             akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
             akka.cluster { leader-actions-interval = 100ms, periodic-tasks-initial-delay = 10ms }
             akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
@@ -190,15 +189,19 @@ class ServiceGuidesIT {
                 Page.class, PageForm.class, page -> new PageForm<>(page.content()), form -> Page.of(form.content()));
         ValueModule refunds = types -> types.accept(Refund.class);
 
-        try (SwellTestKit kit = SwellTestKit.start(config, node -> node.values(principals)
-                .service("directory", Directory.class, replica -> host -> new X500Principal("CN=" + host)))) {
+        try (SwellTestKit kit = SwellTestKit.start(
+                config,
+                node -> node.values(principals)
+                        .service("directory", Directory.class, replica -> host -> new X500Principal("CN=" + host)))) {
             System.out.println(kit.client("directory", Directory.class).owner("shop.example"));
         }
         assertOutputIsOn("values");
 
-        try (SwellTestKit kit = SwellTestKit.start(config, node -> node.values(pages)
-                .values(refunds)
-                .service("payments", Payments.class, replica -> () -> Page.of(List.of(new Refund()))))) {
+        try (SwellTestKit kit = SwellTestKit.start(
+                config,
+                node -> node.values(pages)
+                        .values(refunds)
+                        .service("payments", Payments.class, replica -> () -> Page.of(List.of(new Refund()))))) {
             assertThat(kit.client("payments", Payments.class).latest().content())
                     .singleElement()
                     .isInstanceOf(Refund.class);
@@ -230,13 +233,14 @@ class ServiceGuidesIT {
                     .findFirst()
                     .orElseThrow();
             String finding = logged.substring(logged.indexOf(':'), logged.indexOf(". deployment="));
-            await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(swell.status(Duration.ofMinutes(1))
-                            .toCompletableFuture()
-                            .get()
-                            .deployments()
-                            .get(0)
-                            .reason())
-                    .endsWith(finding));
+            await().atMost(Duration.ofMinutes(3))
+                    .untilAsserted(() -> assertThat(swell.status(Duration.ofMinutes(1))
+                                    .toCompletableFuture()
+                                    .get()
+                                    .deployments()
+                                    .get(0)
+                                    .reason())
+                            .endsWith(finding));
         }
     }
 

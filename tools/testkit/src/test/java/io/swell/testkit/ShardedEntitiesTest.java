@@ -170,15 +170,13 @@ class ShardedEntitiesTest {
     }
 
     private ActorSystem<?> node(String roles, String more) {
-        String settings =
-                """
+        String settings = """
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
                 akka.cluster.roles = [%s]
                 swell.cluster.join-itself = false
                 swell.management { enabled = %s, port = %d }
-                """
-                        .formatted(roles, systems.isEmpty(), port);
+                """.formatted(roles, systems.isEmpty(), port);
         ActorSystem<?> system = ActorSystem.create(
                 Behaviors.empty(), "shop", NodeMain.withDefaults(ConfigFactory.parseString(settings + more)));
         systems.add(system);

@@ -38,8 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Workers and scale targets on a real node. Each test has a deployment of its own. */
 class WorkersTest {
 
-    private static final Config CONFIG = ConfigFactory.parseString(
-                    """
+    private static final Config CONFIG = ConfigFactory.parseString("""
             quick {
               max-ongoing-requests = 2
               graceful-shutdown-timeout = 10ms
@@ -63,8 +62,7 @@ class WorkersTest {
               pool = ${quick} { hosted = false }
               watched = ${quick} { hosted = false, autoscaling.recommend-only = true }
             }
-            """)
-            .resolve();
+            """).resolve();
 
     /** Its jobs run until the gate opens; negative ones fail. */
     private static final class MemoryQueue implements JobQueue<Integer> {
@@ -148,8 +146,9 @@ class WorkersTest {
     private static final MemoryQueue STALLED = new MemoryQueue();
     private static final MemoryQueue TIMED = new MemoryQueue();
     private static final MemoryQueue COMPUTING = new MemoryQueue();
-    private static final SwellTestKit KIT =
-            SwellTestKit.start(CONFIG, node -> node.worker("busy", replica -> BUSY.worker())
+    private static final SwellTestKit KIT = SwellTestKit.start(
+            CONFIG,
+            node -> node.worker("busy", replica -> BUSY.worker())
                     .worker("computing", replica -> QueueWorker.of(COMPUTING, WorkersTest::compute))
                     .worker("away", replica -> AWAY.worker())
                     .worker("timed", replica -> TIMED.worker())
@@ -198,8 +197,9 @@ class WorkersTest {
                                         "the backlog cannot be read (IOException: connection refused); replicas are kept"));
 
         AWAY.isAway = false;
-        eventually().untilAsserted(() -> assertThat(AWAY.events)
-                .containsExactlyInAnyOrder("begun 1", "done 1", "failed: no image"));
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(AWAY.events).containsExactlyInAnyOrder("begun 1", "done 1", "failed: no image"));
         awaitStatus("away", status -> status.target() == 0 && !status.degraded());
     }
 
@@ -245,8 +245,9 @@ class WorkersTest {
 
             kit.swell().leave(Duration.ofMinutes(1));
 
-            eventually().untilAsserted(() -> assertThat(queue.events)
-                    .containsExactlyInAnyOrder("begun 1", "interrupted 1", "released 1"));
+            eventually()
+                    .untilAsserted(() -> assertThat(queue.events)
+                            .containsExactlyInAnyOrder("begun 1", "interrupted 1", "released 1"));
         }
     }
 
@@ -306,8 +307,9 @@ class WorkersTest {
         List<Integer> ordered = new CopyOnWriteArrayList<>();
         KIT.swell().scale("watched", ScaleTarget.of(() -> 3, ordered::add), () -> 12);
 
-        awaitStatus("watched", status -> status.reason()
-                .startsWith("holds 3: recommend-only is on; otherwise it would hold 6"));
+        awaitStatus(
+                "watched",
+                status -> status.reason().startsWith("holds 3: recommend-only is on; otherwise it would hold 6"));
         assertThat(ordered).isEmpty();
     }
 
@@ -315,10 +317,12 @@ class WorkersTest {
     void autoGivesOneSlotToAWorkerThatOnlyComputes() {
         COMPUTING.waiting.addAll(Collections.nCopies(10_000, 50));
         try {
-            awaitStatus("computing", status -> status.performance()
-                    .flatMap(Performance::sizing)
-                    .filter(sizing -> sizing.slots() == 1)
-                    .isPresent());
+            awaitStatus(
+                    "computing",
+                    status -> status.performance()
+                            .flatMap(Performance::sizing)
+                            .filter(sizing -> sizing.slots() == 1)
+                            .isPresent());
         } finally {
             COMPUTING.waiting.clear();
         }
@@ -333,13 +337,14 @@ class WorkersTest {
     }
 
     private static void awaitStatus(String name, Predicate<DeploymentStatus> wanted) {
-        eventually().untilAsserted(() -> assertThat(KIT.swell()
-                        .status(Duration.ofSeconds(2))
-                        .toCompletableFuture()
-                        .join()
-                        .deployments())
-                .filteredOn(status -> status.deployment().name().equals(name))
-                .anyMatch(wanted));
+        eventually()
+                .untilAsserted(() -> assertThat(KIT.swell()
+                                .status(Duration.ofSeconds(2))
+                                .toCompletableFuture()
+                                .join()
+                                .deployments())
+                        .filteredOn(status -> status.deployment().name().equals(name))
+                        .anyMatch(wanted));
     }
 
     private static ConditionFactory eventually() {

@@ -40,12 +40,11 @@ final class ActorLimits {
         int forHeap = heapRoom == 0
                 ? Integer.MAX_VALUE
                 : WholeReplicas.up((heapRoom + 1.0) * facts.hosts().count() / slots);
-        int forCallees =
-                switch (account.chain().callee()) {
-                    case FULL -> present;
-                    case NEARLY_FULL -> Math.max(present, throughput.provenActors());
-                    case HAS_ROOM -> Integer.MAX_VALUE;
-                };
+        int forCallees = switch (account.chain().callee()) {
+            case FULL -> present;
+            case NEARLY_FULL -> Math.max(present, throughput.provenActors());
+            case HAS_ROOM -> Integer.MAX_VALUE;
+        };
         boolean doMostFail = 2 * account.calls().states().suspect() > account.replicas();
         Bound<Stop> lowest = Bound.ceiling(wanted, Stop.NONE);
         for (Bound<Stop> next : List.of(

@@ -408,8 +408,8 @@ public final class Host implements NodeFilter.Node<HostNeed> {
 
     /** The heap that has been filled since its replicas started, as by their caches. */
     public double grownBytes() {
-        return heap().map(
-                        heap -> Math.max(0, (double) (heap.liveMib() - heap.ownMib()) * HostHeap.MIB - startedBytes()))
+        return heap().map(heap ->
+                        Math.max(0, (double) (heap.liveMib() - heap.ownMib()) * HostHeap.MIB - startedBytes()))
                 .orElse(0.0);
     }
 

@@ -85,16 +85,15 @@ public enum StartLimit {
     private int starts(Situation situation) {
         DeploymentState deployment = situation.deployment();
         Census census = situation.census();
-        int starts =
-                switch (this) {
-                    case NOT_NEEDED -> deployment.target() + (deployment.isMoving() ? 1 : 0) - census.current();
-                    case ALL_HANG -> census.target() - census.current();
-                    case SURGE -> RollingUpdate.most(census) - census.serving();
-                    case BACKOFF -> deployment.backoff().allowed(census.starting() - census.slow(), situation.now());
-                    case CRASH_SUSPECT -> startsOfSuspect(deployment, situation.version());
-                    case FIRST_START -> firstStarts(situation);
-                    case ONE_BY_ONE -> ANY;
-                };
+        int starts = switch (this) {
+            case NOT_NEEDED -> deployment.target() + (deployment.isMoving() ? 1 : 0) - census.current();
+            case ALL_HANG -> census.target() - census.current();
+            case SURGE -> RollingUpdate.most(census) - census.serving();
+            case BACKOFF -> deployment.backoff().allowed(census.starting() - census.slow(), situation.now());
+            case CRASH_SUSPECT -> startsOfSuspect(deployment, situation.version());
+            case FIRST_START -> firstStarts(situation);
+            case ONE_BY_ONE -> ANY;
+        };
         return Math.max(0, starts);
     }
 

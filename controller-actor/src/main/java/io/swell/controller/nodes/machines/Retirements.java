@@ -113,16 +113,14 @@ public final class Retirements {
     private @Nullable Mark find(
             HostState host, Set<ProcessId> aboveMax, Set<ProcessId> dearer, Map<ProcessId, String> useless) {
         for (RetireReason reason : RetireReason.values()) {
-            Optional<String> evidence =
-                    switch (reason) {
-                        case DRAINED -> appliesIf(drained.contains(host.node().id()));
-                        case ABOVE_MAX -> appliesIf(aboveMax.contains(host.process()));
-                        case SICK -> sickness(host, useless.get(host.process()));
-                        case OUTDATED ->
-                            appliesIf(roll.isRunning()
-                                    && roll.isOutdated(host.node().id()));
-                        case DEARER -> appliesIf(dearer.contains(host.process()));
-                    };
+            Optional<String> evidence = switch (reason) {
+                case DRAINED -> appliesIf(drained.contains(host.node().id()));
+                case ABOVE_MAX -> appliesIf(aboveMax.contains(host.process()));
+                case SICK -> sickness(host, useless.get(host.process()));
+                case OUTDATED ->
+                    appliesIf(roll.isRunning() && roll.isOutdated(host.node().id()));
+                case DEARER -> appliesIf(dearer.contains(host.process()));
+            };
             if (evidence.isPresent()) {
                 return new Mark(reason, evidence.get());
             }

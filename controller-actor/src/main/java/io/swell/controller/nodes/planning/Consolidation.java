@@ -95,8 +95,9 @@ public final class Consolidation {
 
     /** Whether replicas are about to move. */
     boolean moves() {
-        return surplus.values().stream().flatMap(List::stream).anyMatch(node -> !node.destinations()
-                .isEmpty());
+        return surplus.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(node -> !node.destinations().isEmpty());
     }
 
     /** Returns why the node cannot be emptied; nothing if it was. */

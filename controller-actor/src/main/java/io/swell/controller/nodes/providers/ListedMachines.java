@@ -35,8 +35,11 @@ public record ListedMachines(Set<String> pools, Set<String> all, Set<String> run
                 }
             }
         }
-        return new ListedMachines(pools, all, running, answers.stream().allMatch(answer -> answer.listing()
-                .isPresent()));
+        return new ListedMachines(
+                pools,
+                all,
+                running,
+                answers.stream().allMatch(answer -> answer.listing().isPresent()));
     }
 
     public static String nameOf(String pool, String id) {

@@ -56,7 +56,8 @@ public final class ProviderActor extends AbstractBehavior<ProviderActor.Command>
     }
 
     /** @param change null for the listing */
-    private record Step(long number, Method method, @Nullable Change change) {}
+    private record Step(
+            long number, Method method, @Nullable Change change) {}
 
     private final TimerScheduler<Command> timers;
     private final NodeProvider provider;

@@ -71,8 +71,9 @@ public final class CureFinder {
             return;
         }
         dueMicros = nowMicros + STEP_MICROS;
-        fleet.uses().values().stream().filter(host -> host.paused() > 0).forEach(host -> host.deployments()
-                .forEach(share -> bookOf(share.deployment())));
+        fleet.uses().values().stream()
+                .filter(host -> host.paused() > 0)
+                .forEach(host -> host.deployments().forEach(share -> bookOf(share.deployment())));
         books.keySet().removeIf(id -> specs.config(id) == null);
         budgets = new HashMap<>();
         books.forEach((id, book) -> {

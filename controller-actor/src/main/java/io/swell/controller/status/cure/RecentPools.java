@@ -191,8 +191,8 @@ final class RecentPools {
                 steps.stream().filter(step -> !step.pools().isEmpty()).toList();
         return PoolLoad.sums(used.stream().flatMap(step -> step.pools().stream()), used.size()).stream()
                 .filter(pool -> pool.part() == Part.CONNECTIONS && pool.explained() > 0)
-                .mapToDouble(
-                        pool -> pool.size() * Math.max(1, mostHolders(pool) / Math.max(pool.busy(), pool.explained())))
+                .mapToDouble(pool ->
+                        pool.size() * Math.max(1, mostHolders(pool) / Math.max(pool.busy(), pool.explained())))
                 .min()
                 .orElse(Double.POSITIVE_INFINITY);
     }

@@ -47,11 +47,13 @@ public final class ClusterHistory {
             track(changed.deployment(), sample.fromMillis()).add(changed, sample.fromMillis(), sample.toMillis());
         }
         for (ClusterSample.Arrivals each : sample.arrivals()) {
-            find(each.deployment()).ifPresent(track -> track.replay()
-                    .arrived(each.fromMillis(), each.toMillis(), each.requests(), each.handles()));
+            find(each.deployment())
+                    .ifPresent(track -> track.replay()
+                            .arrived(each.fromMillis(), each.toMillis(), each.requests(), each.handles()));
         }
-        sample.coldStarts().forEach((deployment, times) -> find(deployment)
-                .ifPresent(track -> track.started(sample.toMillis(), times)));
+        sample.coldStarts()
+                .forEach((deployment, times) ->
+                        find(deployment).ifPresent(track -> track.started(sample.toMillis(), times)));
         knownMillis = sample.toMillis();
     }
 
@@ -75,8 +77,9 @@ public final class ClusterHistory {
 
     /** The same between two multiples of {@link #COPIED_MILLIS}. */
     Optional<ReplayHistory> replay(DeploymentId deployment, long fromMillis, long toMillis) {
-        return find(deployment).filter(DeploymentTrack::hasReplay).map(track -> track.replay()
-                .between(deployment, fromMillis, toMillis));
+        return find(deployment)
+                .filter(DeploymentTrack::hasReplay)
+                .map(track -> track.replay().between(deployment, fromMillis, toMillis));
     }
 
     private DeploymentTrack track(DeploymentId deployment, long nowMillis) {

@@ -122,12 +122,11 @@ class DrawnChainsTest {
 
     /** An actor that blocks in its turn, or a service that waits, with measured slots or the default of five. */
     private static Service draw(PlayedChain chain, String name, SplittableRandom random) {
-        Service service =
-                switch (random.nextInt(3)) {
-                    case 0 -> chain.add(name, random.nextDouble(0.01, 0.08), "").serial();
-                    case 1 -> chain.add(name, random.nextDouble(0.02, 0.3), "");
-                    default -> chain.add(name, random.nextDouble(0.02, 0.3), "max-ongoing-requests = 5");
-                };
+        Service service = switch (random.nextInt(3)) {
+            case 0 -> chain.add(name, random.nextDouble(0.01, 0.08), "").serial();
+            case 1 -> chain.add(name, random.nextDouble(0.02, 0.3), "");
+            default -> chain.add(name, random.nextDouble(0.02, 0.3), "max-ongoing-requests = 5");
+        };
         service.start = random.nextDouble(1, 20);
         return service;
     }

@@ -160,10 +160,7 @@ class ProviderActorTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     provider = externl           | or the name of a class (nearest: external)
                     provider = com.acme.Gone     | must name a class on the class path
                     provider = java.lang.String  | must name a class that implements io.swell.provider.NodeProvider

@@ -40,9 +40,7 @@ class StateFileTest {
     /** Later versions must open this. */
     @Test
     void readsFilesOfFormat1() throws IOException {
-        Path file = Files.writeString(
-                folder.resolve("1.state"),
-                """
+        Path file = Files.writeString(folder.resolve("1.state"), """
                 swell-state 1
                 term controller 57 57:-17
                 target checkout 244813135873 57:-17:6:scale:6:1900000000000
@@ -56,9 +54,7 @@ class StateFileTest {
     /** A later version may have other kinds of entries. */
     @Test
     void skipsLinesThatItCannotRead() throws IOException {
-        Path file = Files.writeString(
-                folder.resolve("later.state"),
-                """
+        Path file = Files.writeString(folder.resolve("later.state"), """
                 swell-state 1
                 term controller 57 57:-17
                 mood checkout 7 fine

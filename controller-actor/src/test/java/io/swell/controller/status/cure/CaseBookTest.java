@@ -201,9 +201,10 @@ class CaseBookTest {
         play(60, "POST /sell", 6, 0.045);
         play(60, "POST /sell", 30, 0.465);
         play(60, "POST /sell", 6, 0.045);
-        assertThat(advice()).isInstanceOfSatisfying(Remedy.FullDatabase.class, full -> assertThat(
-                        full.held().calmSeconds())
-                .isCloseTo(0.045, within(0.001)));
+        assertThat(advice())
+                .isInstanceOfSatisfying(
+                        Remedy.FullDatabase.class,
+                        full -> assertThat(full.held().calmSeconds()).isCloseTo(0.045, within(0.001)));
 
         play(60, "POST /sell", 30, 0.045);
         assertThat(book.ofLastDay()).isEmpty();
@@ -230,8 +231,10 @@ class CaseBookTest {
         size = 10;
         riseTo(25);
 
-        assertThat(present()).isInstanceOfSatisfying(Remedy.UnprovenPool.class, pool -> assertThat(pool.doubt())
-                .isEqualTo(Remedy.UnprovenPool.Doubt.DATABASE_WAS_FULL));
+        assertThat(present())
+                .isInstanceOfSatisfying(
+                        Remedy.UnprovenPool.class,
+                        pool -> assertThat(pool.doubt()).isEqualTo(Remedy.UnprovenPool.Doubt.DATABASE_WAS_FULL));
         assertThat(advice().part()).isEqualTo(Part.DATABASE);
     }
 
@@ -284,8 +287,10 @@ class CaseBookTest {
         open = 5;
         play(40, "GET /offers", 15, 0.5);
 
-        assertThat(present()).isInstanceOfSatisfying(Remedy.UnprovenPool.class, pool -> assertThat(pool.doubt())
-                .isEqualTo(Remedy.UnprovenPool.Doubt.OPEN_HOLDS));
+        assertThat(present())
+                .isInstanceOfSatisfying(
+                        Remedy.UnprovenPool.class,
+                        pool -> assertThat(pool.doubt()).isEqualTo(Remedy.UnprovenPool.Doubt.OPEN_HOLDS));
     }
 
     @Test

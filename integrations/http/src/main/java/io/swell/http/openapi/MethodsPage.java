@@ -14,8 +14,7 @@ import java.util.stream.Collectors;
 /** The page at {@code /}: lists the methods of the served deployments, each with a curl command. It has no script. */
 final class MethodsPage {
 
-    private static final String PAGE =
-            """
+    private static final String PAGE = """
             <!doctype html>
             <html lang="en">
             <meta charset="utf-8">

@@ -86,10 +86,7 @@ class MetricsPartTest {
     @Timeout(60)
     static void serveSomeRequests() throws Exception {
         system = ActorSystem.create(
-                Behaviors.empty(),
-                "any-name",
-                ConfigFactory.parseString(
-                                """
+                Behaviors.empty(), "any-name", ConfigFactory.parseString("""
                                 include "swell-node.conf"
                                 akka.remote.artery.canonical.port = 0
                                 akka.coordinated-shutdown.exit-jvm = off
@@ -98,8 +95,7 @@ class MetricsPartTest {
                                 swell.node-pools.general { provider = external, resources.cpu = 4, max-nodes = 1 }
                                 swell.deployments.idle.autoscaling.min-replicas = 0
                                 swell.deployments.mail.autoscaling.min-replicas = 0
-                                """)
-                        .withFallback(ConfigFactory.load()));
+                                """).withFallback(ConfigFactory.load()));
         Swell swell = Swell.node(system)
                 .handler("halves", context -> new Halves())
                 .handler("idle", context -> new Halves())
@@ -238,9 +234,10 @@ class MetricsPartTest {
 
     private static List<Sample> samples(String name) {
         List<Sample> found = new ArrayList<>();
-        served.values().forEach(family -> family.samples().stream()
-                .filter(sample -> sample.name().equals(name))
-                .forEach(found::add));
+        served.values()
+                .forEach(family -> family.samples().stream()
+                        .filter(sample -> sample.name().equals(name))
+                        .forEach(found::add));
         return found;
     }
 

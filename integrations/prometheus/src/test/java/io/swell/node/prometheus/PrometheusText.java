@@ -67,12 +67,11 @@ final class PrometheusText {
         String name = sample.group(1);
         String suffix =
                 name.startsWith(family.name()) ? name.substring(family.name().length()) : "another name";
-        Set<String> suffixes =
-                switch (family.type()) {
-                    case "histogram" -> Set.of("_bucket", "_sum", "_count");
-                    case "summary" -> Set.of("", "_sum", "_count");
-                    default -> Set.of("");
-                };
+        Set<String> suffixes = switch (family.type()) {
+            case "histogram" -> Set.of("_bucket", "_sum", "_count");
+            case "summary" -> Set.of("", "_sum", "_count");
+            default -> Set.of("");
+        };
         require(suffixes.contains(suffix), "must belong to " + family.name(), line);
         Map<String, String> labels = labels(sample.group(2) == null ? "" : sample.group(2), line);
         require(series.add(List.of(name, labels)), "a series must come once", line);

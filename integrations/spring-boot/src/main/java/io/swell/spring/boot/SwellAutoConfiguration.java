@@ -68,8 +68,9 @@ public class SwellAutoConfiguration {
                         : NodeSettings.read(
                                 context.getEnvironment(),
                                 listeners.slotsWith(deployments.all().stream()
-                                        .collect(Collectors.toMap(DeploymentBean::deployment, bean -> bean.annotation()
-                                                .maxOngoingRequests()))),
+                                        .collect(Collectors.toMap(
+                                                DeploymentBean::deployment,
+                                                bean -> bean.annotation().maxOngoingRequests()))),
                                 Optional.ofNullable(launch.getIfAvailable()).map(Launch::poolDefaults));
             } finally {
                 ClassUtils.overrideThreadContextClassLoader(before);

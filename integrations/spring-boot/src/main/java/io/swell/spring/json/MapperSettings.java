@@ -36,9 +36,11 @@ record MapperSettings(
         set(SerializationFeature.values(), mapper::configure);
         set(DeserializationFeature.values(), mapper::configure);
         set(EnumFeature.values(), mapper::configure);
-        set(MapperFeature.values(), (feature, isOn) -> mapper.setConfig(
-                        mapper.getSerializationConfig().with(feature, isOn))
-                .setConfig(mapper.getDeserializationConfig().with(feature, isOn)));
+        set(
+                MapperFeature.values(),
+                (feature, isOn) -> mapper.setConfig(
+                                mapper.getSerializationConfig().with(feature, isOn))
+                        .setConfig(mapper.getDeserializationConfig().with(feature, isOn)));
         mapper.setPropertyNamingStrategy(naming)
                 .setDefaultPropertyInclusion(inclusion)
                 .setLocale(locale);

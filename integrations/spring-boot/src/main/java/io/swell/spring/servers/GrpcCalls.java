@@ -69,11 +69,12 @@ final class GrpcCalls<T extends ServerBuilder<T>> implements ServerBuilderCustom
 
     @Override
     public void listening(SharedPorts ports) {
-        ports.grpc().ifPresent(shared -> beans.getBeanProvider(GrpcServerLifecycle.class).stream()
-                .map(GrpcServerLifecycle::getPort)
-                .filter(port -> port > 0)
-                .findFirst()
-                .ifPresent(
-                        port -> SharedPorts.share(servers.grpc().orElseThrow().get(), shared, port)));
+        ports.grpc()
+                .ifPresent(shared -> beans.getBeanProvider(GrpcServerLifecycle.class).stream()
+                        .map(GrpcServerLifecycle::getPort)
+                        .filter(port -> port > 0)
+                        .findFirst()
+                        .ifPresent(port ->
+                                SharedPorts.share(servers.grpc().orElseThrow().get(), shared, port)));
     }
 }

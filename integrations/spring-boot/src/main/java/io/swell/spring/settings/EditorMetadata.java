@@ -100,13 +100,11 @@ public final class EditorMetadata {
         StringBuilder members = new StringBuilder();
         new TreeMap<>(section).forEach((key, value) -> {
             String type = hasFixedKeys(key, value) ? className(path + "." + key) : type(path + "." + key, value);
-            members.append(
-                    """
+            members.append("""
                         private %1$s my%2$s;
                         public %1$s get%2$s() { return my%2$s; }
                         public void set%2$s(%1$s value) { my%2$s = value; }
-                    """
-                            .formatted(type, capitalized(key)));
+                    """.formatted(type, capitalized(key)));
         });
         return "package " + PACKAGE + ";\n\npublic class " + className(path) + " {\n" + members + "}\n";
     }

@@ -32,7 +32,10 @@ import org.springframework.validation.method.ParameterValidationResult;
 record BindingForms(List<Class<?>> known) implements ValueModule {
 
     /** @param arguments simple values, or further messages such as a field's name */
-    private record MessageForm(List<String> codes, List<@Nullable Object> arguments, @Nullable String text) {}
+    private record MessageForm(
+            List<String> codes,
+            List<@Nullable Object> arguments,
+            @Nullable String text) {}
 
     /** @param field null for an error of the whole object */
     private record ErrorForm(
@@ -46,7 +49,10 @@ record BindingForms(List<Class<?>> known) implements ValueModule {
 
     /** @param ofBean the errors of an argument with {@code @Valid}; null for the constraints of the parameter itself */
     private record ParameterForm(
-            int index, @Nullable Object argument, List<MessageForm> messages, @Nullable ErrorsForm ofBean) {}
+            int index,
+            @Nullable Object argument,
+            List<MessageForm> messages,
+            @Nullable ErrorsForm ofBean) {}
 
     private record MethodForm(String signature, List<ParameterForm> parameters, List<MessageForm> across) {}
 

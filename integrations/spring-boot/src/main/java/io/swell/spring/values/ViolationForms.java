@@ -21,7 +21,11 @@ import org.springframework.util.ClassUtils;
 record ViolationForms(List<Class<?>> known) implements ValueModule {
 
     private record ViolationForm(
-            String message, @Nullable String template, String root, SentPath path, @Nullable Object invalidValue) {}
+            String message,
+            @Nullable String template,
+            String root,
+            SentPath path,
+            @Nullable Object invalidValue) {}
 
     private record SentPath(String text, List<SentNode> nodes) implements Path {
         @Override
@@ -36,8 +40,11 @@ record ViolationForms(List<Class<?>> known) implements ValueModule {
     }
 
     private record SentNode(
-            @Nullable String name, ElementKind kind, boolean inIterable, @Nullable Integer index, @Nullable Object key)
-            implements Path.Node {
+            @Nullable String name,
+            ElementKind kind,
+            boolean inIterable,
+            @Nullable Integer index,
+            @Nullable Object key) implements Path.Node {
         @Override
         public @Nullable String getName() {
             return name;

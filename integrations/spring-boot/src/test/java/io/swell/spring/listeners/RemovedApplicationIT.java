@@ -110,15 +110,12 @@ class RemovedApplicationIT {
         broker = new RabbitServer(folder);
         started.add(broker::kill);
         broker.create("invoices");
-        controller = Swell.node(
-                        ConfigFactory.parseString(
-                                """
+        controller = Swell.node(ConfigFactory.parseString("""
                         akka.remote.artery.canonical.port = 0
                         akka.coordinated-shutdown.exit-jvm = off
                         akka.cluster.roles = [controller]
                         swell.deployments { shop.server = true, prices {}, invoices.max-ongoing-requests = 2 }
-                        """))
-                .start();
+                        """)).start();
         started.add(0, controller);
         context = new SpringApplicationBuilder(Shop.class)
                 .web(WebApplicationType.SERVLET)

@@ -137,9 +137,10 @@ final class ScaledListenersTest {
 
     @Test
     void checksThePrivateFieldsOfSpring() {
-        assertThat(Library.values()).allSatisfy(library -> assertThat(
-                        SpringField.missingIn(library, getClass().getClassLoader()))
-                .isEmpty());
+        assertThat(Library.values())
+                .allSatisfy(library -> assertThat(
+                                SpringField.missingIn(library, getClass().getClassLoader()))
+                        .isEmpty());
         try (var context = new AnnotationConfigApplicationContext(Receiver.class)) {
             context.getBeanFactory().setBeanClassLoader(new FilteredClassLoader(DirectMessageListenerContainer.class));
             assertThatThrownBy(() -> new ScaledListeners(context.getBeanFactory()))

@@ -70,13 +70,8 @@ final class SqsServer implements TestBroker {
     @Override
     public void create(String queue) {
         create(queue + "-dead", Map.of());
-        create(
-                queue,
-                Map.of(
-                        "RedrivePolicy",
-                        """
-{"deadLetterTargetArn": "arn:aws:sqs:elasticmq:000000000000:%s-dead", "maxReceiveCount": "2"}"""
-                                .formatted(queue)));
+        create(queue, Map.of("RedrivePolicy", """
+{"deadLetterTargetArn": "arn:aws:sqs:elasticmq:000000000000:%s-dead", "maxReceiveCount": "2"}""".formatted(queue)));
     }
 
     void create(String queue, Map<String, String> attributes) {

@@ -144,8 +144,7 @@ class NodeSettingsTest {
 
     @Test
     void valuesAreReadAsSpringReadsThem() throws IOException {
-        yaml(
-                """
+        yaml("""
                 limit: 7
                 swell:
                   cluster.state-folder: null
@@ -181,8 +180,7 @@ class NodeSettingsTest {
 
     @Test
     void aHandlersOwnKeysAndValuesStayAsWritten() throws IOException {
-        yaml(
-                """
+        yaml("""
                 swell.deployments.word-count.handler-config:
                   modelPath: /models/ä
                   size: 2GB
@@ -198,8 +196,7 @@ class NodeSettingsTest {
 
     @Test
     void allMistakesAreRefusedWithTheirOrigin() throws IOException {
-        yaml(
-                """
+        yaml("""
                 swell:
                   deployments:
                     word-count:

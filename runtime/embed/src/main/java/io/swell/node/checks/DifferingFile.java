@@ -122,10 +122,12 @@ public final class DifferingFile {
     /** Deployments that would end after a fail-over to this node. */
     private CompletionStage<List<String>> missingHere() {
         Set<DeploymentId> own = declared.stream().map(DeploymentConfig::id).collect(Collectors.toSet());
-        return controller.status(0).thenApply(status -> status.deployments().stream()
-                .filter(it -> it.applied().isEmpty() && !own.contains(it.deployment()))
-                .map(it -> it.deployment() + " (only there)")
-                .toList());
+        return controller
+                .status(0)
+                .thenApply(status -> status.deployments().stream()
+                        .filter(it -> it.applied().isEmpty() && !own.contains(it.deployment()))
+                        .map(it -> it.deployment() + " (only there)")
+                        .toList());
     }
 
     /** Asks for one deployment after the other. */

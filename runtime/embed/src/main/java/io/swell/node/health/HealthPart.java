@@ -16,14 +16,11 @@ public final class HealthPart implements ManagementPart {
     public Answers start(ActorSystem<?> system, SwellSettings settings, ControllerClient controller) {
         NodeHealth health = NodeHealth.get(system);
         return (request, path) -> {
-            Optional<CompletionStage<HttpResponse>> answer =
-                    switch (String.join("/", path)) {
-                        case "alive" ->
-                            Optional.of(health.probeAlive().thenApply(why -> answer(why, "this node works")));
-                        case "ready" ->
-                            Optional.of(health.probeReady().thenApply(why -> answer(why, "this node is ready")));
-                        default -> Optional.empty();
-                    };
+            Optional<CompletionStage<HttpResponse>> answer = switch (String.join("/", path)) {
+                case "alive" -> Optional.of(health.probeAlive().thenApply(why -> answer(why, "this node works")));
+                case "ready" -> Optional.of(health.probeReady().thenApply(why -> answer(why, "this node is ready")));
+                default -> Optional.empty();
+            };
             answer.ifPresent(present -> request.discardEntityBytes(system));
             return answer;
         };

@@ -25,7 +25,8 @@ final class CallAnswers {
     private static final StatusCode UNPROCESSABLE_CONTENT = StatusCodes.get(422);
 
     /** @param stream null unless the lines follow */
-    record CallAnswer(StatusCode status, String json, @Nullable JsonStream stream) {
+    record CallAnswer(
+            StatusCode status, String json, @Nullable JsonStream stream) {
 
         CallAnswer(StatusCode status, String json) {
             this(status, json, null);

@@ -233,9 +233,11 @@ final class ManagementRoutes {
 
     CompletionStage<HttpResponse> deployment(DeploymentId deployment) {
         return orLast(
-                controller.deployment(deployment).thenApply(found -> found.map(DeploymentView::of)
-                        .map(JsonResponses::ok)
-                        .orElseThrow(() -> Refusal.notDeployed(deployment))),
+                controller
+                        .deployment(deployment)
+                        .thenApply(found -> found.map(DeploymentView::of)
+                                .map(JsonResponses::ok)
+                                .orElseThrow(() -> Refusal.notDeployed(deployment))),
                 () -> controller
                         .last()
                         .of(deployment)
@@ -266,8 +268,10 @@ final class ManagementRoutes {
                 return CompletableFuture.completedFuture(JsonResponses.ok(view));
             }
             return orLast(
-                    controller.deployment(deployment).thenApply(found -> found.map(status -> JsonResponses.ok(view))
-                            .orElseThrow(() -> Refusal.notDeployed(deployment))),
+                    controller
+                            .deployment(deployment)
+                            .thenApply(found -> found.map(status -> JsonResponses.ok(view))
+                                    .orElseThrow(() -> Refusal.notDeployed(deployment))),
                     () -> Optional.of(JsonResponses.ok(view)));
         });
     }
@@ -335,9 +339,10 @@ final class ManagementRoutes {
     private CompletionStage<HttpResponse> declareLost(HttpRequest request, Visitor visitor) {
         require(request, HttpMethods.POST);
         requireOperator(request, visitor, "all", "lost");
-        return LostNodesRoute.read(request, system).thenCompose(lost -> lost.answer(system)
-                .whenComplete((response, failure) ->
-                        AuditLog.ordered(request, visitor, "all", lost.inWords(), lost.reason(), status(failure))));
+        return LostNodesRoute.read(request, system)
+                .thenCompose(lost -> lost.answer(system)
+                        .whenComplete((response, failure) -> AuditLog.ordered(
+                                request, visitor, "all", lost.inWords(), lost.reason(), status(failure))));
     }
 
     private CompletionStage<HttpResponse> reportEvery(HttpRequest request, Visitor visitor) {

@@ -42,9 +42,10 @@ public final class MissingMembers implements Extension {
     /** The problem and its fix; empty if no node is missing, or if the platform has no list. Never fails. */
     public CompletionStage<Optional<String>> finding() {
         Set<String> hosts = new HashSet<>();
-        Cluster.get(system).state().getMembers().forEach(member -> member.address()
-                .getHost()
-                .ifPresent(hosts::add));
+        Cluster.get(system)
+                .state()
+                .getMembers()
+                .forEach(member -> member.address().getHost().ifPresent(hosts::add));
         return platform.apply(hosts)
                 .exceptionally(failure -> Optional.of("the cluster may lack pods ("
                         + Failures.unwrap(failure).getMessage() + "): let the node list pods"));

@@ -218,8 +218,9 @@ final class NodeMembership {
 
     private boolean holdsLease() {
         return settings.hasPools()
-                && view.controllers().limit(LEASE_HOLDERS).anyMatch(member -> member.process()
-                        .equals(self));
+                && view.controllers()
+                        .limit(LEASE_HOLDERS)
+                        .anyMatch(member -> member.process().equals(self));
     }
 
     private void renewLease(long nowMillis) {

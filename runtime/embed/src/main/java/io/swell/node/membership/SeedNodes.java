@@ -206,8 +206,9 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> implements Membershi
 
     private void reportLease() {
         boolean scalesPools = settings.hasPools()
-                && view.controllers().limit(1).anyMatch(member -> member.process()
-                        .equals(self.process()));
+                && view.controllers()
+                        .limit(1)
+                        .anyMatch(member -> member.process().equals(self.process()));
         String doubt = scalesPools ? lease.at(nowMillis()).doubt() : "";
         if (doubt.isEmpty() && scalesPools && ticksWithoutLease >= TICKS_UNTIL_WARNING) {
             LOG.info("Most nodes are in this cluster; node pools are scaled again.");

@@ -52,9 +52,10 @@ final class ClusterMeters {
 
     /** Without pools; with them, {@link PoolMeters} has a row for each. */
     private static final Figure NODES_WANTED = new Figure(
-            "swell.nodes.wanted", "", "Nodes that all replicas need, by their resources.", metrics -> metrics.nodes()
-                    .get()
-                    .wanted());
+            "swell.nodes.wanted",
+            "",
+            "Nodes that all replicas need, by their resources.",
+            metrics -> metrics.nodes().get().wanted());
 
     /** A gauge of each deployment for which it is a number. */
     record DeploymentFigure(String name, String description, ToDoubleFunction<OfDeployment> value) {}

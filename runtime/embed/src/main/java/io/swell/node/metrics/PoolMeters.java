@@ -27,19 +27,27 @@ final class PoolMeters {
                     "swell.nodes.wanted", "Nodes that all replicas need, by their resources.", PoolStatus::wanted),
             new PoolFigure(
                     "swell.pool.nodes", "Nodes that are paid for, also those that start or end.", PoolStatus::count),
-            new PoolFigure("swell.pool.peak.nodes", "Most nodes at a time.", pool -> pool.usage()
-                    .peakNodes()),
             new PoolFigure(
-                    "swell.pool.fixed.nodes", "Nodes of the fixed fleet that the load would need.", pool -> pool.usage()
-                            .fixedNodes()),
-            new PoolFigure("swell.pool.price.per.hour", "Price of one node, as configured.", pool -> pool.usage()
-                    .pricePerHour()),
+                    "swell.pool.peak.nodes",
+                    "Most nodes at a time.",
+                    pool -> pool.usage().peakNodes()),
             new PoolFigure(
-                    "swell.pool.troubles", "Reasons why the pool cannot add or remove nodes.", pool -> pool.troubles()
-                            .size()),
+                    "swell.pool.fixed.nodes",
+                    "Nodes of the fixed fleet that the load would need.",
+                    pool -> pool.usage().fixedNodes()),
+            new PoolFigure(
+                    "swell.pool.price.per.hour",
+                    "Price of one node, as configured.",
+                    pool -> pool.usage().pricePerHour()),
+            new PoolFigure(
+                    "swell.pool.troubles",
+                    "Reasons why the pool cannot add or remove nodes.",
+                    pool -> pool.troubles().size()),
             new PoolFigure("swell.pool.max.nodes", "The setting max-nodes.", PoolStatus::maxNodes),
-            new PoolFigure("swell.pool.outdated.nodes", "Nodes that a roll has yet to replace.", pool -> roll(pool)
-                    .left()),
+            new PoolFigure(
+                    "swell.pool.outdated.nodes",
+                    "Nodes that a roll has yet to replace.",
+                    pool -> roll(pool).left()),
             new PoolFigure(
                     "swell.pool.roll.stopped",
                     "1 if a roll has stopped, because new nodes or their replicas failed.",

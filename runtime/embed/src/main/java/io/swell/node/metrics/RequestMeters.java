@@ -107,10 +107,12 @@ final class RequestMeters {
         }
 
         Counter of(CallEvent happened) {
-            return events.computeIfAbsent(happened, event -> Counter.builder("swell." + event.kind())
-                    .description(EVENTS.get(event.kind()))
-                    .tags("deployment", deployment, "reason", event.reason())
-                    .register(registry));
+            return events.computeIfAbsent(
+                    happened,
+                    event -> Counter.builder("swell." + event.kind())
+                            .description(EVENTS.get(event.kind()))
+                            .tags("deployment", deployment, "reason", event.reason())
+                            .register(registry));
         }
 
         private Counter requests(String outcome) {

@@ -13,9 +13,10 @@ import java.util.function.Function;
 /** Reads the settings of a provider. */
 final class ProviderSection {
 
-    static final ValueType<List<String>> WORDS =
-            new ValueType<>("must be a list of texts", List.of("text"), value -> value.atKey("it")
-                    .getStringList("it"));
+    static final ValueType<List<String>> WORDS = new ValueType<>(
+            "must be a list of texts",
+            List.of("text"),
+            value -> value.atKey("it").getStringList("it"));
 
     private ProviderSection() {}
 

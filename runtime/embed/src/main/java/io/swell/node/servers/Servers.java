@@ -109,8 +109,8 @@ public final class Servers {
         if (attached == null) {
             LastingNode node = LastingNode.get(system);
             attached = node;
-            replicas.forEach(
-                    (id, gauge) -> handlers.registerServer(id, replica -> new ServerReplica(() -> has(id), gauge)));
+            replicas.forEach((id, gauge) ->
+                    handlers.registerServer(id, replica -> new ServerReplica(() -> has(id), gauge)));
             offer = handlers::offer;
             replicas.keySet().stream()
                     .filter(id -> has(id) || !settings.replicaHost().pool().isEmpty())

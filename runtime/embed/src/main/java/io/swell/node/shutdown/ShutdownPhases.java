@@ -100,10 +100,13 @@ public final class ShutdownPhases {
     /** The task gives up before Akka would warn. */
     private void addBounded(String phase, String name, Supplier<CompletionStage<?>> task) {
         long millis = timeoutOf(system, phase).toMillis() * 9 / 10;
-        shutdown.addTask(phase, name, () -> task.get()
-                .thenApply(any -> Done.done())
-                .toCompletableFuture()
-                .completeOnTimeout(Done.done(), millis, TimeUnit.MILLISECONDS));
+        shutdown.addTask(
+                phase,
+                name,
+                () -> task.get()
+                        .thenApply(any -> Done.done())
+                        .toCompletableFuture()
+                        .completeOnTimeout(Done.done(), millis, TimeUnit.MILLISECONDS));
     }
 
     private CompletionStage<Done> leave() {

@@ -47,8 +47,7 @@ final class TenantCalls implements AutoCloseable {
     private static final int BURST = 30;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             akka.remote.artery { canonical { hostname = "127.0.0.1", port = 0 }, bind.bind-timeout = 2m }
             akka { logger-startup-timeout = 2m, actor.creation-timeout = 2m, coordinated-shutdown.exit-jvm = off }
             akka.cluster { failure-detector.acceptable-heartbeat-pause = 2m, jmx.enabled = off }

@@ -12,8 +12,7 @@ class AbsentControllersIT {
 
     private static final String WARNING = "No controller answers";
     private static final Duration ABSENCE = Duration.ofSeconds(Integer.getInteger("absence", 0));
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             swell.management { enabled = true, port = 0, controller-timeout = 2s }
             swell.deployments.work.autoscaling { min-replicas = 2, max-replicas = 2 }
             """;

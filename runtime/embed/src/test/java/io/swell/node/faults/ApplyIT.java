@@ -131,8 +131,7 @@ class ApplyIT {
         return """
                 {"handler": "%s", "handler-config": {"time": "%s", "failures": %s}, "resources": {"cpu": 0.5},
                  "autoscaling": {"min-replicas": %d, "max-replicas":12, "target-ongoing-requests": 5}}
-                """
-                .formatted(TimedHandler.class.getName(), time, failures, REPLICAS);
+                """.formatted(TimedHandler.class.getName(), time, failures, REPLICAS);
     }
 
     private static JsonNode ask(NodeProcess node, String deployment) {

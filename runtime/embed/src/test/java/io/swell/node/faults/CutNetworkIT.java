@@ -99,8 +99,11 @@ class CutNetworkIT {
 
     /** The nodes that are cut off go on until they learn of it. */
     private static void awaitRemovalBy(NodeProcess server, List<NodeProcess> cutOff) {
-        server.awaitStatus(server.now(), "status without the nodes that are cut off", LONG, status -> cutOff.stream()
-                .noneMatch(node -> status.processes().containsKey(node.address())));
+        server.awaitStatus(
+                server.now(),
+                "status without the nodes that are cut off",
+                LONG,
+                status -> cutOff.stream().noneMatch(node -> status.processes().containsKey(node.address())));
         assertThat(cutOff).allMatch(node -> node.jvm().isAlive());
     }
 

@@ -108,8 +108,7 @@ final class FaultCluster implements AutoCloseable {
 
     private NodeProcess start(String name, String roles, int number) {
         boolean isPresent = classPath.equals(ForkedJvmCommand.testsClassPath());
-        String config =
-                """
+        String config = """
                 akka.remote.artery.canonical { hostname = "%s", port = %d }
                 akka.cluster { seed-nodes = [%s], roles = [%s] }
                 %s
@@ -129,16 +128,15 @@ final class FaultCluster implements AutoCloseable {
                   }
                 }
                 %s
-                """
-                        .formatted(
-                                host(number),
-                                ports.get(number),
-                                seeds(number),
-                                roles,
-                                hasShippedTimeouts ? "" : timeouts(isPresent),
-                                FaultNode.DEPLOYMENT,
-                                TimedHandler.class.getName(),
-                                settings);
+                """.formatted(
+                        host(number),
+                        ports.get(number),
+                        seeds(number),
+                        roles,
+                        hasShippedTimeouts ? "" : timeouts(isPresent),
+                        FaultNode.DEPLOYMENT,
+                        TimedHandler.class.getName(),
+                        settings);
         ForkedJvmCommand command = ForkedJvm.of(FaultNode.class, config)
                 .jvmFlags("-Xmx192m", FaultNode.nameFlag(name))
                 // On a busy machine each hand-over would take the full minute.
@@ -166,8 +164,7 @@ final class FaultCluster implements AutoCloseable {
                 akka.remote.artery.advanced.handshake-timeout = 10m
                 akka.cluster { failure-detector.implementation-class = "%s", seed-node-timeout = 2s }
                 %s
-                """
-                .formatted(PortDetector.class.getName(), ofVersion);
+                """.formatted(PortDetector.class.getName(), ofVersion);
     }
 
     private String host(int number) {
@@ -201,8 +198,10 @@ final class FaultCluster implements AutoCloseable {
     void awaitReporting(NodeProcess... nodesWithHandles) {
         for (NodeProcess node : nodesWithHandles) {
             nodesWithHandles[0].awaitStatus(
-                    0, "status in which " + node.name() + " reports", LONG, status -> "reporting"
-                            .equals(status.processes().get(node.address())));
+                    0,
+                    "status in which " + node.name() + " reports",
+                    LONG,
+                    status -> "reporting".equals(status.processes().get(node.address())));
             if (ofPresentVersion.contains(node)) {
                 node.jvm().awaitLine(FaultNode.JOINED, LONG);
             }

@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Test;
 class FrozenControllerIT {
 
     /** Members answer a removed node until they quarantine it. From then on, only their notice tells it that it was removed. */
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             akka.cluster.quarantine-removed-node-after = 1ms
             # The load needs exactly 6 replicas. A seventh would be stopped again, which looks like an order of the old controller.
             swell.deployments.work.autoscaling.max-replicas = 6
@@ -66,8 +65,9 @@ class FrozenControllerIT {
             assertThat(other.said(Line.ReplicaStopped.class, wokenOther)).isEmpty();
             assertThat(one.said(Line.ReplicaStarted.class, woken)).isEmpty();
             assertThat(other.said(Line.ReplicaStarted.class, wokenOther)).isEmpty();
-            assertThat(one.statuses(woken)).allSatisfy(status -> assertThat(status.term())
-                    .isEqualTo(again.told().orElseThrow().term()));
+            assertThat(one.statuses(woken))
+                    .allSatisfy(status -> assertThat(status.term())
+                            .isEqualTo(again.told().orElseThrow().term()));
         }
     }
 }

@@ -42,9 +42,10 @@ class FullStopIT {
 
             NodeProcess firstAgain = cluster.startAgain(first);
             cluster.awaitReporting(thirdAgain, firstAgain);
-            assertThat(thirdAgain.statuses(0)).allSatisfy(status -> assertThat(status.target())
-                    .as("target: " + status.decisions())
-                    .isEqualTo(4));
+            assertThat(thirdAgain.statuses(0))
+                    .allSatisfy(status -> assertThat(status.target())
+                            .as("target: " + status.decisions())
+                            .isEqualTo(4));
         }
     }
 

@@ -97,9 +97,10 @@ class KilledControllerIT {
             assertThat(List.of(one.statuses(from), other.statuses(fromOther)))
                     .allSatisfy(statuses ->
                             assertThat(statuses).isNotEmpty().allSatisfy(status -> keepsItsTarget(status, 6)));
-            assertThat(List.of(one, other)).allSatisfy(node -> assertThat(node.said(Line.ReplicaStopped.class, 0))
-                    .as("replicas stopped by the next controller")
-                    .noneSatisfy(stopped -> assertThat(stopped.at()).isGreaterThan(killedAt)));
+            assertThat(List.of(one, other))
+                    .allSatisfy(node -> assertThat(node.said(Line.ReplicaStopped.class, 0))
+                            .as("replicas stopped by the next controller")
+                            .noneSatisfy(stopped -> assertThat(stopped.at()).isGreaterThan(killedAt)));
         }
     }
 

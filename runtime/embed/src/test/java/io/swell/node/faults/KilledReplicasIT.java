@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Test;
 /** A JVM with replicas and callers, but without the controller, is killed. Missing heartbeats show it. */
 class KilledReplicasIT {
 
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             swell.replica-host.resources.cpu = 4
             swell.deployments.work.autoscaling { min-replicas = 6, max-replicas = 6, share-when-quiet = false }
             """;

@@ -128,16 +128,23 @@ final class NodeProcess {
     /** Waits until replicas of all these nodes have answered its requests. */
     void awaitServedBy(NodeProcess... servers) {
         Set<String> names = Stream.of(servers).map(NodeProcess::name).collect(Collectors.toSet());
-        awaitPulse(0, "an answer of each of " + names, LONG, pulse -> pulse.completedBy()
-                .keySet()
-                .containsAll(names));
+        awaitPulse(
+                0,
+                "an answer of each of " + names,
+                LONG,
+                pulse -> pulse.completedBy().keySet().containsAll(names));
     }
 
     Pulse awaitPulse(int from, String what, Duration timeout, Predicate<Pulse> wanted) {
-        String text = jvm.output().awaitFrom(from, what, timeout, line -> Line.parse(line)
-                .filter(Pulse.class::isInstance)
-                .filter(pulse -> wanted.test((Pulse) pulse))
-                .isPresent());
+        String text = jvm.output()
+                .awaitFrom(
+                        from,
+                        what,
+                        timeout,
+                        line -> Line.parse(line)
+                                .filter(Pulse.class::isInstance)
+                                .filter(pulse -> wanted.test((Pulse) pulse))
+                                .isPresent());
         return (Pulse) Line.parse(text).orElseThrow();
     }
 

@@ -140,8 +140,11 @@ class OneClusterIT {
                 }
                 hosts.firewall(number, firewall);
                 NodeProcess witness = nodes.get((number + 1) % MACHINE);
-                witness.awaitStatus(witness.now(), "status without it", LONG, status -> !status.processes()
-                        .containsKey(before.address()));
+                witness.awaitStatus(
+                        witness.now(),
+                        "status without it",
+                        LONG,
+                        status -> !status.processes().containsKey(before.address()));
                 before.jvm().close();
                 NodeProcess again = cluster.startAgain(before, CONTROLLER);
                 if (startsSlowly) {
@@ -182,8 +185,7 @@ class OneClusterIT {
         return """
                 swell.cluster.state-folder = "%s"
                 swell.node-pools.general { provider = "%s", resources.cpu = 8, max-nodes = 2, spare = 0 }
-                """
-                .formatted(folder, OneMachine.class.getName());
+                """.formatted(folder, OneMachine.class.getName());
     }
 
     /** Returns the controller nodes, and the machine last. */

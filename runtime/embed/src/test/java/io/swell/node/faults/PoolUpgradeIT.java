@@ -66,13 +66,11 @@ class PoolUpgradeIT {
     void eachVersionScalesThePoolWithNodesOfTheOtherAndNoCallFails() throws IOException {
         String released = ReleasedFaultNode.classPath();
         String present = ForkedJvmCommand.testsClassPath();
-        String pool =
-                """
+        String pool = """
                 swell.node-pools.general {
                   provider = "%s", provider-config.machines = "%s"
                   resources.cpu = 8, max-nodes = 1, spare = 0, keep-empty = 1s
-                }"""
-                        .formatted(Printing.class.getName(), machines);
+                }""".formatted(Printing.class.getName(), machines);
         try (FaultCluster cluster = new FaultCluster("pool-upgrade", pool)) {
             cluster.runFrom(released);
             NodeProcess first = cluster.start("first", "controller");
@@ -107,15 +105,13 @@ class PoolUpgradeIT {
 
     @Test
     void aStateFolderOfTheReleasedVersionOpensWithItsPool(@TempDir Path state) throws IOException {
-        String settings =
-                """
+        String settings = """
                 swell.management { enabled = true, port = 0 }
                 swell.cluster.state-folder = "%s"
                 swell.node-pools.general {
                   provider = "%s", provider-config.machines = "%s"
                   resources.cpu = 8, min-nodes = 1, max-nodes = 1, price-per-hour = 1, version = "1"
-                }"""
-                        .formatted(state, Printing.class.getName(), machines);
+                }""".formatted(state, Printing.class.getName(), machines);
         Files.createFile(machines.resolve("starting"));
         try (FaultCluster cluster = new FaultCluster("pool-state-upgrade", settings)) {
             cluster.runFrom(ReleasedFaultNode.classPath());

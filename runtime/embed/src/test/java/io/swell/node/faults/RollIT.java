@@ -30,8 +30,7 @@ class RollIT {
     private static final Duration JOB = Duration.ofSeconds(Long.getLong("swell.roll.job-seconds", 0));
 
     /** A call ends once the file that it names exists. */
-    private static final String HANDLER =
-            """
+    private static final String HANDLER = """
             import java.nio.file.*;
             import java.util.concurrent.*;
             public class Job implements io.swell.replica.RequestHandler<String, String> {
@@ -96,16 +95,14 @@ class RollIT {
 
     @Test
     void noCallFailsAndNoJobIsCutOff() throws IOException {
-        String settings =
-                """
+        String settings = """
                 swell.management { enabled = true, port = 0 }
                 swell.deployments.work { resources.cpu = 2, autoscaling { min-replicas = 2, max-replicas = 2 } }
                 swell.deployments.job { handler = Job, replicas = 1, resources.cpu = 2, graceful-shutdown-timeout = 1s }
                 swell.node-pools.general {
                   provider = "%s", provider-config.folder = "%s"
                   resources.cpu = 8, max-nodes = 3, spare = 0, poll-interval = 200ms
-                }"""
-                        .formatted(InFolder.class.getName(), folder);
+                }""".formatted(InFolder.class.getName(), folder);
         try (FaultCluster cluster = new FaultCluster("roll", settings).withSeedNodes(3)) {
             NodeProcess first = cluster.start("first", "controller");
             NodeProcess caller = cluster.start("caller", "controller, handle");

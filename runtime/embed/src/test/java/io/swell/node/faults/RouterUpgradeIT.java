@@ -81,8 +81,7 @@ class RouterUpgradeIT {
         private static final long STEADY_GAP_NANOS = 5_000_000;
 
         /** Replies go straight to the sender, so Akka's queue must hold a burst of them. */
-        private static final String SETTINGS =
-                """
+        private static final String SETTINGS = """
                 akka.remote.artery { canonical.port = %s, advanced.outbound-message-queue-size = 30000 }
                 akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%s"], roles = [%s] }
                 akka.cluster.failure-detector.acceptable-heartbeat-pause = 60s

@@ -28,8 +28,11 @@ class TwoCrashesIT {
 
             int from = caller.now();
             first.jvm().kill();
-            caller.awaitStatus(from, "status in which the first is unreachable", LONG, status -> "unreachable"
-                    .equals(status.processes().get(first.address())));
+            caller.awaitStatus(
+                    from,
+                    "status in which the first is unreachable",
+                    LONG,
+                    status -> "unreachable".equals(status.processes().get(first.address())));
             long killedAt = System.currentTimeMillis();
             controller.jvm().kill();
             controller.jvm().awaitExit(LONG);

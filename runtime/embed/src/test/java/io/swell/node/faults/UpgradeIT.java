@@ -18,8 +18,7 @@ class UpgradeIT {
     private static final String DECIDES = "This controller decides from now on";
 
     /** No node crashes here, so none needs to be noticed soon. */
-    private static final String SLOW_MACHINE = FaultCluster.HEARTBEATS
-            + """
+    private static final String SLOW_MACHINE = FaultCluster.HEARTBEATS + """
             akka.cluster.failure-detector.acceptable-heartbeat-pause = 20s
             akka.cluster.split-brain-resolver.stable-after = 10s
             swell.management { enabled = true, port = 0, controller-timeout = 30s }
@@ -68,9 +67,10 @@ class UpgradeIT {
             requireApplied(callers);
             callers.forEach(caller -> caller.awaitServedBy(back));
 
-            assertThat(presentCaller.statuses(from)).allSatisfy(status -> assertThat(status.target())
-                    .as("target: " + status.decisions())
-                    .isEqualTo(REPLICAS));
+            assertThat(presentCaller.statuses(from))
+                    .allSatisfy(status -> assertThat(status.target())
+                            .as("target: " + status.decisions())
+                            .isEqualTo(REPLICAS));
             for (NodeProcess node : List.of(first, newSecond, newThird, back, releasedCaller, presentCaller)) {
                 assertThat(node.jvm().output().all())
                         .filteredOn(line -> line.contains("Failed to deserialize"))
@@ -105,14 +105,11 @@ class UpgradeIT {
     }
 
     private static void apply(NodeProcess node) {
-        JsonNode answer = node.ask(
-                "PUT",
-                "/deployments/" + FaultNode.DEPLOYMENT,
-                """
+        JsonNode answer =
+                node.ask("PUT", "/deployments/" + FaultNode.DEPLOYMENT, """
                 {"handler": "%s", "handler-config": {"time": "50ms"}, "resources": {"cpu": 0.5},
                  "autoscaling": {"min-replicas": 2, "max-replicas": 12}}
-                """
-                        .formatted(TimedHandler.class.getName()));
+                """.formatted(TimedHandler.class.getName()));
         assertThat(answer.path("outcome").asText()).as(answer.toString()).isEqualTo("changed");
     }
 

@@ -32,16 +32,15 @@ class WorkerUpgradeIT {
     /** A node whose queue is a file that exists or not. Arguments: own port, the seed's port, role, that file. */
     public record FileWorker(Path job) implements QueueConsumer {
         public static void main(String[] arguments) {
-            NodeBuilder node = Swell.node(ConfigFactory.parseString(
-                    """
+            NodeBuilder node =
+                    Swell.node(ConfigFactory.parseString("""
                     akka.remote.artery.canonical.port = %s
                     akka.cluster { seed-nodes = ["akka://swell@127.0.0.1:%s"], roles = [%s] }
                     swell.cluster.state-folder = null
                     swell.deployments.mails.autoscaling {
                       policy = backlog, min-replicas = 0, max-replicas = 1
                       look-back-period = 2s, downscale-delay = 0s, downscale-to-zero-delay = 0s
-                    }"""
-                            .formatted(arguments[0], arguments[1], arguments[2])));
+                    }""".formatted(arguments[0], arguments[1], arguments[2])));
             if (arguments[2].equals("replica")) {
                 node.consumer("mails", new FileWorker(Path.of(arguments[3])));
             }

@@ -79,8 +79,10 @@ class HealthPartTest {
 
     private static void await(ManagedNode node, String path, String expected) {
         TestProbe.create(node.system())
-                .awaitAssert(Duration.ofSeconds(20), Duration.ofMillis(100), () -> assertThat(ask(node, path))
-                        .isEqualTo(expected));
+                .awaitAssert(
+                        Duration.ofSeconds(20),
+                        Duration.ofMillis(100),
+                        () -> assertThat(ask(node, path)).isEqualTo(expected));
     }
 
     private static String ask(ManagedNode node, String path) throws Exception {

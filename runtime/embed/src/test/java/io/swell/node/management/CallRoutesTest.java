@@ -90,8 +90,7 @@ class CallRoutesTest {
         }
     }
 
-    private static final String DEPLOYMENTS =
-            """
+    private static final String DEPLOYMENTS = """
             swell.deployment-defaults { resources.cpu = 0.1, max-ongoing-requests = 20 }
             swell.deployments {
               count.handler = "io.swell.node.management.CallRoutesTest$Counter"
@@ -174,10 +173,7 @@ class CallRoutesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             count/call           | {"txt":"a"} | 400 | request.txt is not known: fields are text
             count/call           | hello       | 400 | body must be one JSON value
             count/call           | {} {}       | 400 | body must be one JSON value

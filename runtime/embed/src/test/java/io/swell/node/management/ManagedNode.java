@@ -42,13 +42,8 @@ public final class ManagedNode implements AutoCloseable {
 
     /** Starts a node with this configuration. Ports that it does not set are free ones. */
     public static ManagedNode start(String... hocon) {
-        return new ManagedNode(
-                NodeMain.start(
-                        NodeMain.withDefaults(
-                                ConfigFactory.parseString(String.join("\n", hocon))
-                                        .withFallback(
-                                                ConfigFactory.parseString(
-                                                        """
+        return new ManagedNode(NodeMain.start(NodeMain.withDefaults(
+                ConfigFactory.parseString(String.join("\n", hocon)).withFallback(ConfigFactory.parseString("""
                                         akka.remote.artery.canonical.port = 0
                                         akka.coordinated-shutdown.exit-jvm = off
                                         swell.management { enabled = true, port = 0 }

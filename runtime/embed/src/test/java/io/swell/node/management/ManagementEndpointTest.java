@@ -23,8 +23,7 @@ class ManagementEndpointTest {
 
     @BeforeAll
     static void start() {
-        node = ManagedNode.start(
-                """
+        node = ManagedNode.start("""
                 swell.replica-host.resources.cpu = 8
                 swell.controller { start-backoff-min = 50ms, max-start-failures = 2 }
                 swell.deployment-defaults.handler-config.region = west
@@ -60,12 +59,14 @@ class ManagementEndpointTest {
 
     @Test
     void listsAllDeploymentsInOrderOfName() throws Exception {
-        Answer answer = node.await("/deployments", it -> it.body()
-                .path("deployments")
-                .path(1)
-                .path("health")
-                .asText()
-                .equals("unhealthy"));
+        Answer answer = node.await(
+                "/deployments",
+                it -> it.body()
+                        .path("deployments")
+                        .path(1)
+                        .path("health")
+                        .asText()
+                        .equals("unhealthy"));
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.body().path("deployments").findValuesAsText("name"))

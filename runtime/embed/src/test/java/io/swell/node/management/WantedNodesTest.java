@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 class WantedNodesTest {
 
     private static final String WANTED = "/deployments/shop/wanted";
-    private static final String NODE =
-            """
+    private static final String NODE = """
             swell.cluster.state-folder = null
             swell.management.controller-timeout = 1s
             swell.deployments.shop { server = true, autoscaling { max-replicas = 5, slo.wait = 1s, recommend-only = true } }

@@ -62,23 +62,21 @@ class FirstSeedMailboxTest {
     /** Either way, the node has a cluster in the end. */
     private static boolean formsWhileHeld(int seeds, String settings) {
         List<Integer> ports = FreePorts.several(seeds);
-        String config =
-                """
+        String config = """
                 akka.remote.artery.canonical.port = %1$d
                 akka.cluster { seed-nodes = [%2$s], seed-node-timeout = 200ms }
                 akka.actor.typed.extensions = ["%3$s", "%4$s"]
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.cluster.state-folder = null
                 %5$s
-                """
-                        .formatted(
-                                ports.get(0),
-                                ports.stream()
-                                        .map(port -> "\"akka://swell@127.0.0.1:" + port + "\"")
-                                        .collect(Collectors.joining(", ")),
-                                SlowStart.class.getName(),
-                                ClusterFormation.class.getName(),
-                                settings);
+                """.formatted(
+                        ports.get(0),
+                        ports.stream()
+                                .map(port -> "\"akka://swell@127.0.0.1:" + port + "\"")
+                                .collect(Collectors.joining(", ")),
+                        SlowStart.class.getName(),
+                        ClusterFormation.class.getName(),
+                        settings);
         ActorSystem<Void> system = ActorSystem.create(
                 Behaviors.empty(), "swell", NodeMain.withDefaults(ConfigFactory.parseString(config)));
         try {

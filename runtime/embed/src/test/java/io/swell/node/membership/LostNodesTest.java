@@ -53,10 +53,12 @@ class LostNodesTest {
                 "swell.cluster.state-folder = \"" + folder + "\"",
                 "swell.node-pools.general { provider = \"" + Empty.class.getName()
                         + "\", resources.cpu = 1, min-nodes = 1, max-nodes = 1 }")) {
-            node.await("/deployments", status -> status.body()
-                    .at("/nodes/pools/0/troubles/0")
-                    .asText()
-                    .contains("only 1 of the 3"));
+            node.await(
+                    "/deployments",
+                    status -> status.body()
+                            .at("/nodes/pools/0/troubles/0")
+                            .asText()
+                            .contains("only 1 of the 3"));
             assertThat(node.post("/lost-nodes", "{\"nodes\": [\"" + nodes.get(0) + "\"]}")
                             .status())
                     .isEqualTo(400);

@@ -30,9 +30,10 @@ class RemovalTimesTest {
     void swellNodeConfHasTheRemovalTimesOfTheDefaultClusterSize() {
         Config file = ConfigFactory.parseResources("swell-node.conf");
 
-        assertThat(RemovalTimes.of(5).entrySet()).hasSize(2).allSatisfy(time -> assertThat(
-                        file.getDuration(time.getKey()))
-                .isEqualTo(node("").getDuration(time.getKey())));
+        assertThat(RemovalTimes.of(5).entrySet())
+                .hasSize(2)
+                .allSatisfy(time ->
+                        assertThat(file.getDuration(time.getKey())).isEqualTo(node("").getDuration(time.getKey())));
     }
 
     private static Config node(String operators) {

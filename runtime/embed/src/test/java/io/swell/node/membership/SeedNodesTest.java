@@ -128,11 +128,7 @@ class SeedNodesTest {
     }
 
     private static ActorTestKit node() {
-        return ActorTestKit.create(
-                "swell",
-                NodeMain.withDefaults(
-                        ConfigFactory.parseString(
-                                """
+        return ActorTestKit.create("swell", NodeMain.withDefaults(ConfigFactory.parseString("""
                                 akka.remote.artery.canonical.port = 0
                                 akka.coordinated-shutdown.exit-jvm = off
                                 akka.actor.typed.extensions = [] # the tests start the actor

@@ -36,10 +36,7 @@ class VotersFileTest {
         new VotersFile(file).write(last);
 
         assertThat(new VotersFile(file).read(SELF)).isEqualTo(last);
-        assertThat(file)
-                .content()
-                .isEqualToNormalizingNewlines(
-                        """
+        assertThat(file).content().isEqualToNormalizingNewlines("""
                 swell-voters 3
                 [::4]:25520 replica singletons machine general/i 4
                 node2:25520 controller

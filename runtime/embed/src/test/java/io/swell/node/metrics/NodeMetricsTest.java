@@ -193,16 +193,12 @@ class NodeMetricsTest {
 
     private static ActorSystem<Void> system() {
         return ActorSystem.create(
-                Behaviors.empty(),
-                "any-name",
-                ConfigFactory.parseString(
-                                """
+                Behaviors.empty(), "any-name", ConfigFactory.parseString("""
                                 include "swell-node.conf"
                                 akka.remote.artery.canonical.port = 0
                                 akka.coordinated-shutdown.exit-jvm = off
                                 swell.deployments.halves.autoscaling.min-replicas = 1
-                                """)
-                        .withFallback(ConfigFactory.load()));
+                                """).withFallback(ConfigFactory.load()));
     }
 
     private static void answered(CompletionStage<?> call) throws Exception {

@@ -77,8 +77,7 @@ class CommandProviderTest {
 
     @Test
     void onlyAnExitWithACauseInsideTheProcessIsACrash() throws IOException {
-        NodeListing listing = CommandProvider.parse(
-                """
+        NodeListing listing = CommandProvider.parse("""
         ordered 0
         exit aborted 1800000000 134
         exit killed 1800000000 137
@@ -210,9 +209,7 @@ class CommandProviderTest {
     /** @param group the answer to the script's query, with a semicolon between lines */
     private CommandProvider ec2(String group) throws IOException {
         Files.writeString(folder.resolve("group"), group.replace(' ', '\t').replace(';', '\n'));
-        Path aws = Files.writeString(
-                folder.resolve("aws"),
-                """
+        Path aws = Files.writeString(folder.resolve("aws"), """
                 #!/bin/sh
                 case $2 in
                   describe-auto-scaling-groups) cat group ;;

@@ -30,9 +30,7 @@ class ProcessStartTest {
 
     @Test
     void hasTheParentsConfigurationWithoutItsPortsFilesRolesAndResources() {
-        Config parent = Pools.root(
-                "resources.memory = 3GiB",
-                """
+        Config parent = Pools.root("resources.memory = 3GiB", """
                 akka.extensions = ["akka.management.cluster.bootstrap.ClusterBootstrap", "com.acme.Tracing"]
                 akka.remote.artery.bind.port = 2552
                 swell.http.enabled = true

@@ -23,8 +23,7 @@ class ProcessesIT {
 
     private static final Duration LONG = Duration.ofMinutes(2);
 
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             include "swell-node.conf"
             akka.remote.artery.canonical.port = 0
             akka.cluster { roles = [controller, handle] }

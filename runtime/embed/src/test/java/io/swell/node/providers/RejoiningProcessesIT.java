@@ -45,16 +45,14 @@ class RejoiningProcessesIT {
     @Test
     void aProcessOfAPoolOutlivesItsOwnRemovalAndThatOfItsParent() {
         Place first;
-        try (Swell parent = Swell.node(ConfigFactory.parseString(
-                        """
+        try (Swell parent = Swell.node(ConfigFactory.parseString("""
                         akka.remote.artery.canonical.port = %d
                         swell.cluster.state-folder = null
                         akka.coordinated-shutdown.exit-jvm = off
                         akka.cluster.roles = [controller, handle]
                         swell.deployments.where.handler = "io.swell.node.providers.RejoiningProcessesIT$Where"
                         swell.node-pools.general { resources.cpu = 1, max-nodes = 1 }
-                        """
-                                .formatted(FreePorts.one())))
+                        """.formatted(FreePorts.one())))
                 .start()) {
             DeploymentHandle<String, Place> where = parent.handle("where", String.class, Place.class);
             first = where.call("", PATIENCE).toCompletableFuture().join();

@@ -19,9 +19,10 @@ class LateTerminationTest {
 
     @Test
     void warnsOfSeveralLanesBesideLargeMessages() {
-        assertThat(problem(LARGE)).hasValueSatisfying(text -> assertThat(text)
-                .contains("3 seconds late", "4 inbound-lanes")
-                .endsWith("Set akka.remote.artery.advanced.inbound-lanes = 1 on all nodes."));
+        assertThat(problem(LARGE))
+                .hasValueSatisfying(text -> assertThat(text)
+                        .contains("3 seconds late", "4 inbound-lanes")
+                        .endsWith("Set akka.remote.artery.advanced.inbound-lanes = 1 on all nodes."));
         assertThat(problem(LARGE + "advanced.inbound-lanes = 1")).isEmpty();
         assertThat(problem(LARGE + "advanced.death-watch-notification-flush-timeout = off"))
                 .isEmpty();

@@ -143,8 +143,7 @@ class SeveralSystemsTest {
 
     @Test
     void soDoesOneThatJoinsOnlyAfterAkkaHasFoundNoClusterToLeave() {
-        ActorSystem system = system(
-                """
+        ActorSystem system = system("""
                 swell.cluster.join-itself = false
                 akka.coordinated-shutdown.phases { late-join.depends-on = [cluster-leave], cluster-exiting.depends-on = [late-join] }
                 """);

@@ -38,8 +38,7 @@ class TlsBetweenNodesTest {
         }
     }
 
-    private static final String PLAIN =
-            """
+    private static final String PLAIN = """
             akka.remote.artery.canonical.port = 0
             akka.coordinated-shutdown.exit-jvm = off
             swell.deployments.echo.handler = "io.swell.node.remoting.TlsBetweenNodesTest$Echo"
@@ -106,8 +105,7 @@ class TlsBetweenNodesTest {
         return """
                 include "swell-tls.conf"
                 akka.remote.artery.ssl.rotating-keys-engine.secret-mount-point = "%s"
-                """
-                .formatted(makeCertificates(authority));
+                """.formatted(makeCertificates(authority));
     }
 
     private Path makeCertificates(String authority) throws IOException, InterruptedException {

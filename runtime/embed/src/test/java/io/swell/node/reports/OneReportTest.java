@@ -109,10 +109,7 @@ class OneReportTest {
         int seed = FreePorts.one();
         Set<String> running = ConcurrentHashMap.newKeySet();
         CompletableFuture<String> end = new CompletableFuture<>();
-        NodeBuilder builder = node(
-                count,
-                seed,
-                """
+        NodeBuilder builder = node(count, seed, """
                 akka { remote.artery.canonical.port = 0, cluster.roles = [replica, handle] }
                 swell.replica-host { pool = general, node-id = one, resources.cpu = 64, replacement-timeout = 1s }""");
         for (int i = 0; i < count; i++) {
@@ -185,22 +182,18 @@ class OneReportTest {
     }
 
     private static NodeBuilder node(int count, int seed, String own) {
-        StringBuilder text = new StringBuilder(
-                """
+        StringBuilder text = new StringBuilder("""
                 akka.cluster.seed-nodes = ["akka://swell@127.0.0.1:%d"]
                 swell { cluster.state-folder = null, handle.request-timeout = 5m }
                 swell.node-pools.general { provider = external, resources.cpu = 64, max-nodes = 2 }
                 swell.deployments.echo.handler = "%s"
                 swell.deployments.shop { server = true, autoscaling { max-replicas = 10, slo.wait = 500ms } }
-                """
-                        .formatted(seed, Echo.class.getName()));
+                """.formatted(seed, Echo.class.getName()));
         for (int i = 0; i < count; i++) {
-            text.append(
-                    """
+            text.append("""
                     swell.deployments.orders%d { max-ongoing-requests = auto, autoscaling { max-replicas = 10, slo.wait = 500ms } }
                     swell.deployments.mails%<d.autoscaling { policy = backlog, max-replicas = 10 }
-                    """
-                            .formatted(i));
+                    """.formatted(i));
         }
         return Swell.node(ConfigFactory.parseString(text + own));
     }

@@ -53,8 +53,7 @@ class RouteesChildrenTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private static final String NODE =
-            """
+    private static final String NODE = """
             include "swell-node.conf"
             akka.remote.artery.canonical.port = 0
             akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
@@ -83,9 +82,7 @@ class RouteesChildrenTest {
     @ParameterizedTest
     @ValueSource(strings = {"round-robin-pool", "swell"})
     void eachPoolsChildrenGetTheirOwnEntries(String router) {
-        ActorRef office = office(
-                router,
-                """
+        ActorRef office = office(router, """
                 "/office/a-pool/*/writer" { dispatcher = my-first, mailbox = my-box }
                 "/office/a-pool/*/page*".dispatcher = my-second
                 "/office/a-pool/*/pool" { router = round-robin-pool, nr-of-instances = 3 }
@@ -107,9 +104,7 @@ class RouteesChildrenTest {
     @ParameterizedTest
     @ValueSource(strings = {"round-robin-pool", "swell"})
     void theNearestEntryForAllDepthsApplies(String router) {
-        ActorRef office = office(
-                router,
-                """
+        ActorRef office = office(router, """
                 "/**".dispatcher = my-second
                 "/office/**".dispatcher = my-first
                 "/office/a-pool/*/files/**".dispatcher = my-second
@@ -125,9 +120,7 @@ class RouteesChildrenTest {
     @ParameterizedTest
     @ValueSource(strings = {"round-robin-pool", "swell"})
     void aPoolInsideARouteeMayBeReplacedToo(String router) {
-        ActorRef office = office(
-                router,
-                """
+        ActorRef office = office(router, """
                 "/office/a-pool/*/inner-pool".router = ROUTER
                 "/office/a-pool/*/inner-pool/*/writer".dispatcher = my-first
                 """);
@@ -138,9 +131,7 @@ class RouteesChildrenTest {
     @ParameterizedTest
     @ValueSource(strings = {"round-robin-pool", "swell"})
     void eachRouteeHasTheEntries(String router) {
-        ActorSystem system = system(
-                router,
-                """
+        ActorSystem system = system(router, """
                 /top { router = ROUTER, nr-of-instances = 2, deployment = a-pool }
                 "/top/*/writer".dispatcher = my-first
                 """);
@@ -154,9 +145,7 @@ class RouteesChildrenTest {
     @Test
     void theStartNamesWhatCannotApply() {
         try (LoggedLines log = new LoggedLines()) {
-            system(
-                    "swell",
-                    """
+            system("swell", """
                     "/office/b-pool/**".dispatcher = my-first
                     /writers { router = round-robin-group, routees.paths = ["/user/office/b-pool/*/writer"] }
                     """);

@@ -85,8 +85,7 @@ class SwellPoolTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private static final String NODE =
-            """
+    private static final String NODE = """
             include "swell-node.conf"
             akka.remote.artery.canonical.port = 0
             akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
@@ -94,8 +93,7 @@ class SwellPoolTest {
             swell.replica-host.resources { cpu = 100, memory = 1TiB }
             """;
 
-    private static final String POOLS =
-            """
+    private static final String POOLS = """
             akka.actor.deployment {
               /far { router = swell, nr-of-instances = 5, resizer.enabled = off }
               "/far/*".dispatcher = missing
@@ -286,8 +284,9 @@ class SwellPoolTest {
         probe.expectTerminated(
                 PATIENCE, probe.watch(node.actorOf(FromConfig.getInstance().props(), "group")));
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(log.all())
-                .anyMatch(line -> line.contains("is a group, but router = swell replaces a pool")));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(log.all())
+                        .anyMatch(line -> line.contains("is a group, but router = swell replaces a pool")));
     }
 
     @Test

@@ -57,9 +57,7 @@ class NodeCpuTest {
 
     @Test
     void aContainerOfTheFirstVersionFollowsItsLimit() throws IOException {
-        runIn(
-                "5:cpuset:/other\n4:cpu,cpuacct:/kubepods/a\n0::/",
-                """
+        runIn("5:cpuset:/other\n4:cpu,cpuacct:/kubepods/a\n0::/", """
                 31 23 0:27 /kubepods/a /sys/fs/cgroup/cpu,cpuacct ro - cgroup cgroup rw,cpu,cpuacct
                 32 23 0:28 /other /sys/fs/cgroup/cpuset ro - cgroup cgroup rw,cpuset""");
         set("cpu,cpuacct/cpu.shares", "2");

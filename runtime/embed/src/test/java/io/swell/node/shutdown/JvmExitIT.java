@@ -26,12 +26,11 @@ class JvmExitIT {
             ActorSystem system = ActorSystem.create(
                     "program",
                     ConfigFactory.parseString(INCLUDE + "akka.remote.artery.canonical.port = 0\n" + arguments[0]));
-            CoordinatedShutdown.Reason reason =
-                    switch (arguments[1]) {
-                        case "downing" -> CoordinatedShutdown.clusterDowningReason();
-                        case "unknown" -> CoordinatedShutdown.unknownReason();
-                        default -> new Own();
-                    };
+            CoordinatedShutdown.Reason reason = switch (arguments[1]) {
+                case "downing" -> CoordinatedShutdown.clusterDowningReason();
+                case "unknown" -> CoordinatedShutdown.unknownReason();
+                default -> new Own();
+            };
             CoordinatedShutdown.get(system)
                     .run(reason, Optional.empty())
                     .toCompletableFuture()

@@ -68,11 +68,7 @@ class LeavingNodeTest {
 
     private ActorSystem<Void> node(String more) {
         ActorSystem<Void> node = NodeMain.start(
-                NodeMain.withDefaults(
-                        ConfigFactory.parseString(more)
-                                .withFallback(
-                                        ConfigFactory.parseString(
-                                                """
+                NodeMain.withDefaults(ConfigFactory.parseString(more).withFallback(ConfigFactory.parseString("""
                         akka.remote.artery.canonical.port = 0
                         akka.coordinated-shutdown.exit-jvm = off
                         swell.replica-host.resources.cpu = 4
@@ -129,9 +125,11 @@ class LeavingNodeTest {
         assertThat(tax.call("tea")).succeedsWithin(Duration.ofMinutes(1));
         List<String> phases = List.of("service-requests-done", "service-stop", "cluster-exiting");
         List<String> answered = new CopyOnWriteArrayList<>();
-        phases.forEach(phase -> CoordinatedShutdown.get(only).addTask(phase, "call", () -> tax.call("tea")
-                .thenRun(() -> answered.add(phase))
-                .thenApply(any -> Done.done())));
+        phases.forEach(phase -> CoordinatedShutdown.get(only)
+                .addTask(
+                        phase,
+                        "call",
+                        () -> tax.call("tea").thenRun(() -> answered.add(phase)).thenApply(any -> Done.done())));
 
         only.terminate();
 

@@ -100,9 +100,12 @@ public final class ExceptionRules {
             }
             problemOf(annotation.type(), annotation.status()).ifPresent(problems::add);
         }
-        known.stream().flatMap(ExceptionRules::classesOf).distinct().forEach(type -> annotatedStatus(type)
-                .flatMap(status -> problemOf(type, status))
-                .ifPresent(problems::add));
+        known.stream()
+                .flatMap(ExceptionRules::classesOf)
+                .distinct()
+                .forEach(type -> annotatedStatus(type)
+                        .flatMap(status -> problemOf(type, status))
+                        .ifPresent(problems::add));
         return problems;
     }
 

@@ -144,11 +144,13 @@ public final class MethodFormat {
 
     /** Empty if the exception is a failure. */
     Optional<ExceptionRules.Answered> asAnswer(Throwable thrown) {
-        return method.exceptionRules().asAnswer(thrown.getClass()).or(() -> policies.stream()
-                .flatMapToInt(policy -> policy.statusOf(thrown).stream())
-                .filter(ExceptionRules::isStatusOfAnswer)
-                .mapToObj(status -> new ExceptionRules.Answered(thrown.getClass(), status, false))
-                .findFirst());
+        return method.exceptionRules()
+                .asAnswer(thrown.getClass())
+                .or(() -> policies.stream()
+                        .flatMapToInt(policy -> policy.statusOf(thrown).stream())
+                        .filter(ExceptionRules::isStatusOfAnswer)
+                        .mapToObj(status -> new ExceptionRules.Answered(thrown.getClass(), status, false))
+                        .findFirst());
     }
 
     private Optional<Class<?>> arrivesAs(Throwable thrown) {

@@ -61,11 +61,7 @@ class FormsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             filename="cafÃ©.txt"
             filename="café.txt"
             FILENAME = café.txt
@@ -84,10 +80,7 @@ class FormsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             Content-Transfer-Encoding: base64           | not valid base64
             Content-Transfer-Encoding: quoted-printable | not valid quoted-printable
             Content-Transfer-Encoding: x-uuencode       | x-uuencode
@@ -105,8 +98,9 @@ class FormsTest {
     void contentArrivesUnchangedInEveryEncodingAndWithBothLineEnds() {
         Seeds.check(5_000, random -> {
             byte[] content = content(random);
-            assertThat(read(form(content, random))).hasSize(2).allSatisfy(item -> assertThat(item.bytes())
-                    .isEqualTo(content));
+            assertThat(read(form(content, random)))
+                    .hasSize(2)
+                    .allSatisfy(item -> assertThat(item.bytes()).isEqualTo(content));
         });
     }
 
@@ -135,16 +129,13 @@ class FormsTest {
 
     private static String form(byte[] content, SplittableRandom random) {
         String line = random.nextBoolean() ? "\r\n" : "\n";
-        String encoded =
-                switch (random.nextInt(3)) {
-                    case 0 -> "BASE64" + line + line + Base64.getMimeEncoder().encodeToString(content);
-                    case 1 ->
-                        "quoted-printable" + line + line
-                                + HexFormat.ofDelimiter("=" + line)
-                                        .withPrefix("=")
-                                        .formatHex(content);
-                    default -> "binary" + line + line + new String(content, ISO_8859_1);
-                };
+        String encoded = switch (random.nextInt(3)) {
+            case 0 -> "BASE64" + line + line + Base64.getMimeEncoder().encodeToString(content);
+            case 1 ->
+                "quoted-printable" + line + line
+                        + HexFormat.ofDelimiter("=" + line).withPrefix("=").formatHex(content);
+            default -> "binary" + line + line + new String(content, ISO_8859_1);
+        };
         String part = "--edge" + " ".repeat(random.nextInt(2)) + line + "content-disposition: form-data; name=\"a\""
                 + line + "Content-Transfer-Encoding: " + encoded + line;
         return (random.nextBoolean() ? "" : "preamble" + line) + part + part + "--edge--"

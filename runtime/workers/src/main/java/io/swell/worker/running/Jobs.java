@@ -243,10 +243,10 @@ public final class Jobs<J> implements WorkerReplica, QueueListener<J> {
     }
 
     private CompletionStage<Void> release(Stream<J> jobs) {
-        return CompletableFuture.allOf(
-                jobs.map(job -> logFailure(call(() -> worker.release(job)), "release", site.replica())
+        return CompletableFuture.allOf(jobs.map(
+                        job -> logFailure(call(() -> worker.release(job)), "release", site.replica())
                                 .toCompletableFuture())
-                        .toArray(CompletableFuture[]::new));
+                .toArray(CompletableFuture[]::new));
     }
 
     private void stopWorker() {

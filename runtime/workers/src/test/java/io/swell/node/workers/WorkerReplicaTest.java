@@ -494,7 +494,9 @@ class WorkerReplicaTest {
     }
 
     private void eventually(BooleanSupplier condition) {
-        host.awaitAssert(PATIENCE, Duration.ofMillis(10), () -> assertThat(condition.getAsBoolean())
-                .isTrue());
+        host.awaitAssert(
+                PATIENCE,
+                Duration.ofMillis(10),
+                () -> assertThat(condition.getAsBoolean()).isTrue());
     }
 }

@@ -306,8 +306,9 @@ final class JsonExamples {
                             .filter(field -> !isRequest || (field.couldDeserialize() && !isActor(field)))
                             .forEach(field -> example.putIfAbsent(
                                     field.getName(),
-                                    formatted(field).orElseGet(() -> Constraints.of(field.getPrimaryMember())
-                                            .fit(value(field.getPrimaryType())))));
+                                    formatted(field)
+                                            .orElseGet(() -> Constraints.of(field.getPrimaryMember())
+                                                    .fit(value(field.getPrimaryType())))));
             return example;
         }
     }

@@ -208,8 +208,9 @@ public final class JsonSchemas {
         ObjectNode schema = typed("string");
         Optional.ofNullable(TEXT_FORMATS.get(type.getRawClass())).ifPresent(format -> schema.put("format", format));
         if (!schema.has("format") && type.getRawClass().getName().startsWith("java.time.")) {
-            Optional.of(examples.of(type)).filter(JsonNode::isTextual).ifPresent(example -> schema.putArray("examples")
-                    .add(example));
+            Optional.of(examples.of(type))
+                    .filter(JsonNode::isTextual)
+                    .ifPresent(example -> schema.putArray("examples").add(example));
         }
         return schema;
     }

@@ -207,10 +207,12 @@ public final class PayloadJson implements Extension {
 
     /** The same, with its binary parts beside the text. */
     public SplitJson split(Object response, Type type) throws NotSerializableException {
-        Optional<ObjectWriter> generic = writers.computeIfAbsent(type, it -> Optional.of(mapper.constructType(it))
-                .filter(declared ->
-                        declared.hasGenericTypes() || declared.getRawClass().isSealed())
-                .map(declared -> JacksonForms.writerOfReference(mapper, declared)));
+        Optional<ObjectWriter> generic = writers.computeIfAbsent(
+                type,
+                it -> Optional.of(mapper.constructType(it))
+                        .filter(declared -> declared.hasGenericTypes()
+                                || declared.getRawClass().isSealed())
+                        .map(declared -> JacksonForms.writerOfReference(mapper, declared)));
         return format.attempt(
                 "write",
                 response.getClass().getName() + " as JSON",

@@ -21,8 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Classes without getters, compiled without the names of their parameters. */
 class DataClassesTest {
 
-    private static final String SOURCE =
-            """
+    private static final String SOURCE = """
             class Fields { String name; private int limit = 10; }
             record Helped(String name) { public boolean isEmpty() { return name.isEmpty(); } }
             class Fluent {
@@ -60,10 +59,7 @@ class DataClassesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             Fields | {"name":"a"}      | {"name":"a","limit":10}
             Helped | {"name":"a"}      | {"name":"a"}
             Fluent | {"name":" a "}    | {"name":"a"}
@@ -76,10 +72,7 @@ class DataClassesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             Range     | {"from":2,"to":1} | from is after to
             Swapped   | {"x":1,"y":2}     | javac -parameters
             Unrelated | {"x":1}           | @JsonCreator

@@ -79,10 +79,8 @@ class DeclaredJsonTest {
 
     @Test
     void numbersAtTheLimitsAreRead() {
-        Numbers read = (Numbers) json.read(
-                """
-                {"small": -128, "bytes": [127, -1, 0], "single": 3.4e38, "singles": [0.0, 0e5, 0.1, 2], "wide": "Infinity"}""",
-                Numbers.class);
+        Numbers read = (Numbers) json.read("""
+                {"small": -128, "bytes": [127, -1, 0], "single": 3.4e38, "singles": [0.0, 0e5, 0.1, 2], "wide": "Infinity"}""", Numbers.class);
 
         assertThat(read.small()).isEqualTo(Byte.MIN_VALUE);
         assertThat(read.bytes()).containsExactly((byte) 127, (byte) -1, (byte) 0);

@@ -63,9 +63,7 @@ class PayloadJsonTest {
     void anExampleHasAllFieldsAndCanBeReadAndWrittenAgain() throws Exception {
         String example = json.example(Order.class).toString();
 
-        assertThat(example)
-                .isEqualTo(
-                        """
+        assertThat(example).isEqualTo("""
                 {"items":[{"size":"SMALL","count":1}],"payment":{"@type":"Card","number":"text"},\
                 "due":"2030-01-31T12:00:00Z","prices":{"SMALL":1.5},"logo":"QmFzZTY0"}""");
         assertThat(json.write(json.read(example, Order.class), Order.class)).isEqualTo(example);
@@ -98,10 +96,7 @@ class PayloadJsonTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             {"items":[{"cuont":1}]}              | request.items[0].cuont is not known: fields are count, size
             {"items":[{"count":1.5}]}            | request.items[0].count must be a whole number, was: 1.5
             {"items":[{"size":"HUGE"}]}          | request.items[0].size must be one of "SMALL", "LARGE", was: "HUGE"

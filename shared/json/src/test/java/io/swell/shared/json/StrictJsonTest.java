@@ -65,10 +65,7 @@ class StrictJsonTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             {"items":[{"count":1}]}                      | request.items[0].item_name is missing and must be text in double quotes
             {"items":[{"item_name":""}]}                 | request.items[0].count is missing and must be a whole number
             {"items":[{"item_name":null,"count":1}]}     | request.items[0].item_name must not be null

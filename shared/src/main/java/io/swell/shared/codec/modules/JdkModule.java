@@ -83,7 +83,11 @@ final class JdkModule implements LibraryModule {
     }
 
     /** A tag has the script and the extensions, but cannot hold every language or variant. */
-    private record Language(String language, String country, String variant, @Nullable String tag) {
+    private record Language(
+            String language,
+            String country,
+            String variant,
+            @Nullable String tag) {
         static Language of(Locale it) {
             String tag = it.toLanguageTag();
             return Locale.forLanguageTag(tag).equals(it)

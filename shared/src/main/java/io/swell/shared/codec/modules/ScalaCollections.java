@@ -31,7 +31,8 @@ final class ScalaCollections implements LibraryModule {
 
     private record Sorted<E>(List<E> elements, @Nullable Ordering<?> ordering) {}
 
-    private record Entries<K, V>(List<K> keys, List<V> values, @Nullable Ordering<?> ordering) {}
+    private record Entries<K, V>(
+            List<K> keys, List<V> values, @Nullable Ordering<?> ordering) {}
 
     private record Steps(int start, int end, int step, boolean isInclusive) {}
 

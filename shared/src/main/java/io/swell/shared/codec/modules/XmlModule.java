@@ -39,8 +39,11 @@ final class XmlModule implements LibraryModule {
                     String.class,
                     XMLGregorianCalendar::toXMLFormat,
                     it -> DatatypeFactory.newDefaultInstance().newXMLGregorianCalendar(it)),
-            Conversion.of(Duration.class, String.class, Duration::toString, it -> DatatypeFactory.newDefaultInstance()
-                    .newDuration(it)),
+            Conversion.of(
+                    Duration.class,
+                    String.class,
+                    Duration::toString,
+                    it -> DatatypeFactory.newDefaultInstance().newDuration(it)),
             Conversion.of(
                     QName.class,
                     Name.class,

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param path with {@code *} for a name of the user's; empty for the root
  * @param value the default; null if there is none
  */
-public record KnownKeys(ConfigObject root, String path, @Nullable ConfigValue value) {
+public record KnownKeys(
+        ConfigObject root, String path, @Nullable ConfigValue value) {
 
     /** Sections whose entries the user names, and the key of an entry's defaults. */
     public static final Map<String, String> ENTRY_DEFAULTS = Map.of(

@@ -20,7 +20,9 @@ public record MessageFindings(
         List<String> unwatched,
         long unhandled,
         List<String> unhandledClasses,
-        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> staying) {
+
+        @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<String> staying) {
 
     /** Of the classes in each list. They are sent with each report of a replica. */
     private static final int MOST_NAMES = 3;

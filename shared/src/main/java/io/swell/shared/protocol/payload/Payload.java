@@ -29,7 +29,9 @@ public final class Payload {
             String manifest,
             byte[] bytes,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) int reads,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<byte[]> attachments) {
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<byte[]> attachments) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Encoded {}

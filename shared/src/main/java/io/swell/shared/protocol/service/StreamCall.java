@@ -25,7 +25,9 @@ public record StreamCall(TypedValue request) implements TypedValue.Holder {
      * @param routing for a call in JSON, as in its other answers
      */
     public record Opened(
-            ActorRef<Object> sender, String replica, @JsonInclude(Include.NON_NULL) @Nullable JsonRouting routing) {
+            ActorRef<Object> sender,
+            String replica,
+            @JsonInclude(Include.NON_NULL) @Nullable JsonRouting routing) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Opened {}

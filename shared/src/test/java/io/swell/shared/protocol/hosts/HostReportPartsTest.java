@@ -54,9 +54,10 @@ final class HostReportPartsTest {
     void everyPartOfALargeReportFitsAFrame() {
         List<HostReport> messages = HostReportParts.split(report(0, 1, 300, 4_000));
 
-        assertThat(messages).hasSizeGreaterThan(6).allSatisfy(message -> assertThat(
-                        SERIALIZATION.serialize(message).get())
-                .hasSizeLessThan(FRAME));
+        assertThat(messages)
+                .hasSizeGreaterThan(6)
+                .allSatisfy(message ->
+                        assertThat(SERIALIZATION.serialize(message).get()).hasSizeLessThan(FRAME));
     }
 
     @Test

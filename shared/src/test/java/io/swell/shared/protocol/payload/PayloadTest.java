@@ -164,14 +164,12 @@ class PayloadTest {
         }
     }
 
-    private static final Config CONFIG = ConfigFactory.parseString(
-                    """
+    private static final Config CONFIG = ConfigFactory.parseString("""
                     akka.actor.provider = cluster
                     akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                     akka.cluster.jmx.enabled = off
                     akka.actor.serialization-bindings."io.swell.shared.protocol.payload.PayloadTest$Bound" = jackson-cbor
-                    """)
-            .withFallback(ConfigFactory.load());
+                    """).withFallback(ConfigFactory.load());
 
     record Bound(String text) {}
 

@@ -35,10 +35,7 @@ final class PrepareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        ActorSystem<Void> system = NodeMain.start(
-                NodeMain.withDefaults(
-                        ConfigFactory.parseString(
-                                """
+        ActorSystem<Void> system = NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString("""
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.management { enabled = true, port = 0 }

@@ -302,9 +302,12 @@ final class SimulateCommand extends Subcommand {
             try (Progress progress = ProgressBar.open(streams().err(), System.getenv())) {
                 cluster.read(sources, law, named, random, progress);
                 cluster.add(cpu);
-                loads = cluster.loads(cold, patience, warm, configured -> given.apply(configured)
-                        .withWarmUp(warming)
-                        .withHandles(calling));
+                loads = cluster.loads(
+                        cold,
+                        patience,
+                        warm,
+                        configured ->
+                                given.apply(configured).withWarmUp(warming).withHandles(calling));
                 loads.forEach(SimulateCommand::requireCpuAtBottleneck);
                 costs = cluster.play(loads, random.nextDouble(), compared, progress);
             }

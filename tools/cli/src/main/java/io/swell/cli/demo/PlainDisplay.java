@@ -33,8 +33,10 @@ final class PlainDisplay implements DemoDisplay {
         eventsPrinted = events.size();
         if (view.elapsedMicros() >= nextMicros) {
             nextMicros = view.elapsedMicros() - view.elapsedMicros() % INTERVAL_MICROS + INTERVAL_MICROS;
-            view.status().deployments().forEach(each -> SummaryText.wrapped(progress(view) + "; " + line(each))
-                    .forEach(out::println));
+            view.status()
+                    .deployments()
+                    .forEach(each -> SummaryText.wrapped(progress(view) + "; " + line(each))
+                            .forEach(out::println));
         }
         out.flush();
     }

@@ -77,8 +77,10 @@ public final class RunningCluster {
                     + ", since the other node then ends too: run three nodes with the role controller");
         }
         if (status.nodes() != null) {
-            status.nodes().pools().forEach(pool -> pool.troubles()
-                    .forEach(trouble -> findings.add("in the pool " + pool.name() + ", " + trouble)));
+            status.nodes()
+                    .pools()
+                    .forEach(pool -> pool.troubles()
+                            .forEach(trouble -> findings.add("in the pool " + pool.name() + ", " + trouble)));
         }
         Set<String> running =
                 status.deployments().stream().map(DeploymentView::name).collect(Collectors.toSet());

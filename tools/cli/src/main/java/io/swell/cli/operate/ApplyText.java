@@ -19,16 +19,15 @@ final class ApplyText {
         List<String> lines = new ArrayList<>();
         boolean isOnlyHandlerConfig =
                 change.differences().stream().allMatch(it -> it.key().startsWith("handler-config"));
-        String replicas =
-                switch (change.outcome()) {
-                    case ChangeView.CHANGED ->
-                        change.replacesReplicas()
-                                ? "; its replicas are replaced, new ones first"
-                                        + (isOnlyHandlerConfig ? ", unless they can be reconfigured" : "")
-                                : "; its replicas go on running";
-                    case ChangeView.REMOVED -> "; its replicas finish what they have";
-                    default -> "";
-                };
+        String replicas = switch (change.outcome()) {
+            case ChangeView.CHANGED ->
+                change.replacesReplicas()
+                        ? "; its replicas are replaced, new ones first"
+                                + (isOnlyHandlerConfig ? ", unless they can be reconfigured" : "")
+                        : "; its replicas go on running";
+            case ChangeView.REMOVED -> "; its replicas finish what they have";
+            default -> "";
+        };
         lines.add(change.deployment() + ": " + change.outcome() + replicas);
         boolean isNew = change.outcome().equals(ChangeView.ADDED);
         for (Difference difference : change.differences()) {

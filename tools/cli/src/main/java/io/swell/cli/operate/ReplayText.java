@@ -91,10 +91,11 @@ public final class ReplayText {
                     rows.isEmpty()
                             ? "None of " + tried + " is clearly better for this load."
                             : "The best of " + tried + " for this load:");
-            advice.suggestions().stream().limit(1).forEach(best -> (best.configuration()
-                                    .stripTrailing() + "\n" + best.nodes())
-                    .lines()
-                    .forEach(lines::add));
+            advice.suggestions().stream()
+                    .limit(1)
+                    .forEach(best -> (best.configuration().stripTrailing() + "\n" + best.nodes())
+                            .lines()
+                            .forEach(lines::add));
         }
         return lines;
     }

@@ -159,10 +159,12 @@ public final class ClusterPlay {
     private Map<DeploymentId, List<Path>> filesByDeployment(List<Source> sources, Consumer<String> warn) {
         Map<DeploymentId, List<Path>> files = new TreeMap<>();
         for (Source source : sources) {
-            source.deployment().ifPresent(name -> files.computeIfAbsent(
-                            find(name).orElseThrow(() -> BadInput.of(flag, "must name one of " + names(), name)),
-                            first -> new ArrayList<>())
-                    .add(source.file()));
+            source.deployment()
+                    .ifPresent(name -> files.computeIfAbsent(
+                                    find(name)
+                                            .orElseThrow(() -> BadInput.of(flag, "must name one of " + names(), name)),
+                                    first -> new ArrayList<>())
+                            .add(source.file()));
         }
         List<Path> unnamed = sources.stream()
                 .filter(source -> source.deployment().isEmpty())

@@ -42,8 +42,7 @@ class CheckedFilesTest {
 
     @Test
     void unknownPoliciesAndHandlersAreReportedWithAllOtherProblems() throws IOException {
-        String content =
-                """
+        String content = """
                 swell.deployment-defaults.autoscaling.policy = ongoing
                 swell.deployments {
                   mail { handler = java.lang.String }

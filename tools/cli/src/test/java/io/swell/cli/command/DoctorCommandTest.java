@@ -76,10 +76,7 @@ class DoctorCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             akka.actor.provider = local                                     | write akka.actor.provider = cluster in place of local
             akka.cluster.seed-nodes = ["akka://shop@127.0.0.1:1"]           | write akka://swell@127.0.0.1:1
             akka.cluster.seed-nodes = ["127.0.0.1:1"]                       | must be such as akka://swell@HOST:PORT
@@ -116,8 +113,7 @@ class DoctorCommandTest {
 
     @Test
     void aClusterThatRunsAlreadyNeedsOnlyTheInclude() throws IOException {
-        Path service = file(
-                """
+        Path service = file("""
                 akka { actor.provider = cluster, cluster.roles = [backend], remote.artery.canonical.hostname = "127.0.0.1" }
                 akka.cluster.downing-provider-class = "akka.cluster.sbr.SplitBrainResolverProvider"
                 include "swell-cluster.conf"
@@ -130,8 +126,9 @@ class DoctorCommandTest {
     @Test
     void reportsWrongKeysWithOtherFindings() throws IOException {
         assertThat(findings(file("swell.deployments.shop.replica = 2, akka.cluster.roles = []")))
-                .satisfiesExactly(line -> assertThat(line).contains("has no role of Swell"), line -> assertThat(line)
-                        .contains("(nearest: replicas)"));
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("has no role of Swell"),
+                        line -> assertThat(line).contains("(nearest: replicas)"));
     }
 
     @Test
@@ -183,7 +180,8 @@ class DoctorCommandTest {
                 .collect(Collectors.joining(File.pathSeparator));
 
         assertThat(findings("--class-path", incomplete))
-                .satisfiesExactly(line -> assertThat(line).contains("SLF4J finds no provider"), line -> assertThat(line)
-                        .contains("ParameterNames", "io.swell:swell-bom"));
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("SLF4J finds no provider"),
+                        line -> assertThat(line).contains("ParameterNames", "io.swell:swell-bom"));
     }
 }

@@ -52,15 +52,12 @@ class LauncherTest {
         write(root.resolve("pom.xml"), "<project/>", "rw-r--r--");
         write(root.resolve("tools/cli/src/main/java/A.java"), "class A {}", "rw-r--r--");
         write(root.resolve("tools/cli/src/test/java/ATest.java"), "class ATest {}", "rw-r--r--");
-        program(
-                bin.resolve("mvn"),
-                """
+        program(bin.resolve("mvn"), """
                 echo "$PWD $*" >>"%s/mvn.calls"
                 mkdir -p tools/cli/target/lib
                 touch tools/cli/target/swell-node-1.jar tools/cli/target/lib/akka-actor-1.jar
                 [ ! -e "%s/broken" ]
-                """
-                        .formatted(folder, folder));
+                """.formatted(folder, folder));
         jdk("25.0.3");
     }
 
@@ -238,9 +235,7 @@ class LauncherTest {
 
     @Test
     void aBuildShowsModulesDownloadsAndErrors() throws Exception {
-        program(
-                bin.resolve("mvn"),
-                """
+        program(bin.resolve("mvn"), """
                 echo '[INFO] Building Swell page 1.0-SNAPSHOT        [3/9]'
                 for i in {1..150}; do echo "[INFO] Downloaded from central: $i.jar"; done
                 echo '[INFO] Building jar: page.jar'
@@ -338,9 +333,7 @@ class LauncherTest {
     @Test
     void keepsTheJarsOfARunningNodeUntilItHasEnded() throws Exception {
         Assumptions.assumeTrue(Programs.find("flock").isPresent(), "needs flock");
-        program(
-                jdk.resolve("bin/java"),
-                """
+        program(jdk.resolve("bin/java"), """
                 printf '%s\\n' "$@"
                 if [[ $* == *slow* ]]; then read -r line; fi
                 """);

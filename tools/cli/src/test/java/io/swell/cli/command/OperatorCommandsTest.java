@@ -90,10 +90,7 @@ class OperatorCommandsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        node = NodeMain.start(
-                NodeMain.withDefaults(
-                        ConfigFactory.parseString(
-                                """
+        node = NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = 0
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.management { enabled = true, port = 0 }
@@ -110,11 +107,15 @@ class OperatorCommandsTest {
                 .get(20, TimeUnit.SECONDS)
                 .toString();
         // The controller runs once it carries out an order.
-        TestProbe.create(node).awaitAssert(Duration.ofSeconds(30), Duration.ofMillis(50), () -> Swell.get(node)
-                .orders()
-                .resume("echo")
-                .toCompletableFuture()
-                .get(20, TimeUnit.SECONDS));
+        TestProbe.create(node)
+                .awaitAssert(
+                        Duration.ofSeconds(30),
+                        Duration.ofMillis(50),
+                        () -> Swell.get(node)
+                                .orders()
+                                .resume("echo")
+                                .toCompletableFuture()
+                                .get(20, TimeUnit.SECONDS));
     }
 
     @AfterAll
@@ -275,8 +276,7 @@ class OperatorCommandsTest {
     /** Without requests a replay ends after the new configuration was read. */
     @Test
     void replaysChangesOfEveryKindWithTheLoadOfTheLastHour() throws Exception {
-        String large =
-                """
+        String large = """
                 largely { handler = "%s", resources.cpu = 0.1, autoscaling {
                   min-replicas = 0, slo { wait = 1s }, initial-replicas = 2, recommend-only = true
                   fallback { replicas = 2, after = 90s }
@@ -286,8 +286,7 @@ class OperatorCommandsTest {
                   }
                   target-tracking.scale-up.policies = [{ replicas = 2, period = 30s }]
                 } }
-                """
-                        .formatted(Echo.class.getName());
+                """.formatted(Echo.class.getName());
         Path file = Files.writeString(folder.resolve("large.conf"), large);
         assertThat(swell("apply", file.toString(), "--url", url)).isEqualTo(ExitCode.OK);
         Path less = Files.writeString(folder.resolve("less.conf"), idle("largely", 3));

@@ -64,16 +64,15 @@ class PoolCommandsTest {
     private String url = "";
 
     private void start() throws Exception {
-        node = NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString(
-                """
+        node = NodeMain.start(NodeMain.withDefaults(
+                ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = %d
                 akka.coordinated-shutdown.exit-jvm = off
                 swell.cluster.state-folder = "%s"
                 swell.management { enabled = true, port = 0 }
                 swell.node-pools.general { provider = "%s", resources.cpu = 4, max-nodes = 10 }
                 swell.node-pools.general { provider-config.folder = "%s", poll-interval = 200ms }
-                """
-                        .formatted(port, folder, Stuck.class.getName(), folder))));
+                """.formatted(port, folder, Stuck.class.getName(), folder))));
         url = Swell.get(node)
                 .management()
                 .orElseThrow()

@@ -60,8 +60,7 @@ class RootCommandTest {
 
     /** Writes a file of deployments and returns its name. */
     private String file(String... deployments) throws IOException {
-        String settings =
-                """
+        String settings = """
                  { handler = com.acme.Shop, resources.cpu = 0.5
                    autoscaling { max-replicas = 8, upscale-delay = 500ms } }
                 """;
@@ -77,9 +76,7 @@ class RootCommandTest {
     @Test
     void checkPrintsTheSettingsOfEachDeployment() throws IOException {
         assertThat(swell("check", file("checkout", "reports"))).isEqualTo(ExitCode.OK);
-        assertThat(out())
-                .isEqualTo(
-                        """
+        assertThat(out()).isEqualTo("""
                         deployment  replicas  target ongoing  max ongoing  max queued  look-back  up after  down after  policy            each needs  handler
                         checkout        1..8               2            5    no limit        30s     500ms         10m  ongoing-requests  cpu 0.5     com.acme.Shop
                         reports         1..8               2            5    no limit        30s     500ms         10m  ongoing-requests  cpu 0.5     com.acme.Shop
@@ -241,9 +238,7 @@ class RootCommandTest {
                 "no/such/folder/out.json");
 
         assertThat(code).isEqualTo(ExitCode.BAD_INPUT);
-        assertThat(err())
-                .isEqualTo(
-                        """
+        assertThat(err()).isEqualTo("""
                         --seconds must be a whole number from 1 to 86400, was: 0
                         --handles must be a whole number from 1 to 10000, was: many
                         --trace must be a file that can be read, was: none.csv

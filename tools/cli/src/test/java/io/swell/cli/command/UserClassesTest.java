@@ -29,9 +29,7 @@ class UserClassesTest {
     @BeforeAll
     static void compile() throws IOException {
         Path sources = Files.createDirectories(classes.resolve("acme"));
-        compile(
-                sources.resolve("Shout.java"),
-                """
+        compile(sources.resolve("Shout.java"), """
                 package acme;
                 import java.util.concurrent.*;
                 public class Shout implements io.swell.replica.RequestHandler<String, String> {
@@ -40,9 +38,7 @@ class UserClassesTest {
                     }
                 }
                 """);
-        compile(
-                sources.resolve("Seven.java"),
-                """
+        compile(sources.resolve("Seven.java"), """
                 package acme;
                 public class Seven implements io.swell.controller.autoscaling.AutoscalingPolicy {
                     public double desiredReplicas(io.swell.controller.autoscaling.AutoscalingContext context) {
@@ -75,8 +71,7 @@ class UserClassesTest {
 
     @Test
     void checkNamesEachClassThatIsMissingOrOfTheWrongKind() throws IOException {
-        String config = config(
-                """
+        String config = config("""
                 swell.deployments {
                   right { handler = acme.Shout, autoscaling.policy = acme.Seven }
                   gone { handler = acme.Shut, autoscaling.policy = acme.Eight }

@@ -70,16 +70,13 @@ class DecisionLinesTest {
 
     @Test
     void answersEachStepWithOneLineThatRepeatsItsTime() throws IOException {
-        String lines = answers(
-                """
+        String lines = answers("""
                 {"at": 1, "ongoing": 5}
 
                 {"at": 12.5, "ongoing": 5}
                 """);
 
-        assertThat(lines)
-                .isEqualTo(
-                        """
+        assertThat(lines).isEqualTo("""
                         {"at":1,"desired":2.5,"target":3,"reason":"because"}
                         {"at":12.5,"desired":2.5,"target":3,"reason":"because"}
                         """);

@@ -75,8 +75,7 @@ class DemoDisplayTest {
     @Test
     void drawsProgressCountsDeploymentsAndTheLatestEvents() {
         assertThat(String.join("\n", LiveTable.lines(view(23.9, Statuses.of(CHECKOUT, REPORTS), EVENT))))
-                .isEqualTo(
-                        """
+                .isEqualTo("""
                         swell demo  [#######-------------] 23 of 60 s, 37 s left  2 JVMs, 60 senders
                         1,234 sent = 1,200 completed + 0 rejected + 0 expired + 0 failed + 34 open
 
@@ -135,9 +134,7 @@ class DemoDisplayTest {
         DemoDisplay plain = new PlainDisplay(out);
 
         plain.show(view(0.3, Statuses.of(CHECKOUT, BROKEN)));
-        assertThat(written())
-                .isEqualTo(
-                        """
+        assertThat(written()).isEqualTo("""
                           +0.3 s  1,234 sent, 1,200 completed; 3 running, 1 starting, 2 draining
                           +0.3 s  1,234 sent, 1,200 completed; 0 running, 1 pending; UNHEALTHY: no such
                                   class

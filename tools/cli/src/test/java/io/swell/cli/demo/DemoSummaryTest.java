@@ -23,9 +23,7 @@ class DemoSummaryTest {
 
     @Test
     void writesExactlyTheDocumentedJson() {
-        assertThat(SUMMARY.toJson())
-                .isEqualTo(
-                        """
+        assertThat(SUMMARY.toJson()).isEqualTo("""
                         {
                           "seconds" : 60.25,
                           "processes" : 3,
@@ -58,8 +56,7 @@ class DemoSummaryTest {
 
         assertThat(String.join("\n", SummaryText.lines(SUMMARY)) + "\n\n"
                         + String.join("\n", SummaryText.events(List.of(up, down), 1_000_000)))
-                .isEqualTo(
-                        """
+                .isEqualTo("""
                         deployment  ups  downs  fewest  most  ran on
                         checkout      2      3       1     4  :25521 :25522
 

@@ -195,8 +195,7 @@ class LivePageIT {
      * tests of the replay hold closer limits with exact loads.
      */
     private void replaysTheRealRun() {
-        String play =
-                """
+        String play = """
                 (async () => {
                   const button = document.querySelector(".what-if .main");
                   button.click();

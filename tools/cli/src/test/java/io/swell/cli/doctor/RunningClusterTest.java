@@ -32,8 +32,7 @@ class RunningClusterTest {
 
     @Test
     void findsBlockingHandlersMissingRoomAndDifferingNodes() throws IOException {
-        String status =
-                """
+        String status = """
                 {"differingNodes": ["node2:25520"], "deployments": [
                   {"name": "cart", "health": "healthy", "reason": "holds 1"},
                   {"name": "mail", "health": "healthy", "reason": "limited by the handler, which blocks its replica for 70 ms per request"},
@@ -49,8 +48,7 @@ class RunningClusterTest {
 
     @Test
     void namesUnwatchedAndUnhandledClasses() throws IOException {
-        String status =
-                """
+        String status = """
                 {"deployments": [{"name": "fares", "health": "healthy", "reason":
                   "holds 1; Swell cannot see the replies to shop.Ask (why); 2 messages were unhandled: shop.Ping; sum: 1"}]}
                 """;
@@ -63,8 +61,7 @@ class RunningClusterTest {
 
     @Test
     void namesTheClassesOfMessagesThatStayOnTheirNode() throws IOException {
-        String status =
-                """
+        String status = """
                 {"deployments": [{"name": "fares", "health": "healthy", "reason":
                   "holds 1; messages that cannot be sent stay on their node: shop.Scan, shop.Upload; sum: 1"}]}
                 """;
@@ -77,8 +74,7 @@ class RunningClusterTest {
 
     @Test
     void namesTheBoundThatKeepsCallsWaiting() throws IOException {
-        String status =
-                """
+        String status = """
                 {"deployments": [
                   {"name": "orders", "health": "degraded", "detail": "requests wait longer than they run, at max-replicas", "queued": 20, "reason": "holds 2: sized for 6.3 busy replicas, at max-replicas",
                    "performance": {"waitSeconds": 1.0, "workSeconds": 0.5, "bottleneck": "", "diagnosis": "", "cpuAdvice": ""}},
@@ -97,17 +93,13 @@ class RunningClusterTest {
 
     @Test
     void givesTheControllersCureOnceAndNoOtherBesideIt() throws IOException {
-        DeploymentsView status = new JsonMapper()
-                .findAndRegisterModules()
-                .readValue(
-                        """
+        DeploymentsView status = new JsonMapper().findAndRegisterModules().readValue("""
                 {"deployments": [{"name": "shop", "health": "degraded", "queued": 20, "reason": "holds 2, at max-replicas",
                   "detail": "requests wait 2 s on average for their node; 1 replica fits on no node: no further node serves callers",
                   "performance": {"waitSeconds": 2, "workSeconds": 0.5, "bottleneck": "", "diagnosis": "", "cpuAdvice": ""},
                   "remedies": {"connections": "10 nodes would open 100",
                     "cures": [{"current": true, "nodesHelp": false, "settings": {}, "sentence": "more nodes do not help"}]}}]}
-                """,
-                        DeploymentsView.class);
+                """, DeploymentsView.class);
 
         assertThat(RunningCluster.findings(status, List.of()))
                 .singleElement()
@@ -118,8 +110,7 @@ class RunningClusterTest {
 
     @Test
     void advisesNoNodesForADeploymentThatCrashesThem() throws IOException {
-        String status =
-                """
+        String status = """
         {"deployments": [{"name": "ocr", "health": "unhealthy", "reason": "holds 1",
           "detail": "crashes nodes: 2 nodes were lost while it started (exit code 134); 1 replica fits on no node"}]}
         """;
@@ -133,8 +124,7 @@ class RunningClusterTest {
 
     @Test
     void advisesNoNodesForAPoolThatNoCodeHasCreated() throws IOException {
-        String status =
-                """
+        String status = """
         {"deployments": [{"name": "old", "health": "unhealthy", "reason": "holds 1", "detail": "no code has created the pool /old"}]}
         """;
 
@@ -147,10 +137,7 @@ class RunningClusterTest {
 
     @Test
     void aPastFindingATipForSavingAndALimitWithinTheGoalAreOnlyNotes() throws IOException {
-        DeploymentsView status = new JsonMapper()
-                .findAndRegisterModules()
-                .readValue(
-                        """
+        DeploymentsView status = new JsonMapper().findAndRegisterModules().readValue("""
                 {"deployments": [
                   {"name": "shop", "health": "healthy", "reason": "holds 2",
                    "remedies": {"connections": "", "cures": [{"current": false, "settings": {}, "sentence": "at 07:12 UTC, it was full"}]}},
@@ -160,8 +147,7 @@ class RunningClusterTest {
                    "performance": {"waitSeconds": 0, "workSeconds": 1, "bottleneck": "behind-handler", "diagnosis": "heavier", "cpuAdvice": ""}},
                   {"name": "cart", "health": "healthy", "reason": "holds 1",
                    "performance": {"waitSeconds": 2, "workSeconds": 1, "bottleneck": "", "diagnosis": "", "cpuAdvice": "", "sizing": {"advice": "calls queue"}}}]}
-                """,
-                        DeploymentsView.class);
+                """, DeploymentsView.class);
 
         assertThat(RunningCluster.findings(status, List.of())).containsExactly("cart: calls queue");
         assertThat(RunningCluster.notes(status))
@@ -173,8 +159,7 @@ class RunningClusterTest {
 
     @Test
     void saysWhyWaitsAreNotMeasured() throws IOException {
-        String status =
-                """
+        String status = """
         {"deployments": [{"name": "mails", "health": "healthy", "reason": "holds 1", "unmeasured": "messages have priorities"}]}
         """;
 

@@ -97,13 +97,12 @@ final class ApiServer implements AutoCloseable {
         boolean isAllowed =
                 ("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"));
         String query = exchange.getRequestURI().getQuery();
-        Map<String, ?> found =
-                switch (exchange.getRequestURI().getPath()) {
-                    case "/api/v1/namespaces/swell/pods" -> list(query.replaceAll("labelSelector=|&.*", ""));
-                    case "/apis/apps/v1/namespaces/swell/deployments/swell-node" -> DEPLOYMENT;
-                    case "/apis/autoscaling/v2/namespaces/swell/horizontalpodautoscalers" -> Map.of("items", List.of());
-                    default -> Map.of();
-                };
+        Map<String, ?> found = switch (exchange.getRequestURI().getPath()) {
+            case "/api/v1/namespaces/swell/pods" -> list(query.replaceAll("labelSelector=|&.*", ""));
+            case "/apis/apps/v1/namespaces/swell/deployments/swell-node" -> DEPLOYMENT;
+            case "/apis/autoscaling/v2/namespaces/swell/horizontalpodautoscalers" -> Map.of("items", List.of());
+            default -> Map.of();
+        };
         boolean isKnown = !found.isEmpty();
         byte[] body = JSON.writeValueAsBytes(isAllowed && isKnown ? found : Map.of("kind", "Status"));
         exchange.getResponseHeaders().set("Content-Type", "application/json");

@@ -89,14 +89,10 @@ class OperatorTextTest {
 
     @Test
     void aServerThatIsOnlyAdvisedShowsBothNumbersAndItsVerdict() throws IOException {
-        DeploymentView shop = new JsonMapper()
-                .findAndRegisterModules()
-                .readValue(
-                        """
+        DeploymentView shop = new JsonMapper().findAndRegisterModules().readValue("""
                 {"name": "shop", "policy": "adaptive", "health": "healthy", "detail": "", "reason": "would run 1", "hosts": [], "observed": {"running": 3},
                  "server": {"nodes": 3, "wanted": 1, "advises": true, "verdict": {"sentence": "Cheaper.", "notes": ["A gap."]}}}
-                """,
-                        DeploymentView.class);
+                """, DeploymentView.class);
 
         assertThat(StatusText.ofOne(shop, ZoneOffset.UTC))
                 .endsWith(
@@ -108,16 +104,12 @@ class OperatorTextTest {
 
     @Test
     void theTroubleComesFirstThenTheAdviceThenTheSum() throws IOException {
-        DeploymentView tax = new JsonMapper()
-                .findAndRegisterModules()
-                .readValue(
-                        """
+        DeploymentView tax = new JsonMapper().findAndRegisterModules().readValue("""
                 {"name": "tax", "policy": "adaptive", "health": "degraded", "detail": "dead letters", "troubles": ["losses"], "hosts": [],
                  "observed": {"running": 2}, "decisions": [], "reason": "holds 2: the load needs 5 actors; sum: 4.5 busy",
                  "performance": {"answersPerSecond": 9, "diagnosis": "", "cpuAdvice": ""},
                  "remedies": {"cures": [{"current": true, "sentence": "raise max-replicas"}]}}
-                """,
-                        DeploymentView.class);
+                """, DeploymentView.class);
 
         assertThat(StatusText.ofOne(tax, BERLIN))
                 .containsSubsequence(
@@ -194,8 +186,7 @@ class OperatorTextTest {
                         OperatorRequest.showAll(),
                         new DeploymentsView(
                                 List.of(BROKEN, PAUSED, LARGE), List.of("10.0.0.2:25520"), null, List.of())))
-                .isEqualTo(
-                        """
+                .isEqualTo("""
                         deployment  health     ongoing  queued  desired  target  running  starting  draining  pending  policy            override                          configuration
                         broken      unhealthy        0       0        -       1        0         0         0        1  adaptive          -                                 file
                         echo        healthy         12       4      4.0       4        3         1         2        0  ongoing-requests  paused until 2026-12-01 15:30:00  applied, version 3
@@ -215,8 +206,7 @@ class OperatorTextTest {
         assertThat(text(
                         OperatorRequest.showAll(),
                         new DeploymentsView(List.of(with(applied)), List.of(), null, List.of())))
-                .isEqualTo(
-                        """
+                .isEqualTo("""
                         deployment  health   ongoing  queued  desired  target  running  policy    configuration
                         echo        healthy        0       0        -       1        1  adaptive  applied, version 4
                         """);

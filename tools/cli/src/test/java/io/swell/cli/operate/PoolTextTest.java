@@ -60,8 +60,7 @@ class PoolTextTest {
 
     @Test
     void explainBeginsWithAllNodesOfAServerAndThePolicysReason() throws Exception {
-        String answer =
-                """
+        String answer = """
                 {"deployments": [{"name": "shop", "hosts": ["a:1", "b:1", "c:1"], "reason": "holds 3: they stay for another 112 s",
                                   "ongoing": 0, "queued": 0, "target": 3, "server": {"nodes": 3, "wanted": 3, "advises": false}}],
                  "nodes": {"pools": [], "outside": [{"address": "a:1", "replicas": 1, "used": 0},

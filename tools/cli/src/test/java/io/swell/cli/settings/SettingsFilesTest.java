@@ -43,9 +43,7 @@ class SettingsFilesTest {
     })
     void profilesImportsAndVariablesHaveSpringsPrecedence(String file, String variable, String value, int expected)
             throws IOException {
-        write(
-                "application.yaml",
-                """
+        write("application.yaml", """
                 spring.profiles.group.live: [prod, big]
                 spring.datasource.password: ${SECRET}
                 shop.usual-size: 2
@@ -82,9 +80,7 @@ class SettingsFilesTest {
     @Test
     void aProjectsSourceFileIsReadOverItsHocon() throws IOException {
         write("application.conf", "KEY = 3, swell.deployments.other {}");
-        Path file = write(
-                "application.yml",
-                """
+        Path file = write("application.yml", """
                 info.version: @project.version@
                 spring.config.import: vault://secret
                 swell.spring.strict: true
@@ -97,10 +93,7 @@ class SettingsFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = ';',
-            textBlock =
-                    """
+    @CsvSource(delimiter = ';', textBlock = """
             a: 1~KEYs: 3                                 ; application.yaml:2
             KEY: ${nowhere}                              ; placeholder without a value
             a: ${a}~KEY: ${a}                            ; placeholder without a value

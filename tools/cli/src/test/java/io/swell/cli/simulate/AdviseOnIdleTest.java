@@ -13,8 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AdviseOnIdleTest {
 
-    private static final String FILE =
-            """
+    private static final String FILE = """
             swell.node-pools.general { resources { cpu = 4, memory = 8GiB }, max-nodes = 9 }
             swell.deployment-defaults {
               resources.memory = 3GiB

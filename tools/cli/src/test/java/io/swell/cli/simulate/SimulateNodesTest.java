@@ -17,8 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SimulateNodesTest {
 
-    private static final String FILE =
-            """
+    private static final String FILE = """
             swell.node-pools.general { resources.cpu = 2, max-nodes = 9, spare = 0, keep-empty = 10s, price-per-hour = 0.5 }
             swell.deployment-defaults {
               handler = Unknown, resources.cpu = 1, max-ongoing-requests = 4
@@ -84,9 +83,7 @@ class SimulateNodesTest {
 
     @Test
     void allFleetsOfAServerHaveItsConnectionPool() throws IOException {
-        Path config = Files.writeString(
-                folder.resolve("web.conf"),
-                """
+        Path config = Files.writeString(folder.resolve("web.conf"), """
                 swell.node-pools.general { resources.cpu = 2, max-nodes = 9 }
                 swell.deployments.shop { server = true, autoscaling { max-replicas = 9, slo.wait = 500ms } }
                 """);
@@ -110,9 +107,7 @@ class SimulateNodesTest {
 
     @Test
     void anHpaThatFollowsSwellIsLaterButNeedsNoController() throws IOException {
-        Path config = Files.writeString(
-                folder.resolve("web.conf"),
-                """
+        Path config = Files.writeString(folder.resolve("web.conf"), """
                 swell.node-pools.general { resources.cpu = 1, max-nodes = 9 }
                 swell.deployments.shop { server = true, autoscaling { max-replicas = 9, slo.wait = 500ms } }
                 """);

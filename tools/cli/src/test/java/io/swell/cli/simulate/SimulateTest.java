@@ -190,8 +190,9 @@ class SimulateTest {
 
         JsonNode outcomes = simulate();
 
-        assertThat(outcomes).hasSize(3 + 9 + 9).allSatisfy(each -> assertThat(each.has("setPoint"))
-                .isTrue());
+        assertThat(outcomes)
+                .hasSize(3 + 9 + 9)
+                .allSatisfy(each -> assertThat(each.has("setPoint")).isTrue());
         assertThat(outcomes.get(0).get("setPoint").isNull()).isTrue();
         assertThat(outcomes.get(0).has("frontier")).as("not on the frontier").isFalse();
         assertThat(outcomes.get(2).get("frontier").asText()).isEqualTo("overall");

@@ -37,9 +37,7 @@ final class SimulatedPage {
     /** Simulates a minute of one request a second on a node pool, and writes the page. */
     static Path ofPool(Path folder, String configName) throws IOException {
         Path page = folder.resolve("page.html");
-        Path config = Files.writeString(
-                folder.resolve(configName),
-                """
+        Path config = Files.writeString(folder.resolve(configName), """
                 swell.node-pools.general { resources.cpu = 2, max-nodes = 9 }
                 swell.deployments.web.autoscaling { min-replicas = 1, max-replicas = 9, slo.wait = 1s }
                 """);

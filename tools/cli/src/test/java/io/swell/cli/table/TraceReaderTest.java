@@ -268,8 +268,7 @@ class TraceReaderTest {
 
     @Test
     void tokensBecomeServiceTimes() throws IOException {
-        Trace trace = read(
-                """
+        Trace trace = read("""
                 TIMESTAMP,ContextTokens,GeneratedTokens
                 2023-11-16 18:17:03.9799600,4808,10
                 2023-11-16 18:17:04.0319600,3180,8
@@ -472,15 +471,11 @@ class TraceReaderTest {
     /** On this day clocks in Berlin went back from 03:00 to 02:00. */
     @Test
     void readsAccessLogsInTheTimeZoneOfTheServer() throws IOException {
-        Trace trace = load(
-                        """
+        Trace trace = load("""
                         10.0.0.1 - - [27/Oct/2024:02:30:00 +0200] "GET /a HTTP/1.1" 200 12
                         10.0.0.1 - - [27/Oct/2024:02:30:00 +0100] "GET /b HTTP/1.1" 200 12
                         10.0.0.1 - - [27/Oct/2024:02:30:01 +0100] "GET /c HTTP/1.1" 200 12
-                        """,
-                        LAW,
-                        Map.of())
-                .trace();
+                        """, LAW, Map.of()).trace();
 
         assertThat(Instant.ofEpochMilli(trace.startMillis())).isEqualTo("2024-10-27T00:30:00Z");
         assertThat(arrivals(trace)).containsExactly(0, 3_600, 3_601);
@@ -509,11 +504,7 @@ class TraceReaderTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '!',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
                     ``                                !:1: header must name the columns, such as arrival_s,service_s
                     1,2;3,4                           !was: 1,2
                     arrival_s,service_s               ! must have a request, was: none

@@ -13,9 +13,7 @@ class TextTableTest {
                 .row("checkout", 4, "busy")
                 .row("a", 12, "");
 
-        assertThat(String.join("\n", table.lines()))
-                .isEqualTo(
-                        """
+        assertThat(String.join("\n", table.lines())).isEqualTo("""
                         name      replicas  why
                         checkout         4  busy
                         a               12""");

@@ -49,9 +49,12 @@ final class ClusterNodes {
         Map<String, List<String>> deployments = new HashMap<>();
         if (status != null) {
             status.processes().forEach(process -> processes.put(process.address(), process));
-            status.deployments().forEach(deployment -> deployment.hosts().forEach(host -> deployments
-                    .computeIfAbsent(host, first -> new ArrayList<>())
-                    .add(deployment.deployment().name())));
+            status.deployments()
+                    .forEach(deployment -> deployment
+                            .hosts()
+                            .forEach(host -> deployments
+                                    .computeIfAbsent(host, first -> new ArrayList<>())
+                                    .add(deployment.deployment().name())));
         }
         Map<String, HostStatus> rooms =
                 hosts.stream().collect(Collectors.toMap(HostStatus::address, host -> host, (older, newer) -> newer));

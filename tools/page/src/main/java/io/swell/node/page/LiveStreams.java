@@ -46,9 +46,12 @@ final class LiveStreams {
 
     /** The overview whenever it changes. */
     HttpResponse overview(ActorSystem<?> system, ActorRef<OverviewActor.Command> overview) {
-        return response(Source.unfoldAsync(0L, since -> AskPattern.<OverviewActor.Command, News>ask(
-                        overview, replyTo -> new GetNews(since, replyTo), ANSWER_LIMIT, system.scheduler())
-                .thenApplyAsync(news -> Optional.of(Pair.create(news.version(), news.json())), SameThread.INSTANCE)));
+        return response(Source.unfoldAsync(
+                0L,
+                since -> AskPattern.<OverviewActor.Command, News>ask(
+                                overview, replyTo -> new GetNews(since, replyTo), ANSWER_LIMIT, system.scheduler())
+                        .thenApplyAsync(
+                                news -> Optional.of(Pair.create(news.version(), news.json())), SameThread.INSTANCE)));
     }
 
     /** The answer to a question that is asked repeatedly, with a pause in between. */

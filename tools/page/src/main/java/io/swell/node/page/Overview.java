@@ -77,8 +77,9 @@ record Overview(HeaderView header, List<RowView> rows) {
 
     private static List<String> troubles(NodesStatus nodes) {
         List<String> troubles = new ArrayList<>();
-        nodes.pools().forEach(pool -> pool.troubles()
-                .forEach(trouble -> troubles.add("pool " + pool.name() + ": " + trouble)));
+        nodes.pools()
+                .forEach(pool ->
+                        pool.troubles().forEach(trouble -> troubles.add("pool " + pool.name() + ": " + trouble)));
         troubles.addAll(nodes.troubles());
         return troubles;
     }

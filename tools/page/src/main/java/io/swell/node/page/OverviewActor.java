@@ -47,8 +47,8 @@ final class OverviewActor extends AbstractBehavior<OverviewActor.Command> {
     /** Requests the changes since a version; 0 for the whole overview. */
     record GetNews(long since, ActorRef<News> replyTo) implements Command {}
 
-    private record Fetched(@Nullable Overview overview, @Nullable Throwable failure, long startNanos)
-            implements Command {}
+    private record Fetched(
+            @Nullable Overview overview, @Nullable Throwable failure, long startNanos) implements Command {}
 
     private enum Due implements Command {
         INSTANCE

@@ -38,12 +38,11 @@ final class PageFiles {
         if (!name.matches("[A-Za-z-]+\\.(html|js|css|svg)")) {
             return Optional.empty();
         }
-        Optional<byte[]> content =
-                switch (name) {
-                    case "uPlot.js" -> Optional.of(PlotLibrary.module().getBytes(StandardCharsets.UTF_8));
-                    case "uPlot.css" -> Optional.of(PlotLibrary.style().getBytes(StandardCharsets.UTF_8));
-                    default -> read(name);
-                };
+        Optional<byte[]> content = switch (name) {
+            case "uPlot.js" -> Optional.of(PlotLibrary.module().getBytes(StandardCharsets.UTF_8));
+            case "uPlot.css" -> Optional.of(PlotLibrary.style().getBytes(StandardCharsets.UTF_8));
+            default -> read(name);
+        };
         return content.map(bytes -> HttpResponse.create().addHeaders(HEADERS).withEntity(type(name), bytes));
     }
 

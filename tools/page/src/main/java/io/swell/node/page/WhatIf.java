@@ -81,21 +81,24 @@ final class WhatIf {
 
     /** Starts a search for better settings, or joins the one that runs. Empty if it needs longer; it goes on meanwhile. */
     CompletionStage<Optional<Record>> advise(DeploymentId deployment) {
-        return search(Optional.of(deployment), () -> replayer(deployment)
-                .thenApplyAsync(replayer -> new Advisor(replayer).advise(), blocking));
+        return search(
+                Optional.of(deployment),
+                () -> replayer(deployment).thenApplyAsync(replayer -> new Advisor(replayer).advise(), blocking));
     }
 
     /** The same for the deployments that could do without their last replica. They are fetched and played one at a time. */
     CompletionStage<Optional<Record>> adviseOnIdle() {
-        return search(Optional.empty(), () -> controller.status(0).thenCompose(status -> {
-            IdleAdvisor advisor = new IdleAdvisor();
-            CompletionStage<Void> played = CompletableFuture.completedFuture(null);
-            for (DeploymentStatus each : status.deployments()) {
-                played = played.thenCompose(before -> replayerWithoutNodes(each.deployment()))
-                        .thenAcceptAsync(replayer -> advisor.add(withNodes(replayer, status)), blocking);
-            }
-            return played.thenApply(all -> advisor.advice());
-        }));
+        return search(
+                Optional.empty(),
+                () -> controller.status(0).thenCompose(status -> {
+                    IdleAdvisor advisor = new IdleAdvisor();
+                    CompletionStage<Void> played = CompletableFuture.completedFuture(null);
+                    for (DeploymentStatus each : status.deployments()) {
+                        played = played.thenCompose(before -> replayerWithoutNodes(each.deployment()))
+                                .thenAcceptAsync(replayer -> advisor.add(withNodes(replayer, status)), blocking);
+                    }
+                    return played.thenApply(all -> advisor.advice());
+                }));
     }
 
     /** @param subject empty for all deployments */

@@ -13,8 +13,7 @@ class IdleAdviceRouteTest {
 
     @Test
     void namesTheDeploymentsOfARunningClusterThatKeepAnUnusedReplica() throws Exception {
-        PageNode node = new PageNode(
-                """
+        PageNode node = new PageNode("""
                 swell.node-pools.general { provider = external, resources { cpu = 4, memory = 4MiB }, max-nodes = 2 }
                 swell.deployment-defaults { handler = "io.swell.node.page.PagePartTest$Echo", resources { cpu = 0.1, memory = 1MiB } }
                 swell.deployments {

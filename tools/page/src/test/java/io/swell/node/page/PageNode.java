@@ -29,11 +29,7 @@ final class PageNode implements AutoCloseable {
 
     PageNode(String hocon) {
         this.system = NodeMain.start(
-                NodeMain.withDefaults(
-                        ConfigFactory.parseString(hocon)
-                                .withFallback(
-                                        ConfigFactory.parseString(
-                                                """
+                NodeMain.withDefaults(ConfigFactory.parseString(hocon).withFallback(ConfigFactory.parseString("""
                                 akka.remote.artery.canonical.port = 0
                                 akka.coordinated-shutdown.exit-jvm = off
                                 swell.management { enabled = true, port = 0 }

@@ -45,8 +45,7 @@ class PagePartTest {
 
     @BeforeAll
     static void start() {
-        node = new PageNode(
-                """
+        node = new PageNode("""
                 swell.deployments {
                   asleep { handler = "io.swell.node.page.PagePartTest$Echo", autoscaling.min-replicas = 0 }
                   awake {
@@ -213,8 +212,7 @@ class PagePartTest {
 
     @Test
     void answers503IfNoControllerResponds() throws Exception {
-        try (PageNode alone = new PageNode(
-                """
+        try (PageNode alone = new PageNode("""
                 akka.cluster.roles = [handle, replica]
                 swell.management.controller-timeout = 1s
                 swell.deployments.awake { handler = "io.swell.node.page.PagePartTest$Echo", resources.cpu = 0.1 }

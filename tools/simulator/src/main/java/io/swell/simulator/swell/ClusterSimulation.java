@@ -240,9 +240,10 @@ public final class ClusterSimulation {
         }
         controller.tick(cycles * CYCLE_MICROS, isReportDue);
         if (cycles++ % CYCLES_PER_STATUS == 0) {
-            controller.troubles().forEach((pool, all) -> all.stream()
-                    .findFirst()
-                    .ifPresent(first -> troubles.putIfAbsent(pool, first)));
+            controller
+                    .troubles()
+                    .forEach((pool, all) ->
+                            all.stream().findFirst().ifPresent(first -> troubles.putIfAbsent(pool, first)));
         }
     }
 

@@ -74,9 +74,11 @@ public final class PoolSimulation {
             watcher.accept(moment(second));
         });
         List<Double> ends = new ArrayList<>();
-        cluster.play(share -> {}, () -> IntStream.range(0, load.trace().size())
-                .mapToObj(requests.state()::end)
-                .forEach(ends::add));
+        cluster.play(
+                share -> {},
+                () -> IntStream.range(0, load.trace().size())
+                        .mapToObj(requests.state()::end)
+                        .forEach(ends::add));
         return new Result(ends, ordered.stream().map(this::lifeOf).toList());
     }
 

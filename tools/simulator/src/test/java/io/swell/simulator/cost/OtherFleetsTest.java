@@ -57,16 +57,14 @@ class OtherFleetsTest {
 
     @Test
     void replicasOfDifferentShapesShareNodesAndLeaveGpusToThoseThatNeedThem() {
-        Fleet fleet = new Fleet(
-                """
+        Fleet fleet = new Fleet("""
                 node-pools.general { resources { cpu = 4, memory = 8GiB }, max-nodes = 9, price-per-hour = 1 }
                 node-pools.gpus { resources { cpu = 64, gpu = 1 }, max-nodes = 9, price-per-hour = 10 }
                 deployment-defaults.replicas = 2
                 deployments.computes.resources { cpu = 3, memory = 1GiB }
                 deployments.remembers.resources { cpu = 1, memory = 7GiB }
                 deployments.model.resources.gpu = 1
-                """,
-                Map.of());
+                """, Map.of());
 
         assertThat(fleet.fixed().bill().price()).isEqualTo(2 * 1 + 2 * 10);
         assertThat(fleet.kubernetes().play(EmulatedKubernetes.USUAL).bill().price())

@@ -59,8 +59,9 @@ class BaselineTest {
 
         assertThat(outcome.policy()).isEqualTo(name);
         assertThat(outcome.requests()).isEqualTo(3_000);
-        assertThat(outcome.events()).isNotEmpty().allSatisfy(event -> assertThat(event.to())
-                .isBetween(1, 7));
+        assertThat(outcome.events())
+                .isNotEmpty()
+                .allSatisfy(event -> assertThat(event.to()).isBetween(1, 7));
     }
 
     @Test
@@ -115,9 +116,10 @@ class BaselineTest {
 
         Outcome usual = peer.play(trace, CONDITIONS);
 
-        assertThat(peer.setPoints()).filteredOn(point -> point.value() == 0.7).allSatisfy(point -> assertThat(
-                        point.contender().play(trace, CONDITIONS))
-                .isEqualTo(usual));
+        assertThat(peer.setPoints())
+                .filteredOn(point -> point.value() == 0.7)
+                .allSatisfy(point ->
+                        assertThat(point.contender().play(trace, CONDITIONS)).isEqualTo(usual));
         assertThat(Baseline.named("fixed").setPoints()).isEmpty();
     }
 }

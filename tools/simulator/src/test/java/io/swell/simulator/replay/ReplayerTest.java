@@ -39,14 +39,13 @@ class ReplayerTest {
     private static final long START = 1_000_000_000_000L;
     private static final int SECONDS = 240;
     private static final Duration COLD_START = Duration.ofSeconds(3);
-    private static final SwellSettings SETTINGS = SwellSettings.fromConfig(ConfigFactory.parseString(
-                    """
+    private static final SwellSettings SETTINGS =
+            SwellSettings.fromConfig(ConfigFactory.parseString("""
     swell.deployments.echo { handler = "com.acme.Echo", autoscaling {
       max-replicas = 12, look-back-period = 5s, upscale-delay = 8s, downscale-delay = 20s
       policy = ongoing-requests, slo.wait = 500ms
     } }
-    """)
-            .withFallback(ConfigFactory.load()));
+    """).withFallback(ConfigFactory.load()));
     private static final DeploymentConfig PRESENT = SETTINGS.deployments().get(0);
     private static final DeploymentConfig QUICKER = changed(Map.of("upscale-delay", "1s"));
     private static final Trace BURSTS = bursts();

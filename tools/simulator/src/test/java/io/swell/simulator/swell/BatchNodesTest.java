@@ -45,14 +45,12 @@ class BatchNodesTest {
     }
 
     private PoolSimulation.Result play(boolean hasActors) {
-        SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(
-                        """
+        SwellSettings settings = SwellSettings.fromConfig(
+                ConfigFactory.parseString("""
                         swell.deployments.jobs.autoscaling.slo.wait = %s
                         swell.node-pools.pool { resources.cpu = 1, max-nodes = 3, start-time = 20s }
                         swell.handle.request-timeout = 30m
-                        """
-                                .formatted(goal))
-                .withFallback(ConfigFactory.defaultReference()));
+                        """.formatted(goal)).withFallback(ConfigFactory.defaultReference()));
         jobs.sort(Comparator.comparingDouble(Job::at));
         Trace.Builder builder = new Trace.Builder();
         jobs.forEach(job -> builder.add(job.at(), job.cpu() + job.waits()));

@@ -120,8 +120,9 @@ class BottleneckTest {
         Run plain = new Run(policy, trace, DATABASE);
         Run stopping = new Run(policy + STOP, trace, DATABASE);
 
-        assertThat(plain.diagnosisChanges).singleElement().satisfies(at -> assertThat(at)
-                .isLessThan(90));
+        assertThat(plain.diagnosisChanges)
+                .singleElement()
+                .satisfies(at -> assertThat(at).isLessThan(90));
         assertThat(plain.targets(200, 550)).containsOnly(20);
         assertThat(stopping.targets(200, 550)).containsOnly(2, 3);
         assertThat(plain.endedAt / stopping.endedAt).isGreaterThan(0.99);

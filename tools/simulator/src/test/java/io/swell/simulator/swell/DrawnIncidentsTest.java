@@ -129,10 +129,13 @@ class DrawnIncidentsTest {
     @ParameterizedTest
     @EnumSource
     void aLeakOfConnectionsGetsOneNodeAtMost(Age age) {
-        check(10, age, Story::ofLeak, (story, leaking, expect) -> expect.assertThat(
-                        leaking.failedShare(story.incidentAt()))
-                .as("failed in the leak")
-                .isGreaterThan(0.1));
+        check(
+                10,
+                age,
+                Story::ofLeak,
+                (story, leaking, expect) -> expect.assertThat(leaking.failedShare(story.incidentAt()))
+                        .as("failed in the leak")
+                        .isGreaterThan(0.1));
     }
 
     @Test

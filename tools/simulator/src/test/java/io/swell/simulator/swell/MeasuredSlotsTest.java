@@ -33,12 +33,10 @@ class MeasuredSlotsTest {
     private static final Backend LOCK = new Backend(1, Double.POSITIVE_INFINITY, Backend.Scope.REPLICA);
 
     private static SwellSettings settings(String slots, int maxReplicas) {
-        return SwellSettings.fromConfig(ConfigFactory.parseString(
-                        """
+        return SwellSettings.fromConfig(ConfigFactory.parseString("""
                 swell.node-pools.all { resources.cpu = 4, min-nodes = 1, max-nodes = 100, start-time = 60s }
                 swell.deployments.it { max-ongoing-requests = %s, autoscaling { max-replicas = %d, slo.wait = 500ms } }
-                """
-                                .formatted(slots, maxReplicas))
+                """.formatted(slots, maxReplicas))
                 .withFallback(ConfigFactory.defaultReference()));
     }
 

@@ -247,13 +247,12 @@ final class PlayedStory {
     private int failed;
 
     PlayedStory(Story story, String setting) {
-        SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(
-                        """
+        SwellSettings settings = SwellSettings.fromConfig(
+                ConfigFactory.parseString("""
                         swell.deployments.it { server = %s, max-ongoing-requests = %s }
                         swell.deployments.it.autoscaling { max-replicas = 40, slo.wait = 500ms, stop-at-bottleneck = %s }
-                        """
-                                .formatted(story.isServer(), setting, story.stopsAtBottleneck()))
-                .withFallback(ConfigFactory.defaultReference()));
+                        """.formatted(story.isServer(), setting, story.stopsAtBottleneck()))
+                        .withFallback(ConfigFactory.defaultReference()));
         this.config = settings.deployments().get(0);
         this.story = story;
         this.replicasPerNode = story.isServer() ? 1 : CPUS;

@@ -19,9 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReplayedActorsTest {
 
     @ParameterizedTest
-    @CsvSource(
-            textBlock =
-                    """
+    @CsvSource(textBlock = """
             # kind,      lanes, seconds, max-ongoing-requests, overloaded
             LONG_TURNS,  1,     0.2,     auto,                 true
             LONG_TURNS,  1,     0.2,     50,                   true
@@ -32,13 +30,11 @@ class ReplayedActorsTest {
             """)
     void eightReplicasSufficeOnlyIfEachWorksOnSeveralMessages(
             ActorUse.Kind kind, int lanes, double seconds, String slots, boolean isOverloaded) {
-        SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(
-                        """
+        SwellSettings settings = SwellSettings.fromConfig(
+                ConfigFactory.parseString("""
                 swell.deployments.words { max-ongoing-requests = %s, autoscaling { max-replicas = 8, slo.wait = 500ms } }
                 swell.node-pools.general { resources.cpu = 8, max-nodes = 2 }
-                """
-                                .formatted(slots))
-                .withFallback(ConfigFactory.defaultReference()));
+                """.formatted(slots)).withFallback(ConfigFactory.defaultReference()));
         DeploymentConfig words = settings.deployments().get(0);
         Trace.Builder messages = new Trace.Builder();
         for (int i = 0; i < 60 * 300; i++) {

@@ -37,13 +37,11 @@ class SimulatedServerTest {
     private static final Backend POOL = new Backend(10, Double.POSITIVE_INFINITY, Backend.Scope.NODE);
 
     private static SwellSettings settings(String limit) {
-        return SwellSettings.fromConfig(ConfigFactory.parseString(
-                        """
+        return SwellSettings.fromConfig(
+                ConfigFactory.parseString("""
                         swell.node-pools.general { resources.cpu = 1, max-nodes = 20, start-time = 30s }
                         swell.deployments.shop { server = true, max-ongoing-requests = %s, autoscaling { max-replicas = 20, slo.wait = 500ms } }
-                        """
-                                .formatted(limit))
-                .withFallback(ConfigFactory.defaultReference()));
+                        """.formatted(limit)).withFallback(ConfigFactory.defaultReference()));
     }
 
     private static Trace steady(int perSecond) {
@@ -78,13 +76,11 @@ class SimulatedServerTest {
     @ParameterizedTest
     @CsvSource({"server = true, 1", "max-ongoing-requests = 10, 1", "max-ongoing-requests = 10, 5"})
     void maxConnectionsLimitsThePoolOfAServerOrAService(String kind, int warm) {
-        SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(
-                        """
+        SwellSettings settings = SwellSettings.fromConfig(
+                ConfigFactory.parseString("""
                         swell.node-pools.general { resources.cpu = 1, max-nodes = 20, start-time = 30s }
                         swell.deployments.shop { %s, autoscaling { max-connections = 40, share-when-quiet = false, slo.wait = 500ms } }
-                        """
-                                .formatted(kind))
-                .withFallback(ConfigFactory.defaultReference()));
+                        """.formatted(kind)).withFallback(ConfigFactory.defaultReference()));
         DeploymentConfig shop = settings.deployments().get(0);
         Trace trace = steady(70);
         Conditions conditions = Conditions.of(shop, settings, trace, Duration.ofSeconds(1), Duration.ofMillis(500))

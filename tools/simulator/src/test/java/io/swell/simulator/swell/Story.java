@@ -107,18 +107,16 @@ record Story(
 
     private static Story draw(
             boolean isServer, Age age, Code code, Incident incident, SplittableRandom random, long seed) {
-        double wait =
-                switch (code) {
-                    case COMPUTING -> 0.001;
-                    case LOCK, NESTED -> between(random, 0.02, 0.1);
-                    default -> between(random, 0.08, 1.5);
-                };
+        double wait = switch (code) {
+            case COMPUTING -> 0.001;
+            case LOCK, NESTED -> between(random, 0.02, 0.1);
+            default -> between(random, 0.08, 1.5);
+        };
         double cpu = code == Code.COMPUTING ? between(random, 0.03, 0.3) : wait * between(random, 0.002, 0.03);
-        double concurrency =
-                switch (code) {
-                    case COMPUTING, LOCK, NESTED -> between(random, 0.5, 3);
-                    default -> between(random, 2, 40);
-                };
+        double concurrency = switch (code) {
+            case COMPUTING, LOCK, NESTED -> between(random, 0.5, 3);
+            default -> between(random, 2, 40);
+        };
         boolean lasts = incident == Incident.LEAK || (isServer && incident == Incident.SLOWDOWN);
         return new Story(
                 isServer,

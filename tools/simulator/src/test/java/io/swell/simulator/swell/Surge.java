@@ -37,13 +37,11 @@ final class Surge {
 
     private ClusterOutcome play(PrintWriter transcript) {
         String keys = oneOf("", "", "keep-after-peak = 30s", "min-replicas = 0");
-        SwellSettings settings = SwellSettings.fromConfig(ConfigFactory.parseString(
-                        """
+        SwellSettings settings = SwellSettings.fromConfig(
+                ConfigFactory.parseString("""
                         swell.node-pools.general { resources.cpu = 2, min-nodes = 1, max-nodes = 10 }
                         swell.deployments.jobs.autoscaling { max-replicas = 100, slo.wait = 500ms, %s }
-                        """
-                                .formatted(keys))
-                .withFallback(ConfigFactory.defaultReference()));
+                        """.formatted(keys)).withFallback(ConfigFactory.defaultReference()));
         Shape shape = oneOf(Shape.values());
         double seconds = oneOf(0.02, 0.1, 0.5, 3.0);
         send(shape, seconds);

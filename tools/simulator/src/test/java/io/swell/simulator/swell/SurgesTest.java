@@ -249,14 +249,11 @@ final class SurgesTest {
             later.add(50, 1);
         }
 
-        ClusterOutcome outcome = playOnNodes(
-                """
+        ClusterOutcome outcome = playOnNodes("""
                 swell.node-pools.general { resources { cpu = 2, memory = 512MiB }, min-nodes = 1, max-nodes = 1 }
                 swell.deployment-defaults.resources.memory = 16MiB
                 swell.deployments.neighbour.autoscaling {}
-                """,
-                ofActors(messages),
-                ofActors(later));
+                """, ofActors(messages), ofActors(later));
 
         assertThat(outcome.deployments().get(0).peakReplicas()).isGreaterThan(25);
         assertThat(outcome.deployments().get(1).waitMax()).isLessThan(4);

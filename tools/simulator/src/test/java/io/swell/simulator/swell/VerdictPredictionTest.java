@@ -150,13 +150,11 @@ class VerdictPredictionTest {
     }
 
     private static SwellSettings settings(boolean advises) {
-        return SwellSettings.fromConfig(ConfigFactory.parseString(
-                        """
+        return SwellSettings.fromConfig(
+                ConfigFactory.parseString("""
                         swell.node-pools.general { resources.cpu = 1, max-nodes = 20, start-time = 45s }
                         swell.deployments.shop { server = true, autoscaling { max-replicas = 20, slo.wait = 500ms, recommend-only = %s } }
-                        """
-                                .formatted(advises))
-                .withFallback(ConfigFactory.defaultReference()));
+                        """.formatted(advises)).withFallback(ConfigFactory.defaultReference()));
     }
 
     private static ClusterSimulation simulation(Trace trace, boolean advises) {

@@ -60,10 +60,11 @@ class ScalaValuesTest {
     }
 
     private void assertWhole(List<Sample> samples) {
-        assertThat(samples).allSatisfy(it -> assertThat(systems.send(it))
-                .isEqualTo(it.value())
-                .isInstanceOf(unspecialized(it.value().getClass()))
-                .hasToString(it.value().toString()));
+        assertThat(samples)
+                .allSatisfy(it -> assertThat(systems.send(it))
+                        .isEqualTo(it.value())
+                        .isInstanceOf(unspecialized(it.value().getClass()))
+                        .hasToString(it.value().toString()));
     }
 
     @ParameterizedTest
@@ -77,18 +78,20 @@ class ScalaValuesTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void collectionsWithFunctionsAreRefused(int version) throws Exception {
-        assertThat(Sample.ofScala("Refused", version)).allSatisfy(it -> assertThatThrownBy(() -> systems.send(it))
-                .hasMessageStartingWith(it.name())
-                .hasMessageContaining("cannot be sent"));
+        assertThat(Sample.ofScala("Refused", version))
+                .allSatisfy(it -> assertThatThrownBy(() -> systems.send(it))
+                        .hasMessageStartingWith(it.name())
+                        .hasMessageContaining("cannot be sent"));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void aChangedTypeArgumentIsRefused(int version) throws Exception {
         Iterator<Sample> others = Sample.ofScala("Instants", version).iterator();
-        assertThat(Sample.ofScala("LocalTimes", version)).allSatisfy(it -> assertThatThrownBy(
-                        () -> systems.send(it, others.next().type()))
-                .hasMessageContainingAll("box.field", "does not fit"));
+        assertThat(Sample.ofScala("LocalTimes", version))
+                .allSatisfy(it -> assertThatThrownBy(
+                                () -> systems.send(it, others.next().type()))
+                        .hasMessageContainingAll("box.field", "does not fit"));
     }
 
     @ParameterizedTest

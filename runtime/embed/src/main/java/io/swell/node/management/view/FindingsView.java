@@ -10,7 +10,9 @@ import java.util.Objects;
  *
  * @param notes what needs no action; absent for none
  */
-public record FindingsView(List<String> findings, @JsonInclude(Include.NON_EMPTY) List<String> notes) {
+public record FindingsView(
+        List<String> findings,
+        @JsonInclude(Include.NON_EMPTY) List<String> notes) {
 
     public FindingsView {
         Objects.requireNonNull(findings); // absent if other software answers at that port

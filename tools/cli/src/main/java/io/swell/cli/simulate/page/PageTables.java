@@ -23,9 +23,10 @@ final class PageTables {
 
     String outcomes() {
         StringBuilder html = new StringBuilder(Html.table(OutcomeTable.rows(report), true));
-        report.bound().ifPresent(bound -> html.append("<p>")
-                .append(Html.escape(String.join(" ", Report.sentences(bound))))
-                .append("</p>\n"));
+        report.bound()
+                .ifPresent(bound -> html.append("<p>")
+                        .append(Html.escape(String.join(" ", Report.sentences(bound))))
+                        .append("</p>\n"));
         return html.toString();
     }
 

@@ -34,13 +34,12 @@ public final class Footnotes {
 
     private static String server(ClusterSimulation.Load load) {
         Conditions node = load.conditions();
-        String choice =
-                switch (node.callers().balancer().orElseThrow()) {
-                    case SLOW_START -> "takes turns, with a slow start of twice the warm-up";
-                    case IN_TURN -> "takes turns";
-                    case RANDOM -> "picks a random node";
-                    default -> "picks the least busy node";
-                };
+        String choice = switch (node.callers().balancer().orElseThrow()) {
+            case SLOW_START -> "takes turns, with a slow start of twice the warm-up";
+            case IN_TURN -> "takes turns";
+            case RANDOM -> "picks a random node";
+            default -> "picks the least busy node";
+        };
         String limit = load.deployment().measuresSlots()
                 ? node.slots() + " threads"
                 : "a limit of " + node.slots() + " requests";

@@ -85,8 +85,9 @@ public final class OutcomeJson {
         for (TargetChange event : outcome.events()) {
             events.addArray().add(nanos(event.at())).add(event.from()).add(event.to());
         }
-        report.bound().ifPresent(bound -> json.put("lowerBound", nanos(bound.replicaSeconds()))
-                .put("lowerBoundWithoutWaiting", nanos(bound.withoutWaiting())));
+        report.bound()
+                .ifPresent(bound -> json.put("lowerBound", nanos(bound.replicaSeconds()))
+                        .put("lowerBoundWithoutWaiting", nanos(bound.withoutWaiting())));
         return json;
     }
 

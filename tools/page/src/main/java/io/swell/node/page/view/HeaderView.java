@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param away why the data is old; null while the controller answers
  * @param cluster null where only one deployment was asked for
  */
-public record HeaderView(long at, @Nullable String away, Controller controller, @Nullable Cluster cluster) {
+public record HeaderView(
+        long at,
+        @Nullable String away,
+        Controller controller,
+        @Nullable Cluster cluster) {
 
     /** Of a node to which no controller has answered yet. */
     public static final HeaderView WITHOUT_DATA = new HeaderView(0, null, new Controller("", 0), null);
