@@ -66,29 +66,29 @@
     <!-- Of the copies inside swell-shared. They run with the application's Jackson: Spring Boot 3.5.0 has 2.19, which is too old for CBOR 2.21. -->
     <bundled-jackson.version>2.19.4</bundled-jackson.version>
     <!-- The series 2.18 still gets security fixes, unlike 2.19. -->
-    <bundled-cbor.version>2.18.12</bundled-cbor.version>
-    <lz4.version>1.16.0</lz4.version>
-    <fastcsv.version>4.3.1</fastcsv.version>
+    <bundled-cbor.version>2.18.13</bundled-cbor.version>
+    <lz4.version>1.17.1</lz4.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <hikari.version>6.3.3</hikari.version>
+    <hikari.version>7.1.0</hikari.version>
     <jedis.version>6.2.0</jedis.version>
     <kafka.version>4.4.0</kafka.version>
-    <grpc.version>1.85.1</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <grpc-interop.version>1.79.0</grpc-interop.version>
     <reactor.version>3.7.19</reactor.version>
-    <guava.version>33.7.2-jre</guava.version>
-    <protobuf.version>4.32.1</protobuf.version>
-    <avro.version>1.12.1</avro.version>
-    <kotlin.version>2.2.21</kotlin.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <avro.version>1.12.2</avro.version>
+    <kotlin.version>2.5.0</kotlin.version>
     <lombok.version>1.18.48</lombok.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <spring-rabbit.version>3.2.12</spring-rabbit.version>
     <palantir.version>2.103.0</palantir.version>
     <skipTests>false</skipTests>
@@ -205,7 +205,7 @@
       <dependency>
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
-        <version>4.4.0</version>
+        <version>4.4.1</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -293,7 +293,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <includesFile>${test.list}</includesFile>
           <excludes><exclude>**/*IT, **/*$*</exclude></excludes>
@@ -314,7 +314,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <includesFile>${test.list}</includesFile>
           <excludes><exclude>**/*Test, **/*$*</exclude></excludes>
@@ -338,7 +338,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.4.0</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <goals>
@@ -363,7 +363,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals>
@@ -425,8 +425,9 @@
               <compilerArgs>
                 <arg>-Xlint:all,-classfile,-processing,-requires-automatic,-options</arg>
                 <arg>-XDcompilePolicy=simple</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.swell -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:UnusedVariable:ERROR -Xep:EqualsGetClass:OFF -Xep:ArrayRecordComponent:OFF -XepExcludedPaths:.*/target/generated-sources/.*</arg>
+                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.swell -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:UnusedVariable:ERROR -Xep:EqualsGetClass:OFF -Xep:ArrayRecordComponent:OFF -Xep:IfChainToSwitch:OFF -Xep:InlineFormatString:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ExposedPrivateType:OFF -Xep:AnnotateFormatMethod:OFF -XepExcludedPaths:.*/target/generated-sources/.*</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -518,7 +519,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.15</version>
+            <version>0.8.16</version>
             <executions>
               <execution>
                 <goals>

@@ -13,7 +13,7 @@
     <!-- For the build only. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>
-    <db-scheduler.version>15.6.0</db-scheduler.version>
+    <db-scheduler.version>16.12.0</db-scheduler.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <pekko.version>${pekko-node.version}</pekko.version>
     <pekko-bom.version>${pekko-node.version}</pekko-bom.version>
@@ -73,7 +73,7 @@
     <dependency>
       <groupId>org.apache.tomcat.embed</groupId>
       <artifactId>tomcat-embed-core</artifactId>
-      <version>10.1.55</version>
+      <version>10.1.63</version>
       <exclusions>
         <!-- Spring Boot brings the same annotations. -->
         <exclusion>
@@ -119,7 +119,7 @@
     <dependency>
       <groupId>org.apache.fory</groupId>
       <artifactId>fory-core</artifactId>
-      <version>1.6.0</version>
+      <version>1.7.8</version>
     </dependency>
   </dependencies>
   <build>

@@ -8,8 +8,8 @@
 
   <dependencies>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.10</version></dependency>
-    <dependency><groupId>org.playframework</groupId><artifactId>play-guice_2.13</artifactId><version>3.0.10</version></dependency>
-    <dependency><groupId>org.playframework</groupId><artifactId>play-pekko-http-server_2.13</artifactId><version>3.0.10</version></dependency>
+    <dependency><groupId>org.playframework</groupId><artifactId>play-guice_2.13</artifactId><version>3.0.12</version></dependency>
+    <dependency><groupId>org.playframework</groupId><artifactId>play-pekko-http-server_2.13</artifactId><version>3.0.12</version></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-typed_2.13</artifactId><version>1.0.3</version></dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>

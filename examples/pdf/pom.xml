@@ -27,7 +27,7 @@
     <dependency>
       <groupId>org.apache.pdfbox</groupId>
       <artifactId>pdfbox</artifactId>
-      <version>3.0.6</version>
+      <version>3.0.8</version>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -58,7 +58,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </plugin>
       <!-- java -jar target/pdf.jar finds the libraries in target/lib. -->
       <plugin>

@@ -10,7 +10,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <akka-play.version>2.9.11</akka-play.version>
     <akka.version>2.6.21</akka.version>
-    <pekko-play.version>3.0.10</pekko-play.version> <!-- in the copy of this example for Pekko -->
+    <pekko-play.version>3.0.12</pekko-play.version> <!-- in the copy of this example for Pekko -->
     <pekko.version>1.0.3</pekko.version>
   </properties>
 
@@ -73,7 +73,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </plugin>
     </plugins>
   </build>

@@ -1,6 +1,6 @@
 name := "shop"
 scalaVersion := "3.3.7"
-crossScalaVersions := Seq("2.13.16", "3.3.7")
+crossScalaVersions := Seq("2.13.18", "3.3.7")
 
 val swellVersion = "0.12.0-SNAPSHOT"
 val pekkoVersion = "1.1.3"

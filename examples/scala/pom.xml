@@ -75,7 +75,7 @@
       <plugin>
         <groupId>net.alchim31.maven</groupId>
         <artifactId>scala-maven-plugin</artifactId>
-        <version>4.9.5</version>
+        <version>4.10.2</version>
         <executions>
           <execution><goals><goal>compile</goal></goals></execution>
         </executions>

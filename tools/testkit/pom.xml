@@ -66,7 +66,7 @@
     <dependency>
       <groupId>org.scala-lang</groupId>
       <artifactId>scala3-compiler_3</artifactId>
-      <version>3.3.7</version>
+      <version>3.3.9</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>

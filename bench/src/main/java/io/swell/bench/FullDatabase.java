@@ -86,7 +86,7 @@ final class FullDatabase implements Bench {
         }
 
         void call(DeploymentHandle<String, String> handle, boolean again) {
-            var unused = handle.call("order").whenCompleteAsync((answer, failure) -> {
+            var _ = handle.call("order").whenCompleteAsync((answer, failure) -> {
                 answered.addAndGet(failure == null ? 1 : 0);
                 if (again && !isOver) {
                     call(handle, true);
@@ -233,7 +233,7 @@ final class FullDatabase implements Bench {
             Trial trial = trials.get(i);
             DeploymentHandle<String, String> handle = handles.get(i);
             if (trial.isOpen) {
-                var unused = clock.scheduleAtFixedRate(
+                var _ = clock.scheduleAtFixedRate(
                         () -> trial.call(handle, false), 0, 1_000_000 / OPEN_RATE, TimeUnit.MICROSECONDS);
             } else {
                 for (int caller = 0; caller < CALLERS; caller++) {

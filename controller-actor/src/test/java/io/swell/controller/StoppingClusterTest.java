@@ -40,7 +40,7 @@ class StoppingClusterTest {
         cluster.introduced(controller);
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(cluster.kit.system());
         shutdown.addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "wait", () -> mayStop);
-        var unused = shutdown.runAll(CoordinatedShutdown.unknownReason());
+        var _ = shutdown.runAll(CoordinatedShutdown.unknownReason());
 
         expectWarningsInHalfAMinute(0);
     }

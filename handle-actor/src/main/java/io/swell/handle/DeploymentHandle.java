@@ -239,7 +239,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
                 : new StreamFormat<>(deployment, "", content, null);
         if (link.isPaused()) {
             ThreadContext thread = ThreadContext.current();
-            var unused = link.resumed()
+            var _ = link.resumed()
                     .thenRun(() -> thread.run(() -> StreamReader.start(link.system(), call, format, subscriber)));
         } else {
             StreamReader.start(link.system(), call, format, subscriber);

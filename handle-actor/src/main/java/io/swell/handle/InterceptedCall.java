@@ -53,7 +53,7 @@ final class InterceptedCall implements OutgoingCall {
         if (call instanceof Answer<T> answer) {
             answer.belongsTo(this);
         }
-        var unused = call.whenComplete((response, failure) -> {
+        var _ = call.whenComplete((response, failure) -> {
             if (!(response instanceof StreamCall.Opened)) {
                 end(failure);
             }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * never encoded. The time is bounded: of a large collection, the first elements stand for all, and {@link DeepSize} takes over if the
  * request has too many objects or levels.
  */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 final class RequestSize {
 
     /** From this size on, it matters whether requests share an object. */

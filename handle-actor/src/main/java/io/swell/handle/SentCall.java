@@ -82,9 +82,9 @@ final class SentCall {
         actor.tell(message.create(timeout, ReplyRef.completing(reply, system), ticket));
         cancelWith(() -> actor.tell(new HandleCommand.Cancel(ticket)));
         if (link.isReplaced(system)) { // the actor may stop before it reads the call, and the system's timers with it
-            var unused = outcome.orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = outcome.orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS);
         }
-        var unused = reply.whenComplete((arrived, error) -> {
+        var _ = reply.whenComplete((arrived, error) -> {
             timer.cancel();
             answered(system, arrived, error);
         });
@@ -119,7 +119,7 @@ final class SentCall {
     private void sendInNextSystem() {
         CompletableFuture<Void> resumed = link.resumed();
         cancelWith(() -> resumed.complete(null));
-        var unused = resumed.completeOnTimeout(null, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
+        var _ = resumed.completeOnTimeout(null, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
                 .thenRun(this::sendAgain);
     }
 

@@ -152,7 +152,7 @@ public final class SpawnedRouter extends RoutedMessage.Source {
         } else if (!interceptors.isEmpty()) {
             intercept(message, sender, isBroadcast);
         } else if (isBroadcast || TRACING.isOn()) {
-            var unused = send(message, sender, isBroadcast, CallContext.random());
+            var _ = send(message, sender, isBroadcast, CallContext.random());
         } else {
             group.send(new RoutedMessage(message, sender, this, null), sendsAlone());
         }
@@ -163,7 +163,7 @@ public final class SpawnedRouter extends RoutedMessage.Source {
         call.refusal()
                 .ifPresent(refusal -> group.giveUp(
                         message, sender, self, system, "an interceptor has refused it: " + Failures.message(refusal)));
-        var unused = call.send(changed -> send(message, sender, isBroadcast, changed)
+        var _ = call.send(changed -> send(message, sender, isBroadcast, changed)
                 .thenApplyAsync(
                         outcome -> {
                             if (outcome instanceof Failure failure) {

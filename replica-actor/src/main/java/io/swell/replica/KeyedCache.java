@@ -142,7 +142,7 @@ public final class KeyedCache<K, V> implements AutoCloseable {
     public CompletionStage<Lease<V>> getAsync(K key) {
         CompletableFuture<Lease<V>> own = new CompletableFuture<>();
         ThreadContext thread = ThreadContext.current(); // the load may be another request's
-        var unused = lease(key, SpareThreads.of(replica))
+        var _ = lease(key, SpareThreads.of(replica))
                 .handle((lease, failure) ->
                         thread.get(() -> failure == null ? own.complete(lease) : own.completeExceptionally(failure)));
         return own.copy();

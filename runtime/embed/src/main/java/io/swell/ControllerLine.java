@@ -62,7 +62,7 @@ final class ControllerLine {
     /** The timers of a system end with it, so its questions would never time out. */
     void systemEnded() {
         for (CompletableFuture<?> answer : unanswered) {
-            var unused = CompletableFuture.runAsync(() -> answer.completeExceptionally(
+            var _ = CompletableFuture.runAsync(() -> answer.completeExceptionally(
                     new TimeoutException("this node left the cluster before the controller answered")));
         }
     }

@@ -104,7 +104,7 @@ public final class JsonClient implements AutoCloseable {
     public CompletionStage<Reply> call(CallOptions options, String method, String json) {
         CompletableFuture<OutsideReply> call = calls.call(options, method, JsonCall.of(json));
         CompletableFuture<Reply> reply = new CompletableFuture<>();
-        var unused = call.whenComplete((answer, failure) -> {
+        var _ = call.whenComplete((answer, failure) -> {
             if (failure != null) {
                 reply.completeExceptionally(failure);
             } else if (!reply.complete(replyOf(answer)) && answer instanceof JsonStream unread) {

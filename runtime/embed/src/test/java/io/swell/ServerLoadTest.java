@@ -253,7 +253,7 @@ class ServerLoadTest {
         await().atMost(PATIENCE).untilAsserted(() -> {
             ServerRequest request = load.begin(() -> "GET /compute", null);
             request.enter();
-            BigInteger unused = BigInteger.TEN.pow(300_000);
+            var _ = BigInteger.TEN.pow(300_000);
             request.ended(null);
             assertThat(readings).anyMatch(reading -> reading.cpu() > 0);
         });

@@ -41,6 +41,7 @@ import org.HdrHistogram.Histogram;
  *
  * <p>Arguments: own port, port of the seed node, a file with configuration that overrides the defaults.
  */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 public final class ControllerMain {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

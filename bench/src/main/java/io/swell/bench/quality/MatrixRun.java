@@ -58,7 +58,7 @@ public final class MatrixRun {
         for (int i = 0; i < settings.size(); i++) {
             int index = i;
             results.add(List.of());
-            var unused = threads.submit(() -> new Played(index, SettingRun.of(settings.get(index), own, bound)));
+            var _ = threads.submit(() -> new Played(index, SettingRun.of(settings.get(index), own, bound)));
         }
         for (int done = 1; done <= settings.size(); done++) {
             Played played = threads.take().get();

@@ -134,7 +134,7 @@ final class Kafka implements QueueKind {
         @Override
         public void add(Queue queue, long first, int count) {
             for (long job = first; job < first + count; job++) {
-                var unused = producer.send(
+                var _ = producer.send(
                         new ProducerRecord<>(queue.name(), (int) (job % queue.slots()), "", Long.toString(job)));
             }
             producer.flush();

@@ -47,7 +47,7 @@ public final class WorkerNode {
         Queue queue =
                 new Queue(arguments[1], arguments[2], Integer.parseInt(arguments[3]), Integer.parseInt(arguments[4]));
         long jobMillis = Long.parseLong(arguments[5]);
-        var unused = start(QueueKind.named(arguments[0]), queue, job -> {
+        var _ = start(QueueKind.named(arguments[0]), queue, job -> {
             print(BEGUN, job);
             try {
                 Thread.sleep(jobMillis);

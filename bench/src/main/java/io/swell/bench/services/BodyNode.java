@@ -131,7 +131,7 @@ public final class BodyNode {
                 .group(client.eventLoop())
                 .channel(NioSocketChannel.class)
                 .handler(pipeline(
-                        HttpClientCodec::new, () -> onMessage((unused, response) -> client.writeAndFlush(response))))
+                        HttpClientCodec::new, () -> onMessage((_, response) -> client.writeAndFlush(response))))
                 .connect("127.0.0.1", back);
         client.closeFuture().addListener(closed -> connected.channel().close());
         return connected;

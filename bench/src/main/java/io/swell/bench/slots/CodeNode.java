@@ -127,7 +127,7 @@ public final class CodeNode {
         int rounds = 10_000;
         for (int i = 0; i < 30; i++) {
             long began = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-            int unused = digest(rounds);
+            var _ = digest(rounds);
             rounds = (int) (rounds
                     * seconds
                     * 1e9

@@ -173,7 +173,7 @@ public final class RealSlots implements Bench {
         for (int i = 0; i < calls.size(); i++) {
             int number = i;
             TimeUnit.NANOSECONDS.sleep(began + (long) (1e9 * calls.arrival(i)) - System.nanoTime());
-            var unused = call(code, client).thenRun(() -> ends.put(number, (System.nanoTime() - began) / 1e9));
+            var _ = call(code, client).thenRun(() -> ends.put(number, (System.nanoTime() - began) / 1e9));
         }
         DeploymentStatus status =
                 swell.status(Duration.ofSeconds(30)).toCompletableFuture().get().deployments().stream()

@@ -121,7 +121,7 @@ public final class Soak implements Bench {
         Future<?> sampling = sampler.scheduleAtFixedRate(() -> sample(cluster, growth), 1, 1, TimeUnit.MINUTES);
 
         ScheduledExecutorService counter = Executors.newSingleThreadScheduledExecutor();
-        var unused = counter.scheduleAtFixedRate(
+        var _ = counter.scheduleAtFixedRate(
                 () -> trouble.poolSize.observe(cluster.pool.pids().size()), 1, 1, TimeUnit.SECONDS);
         Rig.sleep(CALM);
         trouble.killController();

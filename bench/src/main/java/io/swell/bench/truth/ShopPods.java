@@ -102,7 +102,7 @@ final class ShopPods implements AutoCloseable {
     /** Stops the node that was added last. */
     void removeNode() {
         ask(callersPort, "/remove");
-        managementPorts.remove(managementPorts.size() - 1);
+        managementPorts.removeLast();
         Rig.sleep(Duration.ofSeconds(1)); // for requests on their way
         Process node = processes.get(processes.size() - 1);
         node.destroy();

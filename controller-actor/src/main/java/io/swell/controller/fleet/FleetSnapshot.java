@@ -235,7 +235,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 .filter(host -> host.phase() == Phase.OPEN)
                 .sorted(Comparator.comparing((HostState host) -> host.kind() != HostKind.PLAIN
                                 || host.node().pool().isEmpty())
-                        .thenComparing(host -> host.replicas().size()))
+                        .thenComparingInt(host -> host.replicas().size()))
                 .forEachOrdered(host -> changed.put(host.process(), host.without(isSurplus)));
         return new FleetSnapshot(
                 hosts.stream()

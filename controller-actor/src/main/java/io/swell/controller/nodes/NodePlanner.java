@@ -170,7 +170,7 @@ public final class NodePlanner implements NodeSupply {
                     .filter(pool -> pool.fits(deployment.resources()))
                     .sorted(Comparator.comparing((Pool pool) -> pool.hasRunOut(now))
                             .thenComparing(pool -> rollOf(pool.config().name()).isEmpty())
-                            .thenComparing(pool -> pool.config().pricePerHour()))
+                            .thenComparingDouble(pool -> pool.config().pricePerHour()))
                     .toList();
             boolean rolls = fitting.stream()
                     .anyMatch(pool -> rollOf(pool.config().name()).isPresent());

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The messages of a handle's routers that have never been sent, in order of arrival. Only the oldest, the <i>head</i>, is a {@link Call} in
  * the handle's queue. When it gets a replica, those behind it join its run.
  */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 final class Backlog {
 
     /** A run is booked with the times of its first message. The others have arrived within 1 ms of it, or a hundredth of its wait. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A handle checks for free slots again after joining, since a slot released before has not woken it.
  */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 public final class WaitingLine {
 
     /** A handle. Compared by identity; {@link #wake()} may be called from any thread and must not block. */

@@ -65,7 +65,7 @@ final class AccessLogFile implements AutoCloseable {
 
     AccessLogFile(Path file) {
         this.file = file;
-        var unused = thread.scheduleWithFixedDelay(this::write, BATCH_MILLIS, BATCH_MILLIS, MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(this::write, BATCH_MILLIS, BATCH_MILLIS, MILLISECONDS);
     }
 
     /** @throws InvalidConfiguration if it cannot be written */

@@ -70,7 +70,7 @@ final class IncomingCall implements BodyFormat.FileDetails {
 
     private void stopWaiting() {
         if (counted != null) {
-            var unused = counted.thenAccept(Runnable::run);
+            var _ = counted.thenAccept(Runnable::run);
             counted = null;
             waitedNanos += System.nanoTime() - waitingSince;
         }
@@ -85,7 +85,7 @@ final class IncomingCall implements BodyFormat.FileDetails {
         if (counted == null) {
             body.checkPace(now);
         } else if (counted.isCompletedExceptionally()) {
-            var unused = counted.join();
+            var _ = counted.join();
         } else if (waitedNanos + now - waitingSince >= headers.timeout().toNanos()) {
             throw Problem.refusal(
                     503,
@@ -102,7 +102,7 @@ final class IncomingCall implements BodyFormat.FileDetails {
             return call(known, input, waitedNanos == 0 ? headers.timeout() : until(deadline));
         }
         CompletableFuture<OutsideReply> reply = new CompletableFuture<>();
-        var unused = shared.deployments()
+        var _ = shared.deployments()
                 .find(target.deployment())
                 .orTimeout(until(deadline).toNanos(), NANOSECONDS)
                 .thenComposeAsync(

@@ -24,7 +24,10 @@ final class Problem extends RuntimeException {
     static final String MEDIA_TYPE = "application/problem+json";
 
     final int status;
+
+    @SuppressWarnings("UndefinedEquals") // only listed, never looked up
     final Map<CharSequence, String> headers = new LinkedHashMap<>();
+
     private final boolean isRetryable;
     private OutsideReply.@Nullable ExpectedException threw;
 

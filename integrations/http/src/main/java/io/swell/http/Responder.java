@@ -94,7 +94,7 @@ final class Responder {
         } else if (body.length <= LONGEST_COMPRESSED_HERE) {
             sendNow(head, new Gzip().add(List.of(body), true));
         } else {
-            var unused = CompletableFuture.supplyAsync(() -> new Gzip().add(List.of(body), true), shared.executor())
+            var _ = CompletableFuture.supplyAsync(() -> new Gzip().add(List.of(body), true), shared.executor())
                     .whenCompleteAsync(
                             (compressed, failure) -> {
                                 if (failure != null) {

@@ -144,7 +144,7 @@ final class ServedDeployments {
             }
             question = askController(id);
             questions.put(id, question);
-            var unused = question.whenCompleteAsync((client, failure) -> forget(id), later);
+            var _ = question.whenCompleteAsync((client, failure) -> forget(id), later);
         }
         return question;
     }

@@ -16,7 +16,7 @@ public final class ServerProvider implements HttpEndpoint.Provider {
 
     @Override
     public void check(HttpSettings settings) {
-        var unused = new Guard(settings);
+        var _ = new Guard(settings);
         settings.tls().ifPresent(Certificate::new);
         settings.accessLog().ifPresent(AccessLogFile::check);
         String host = settings.host();

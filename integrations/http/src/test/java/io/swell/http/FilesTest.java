@@ -19,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -152,7 +153,10 @@ class FilesTest {
                 + part + "title\r\nContent-Type: " + type + "\r\n\r\n" + title
                 + (hidden.isEmpty() ? "" : part + "_charset_\r\n\r\n" + hidden) + "\r\n--b--";
 
-        assertThat(text(post("/shop/merge", "multipart/form-data; boundary=b" + ofForm, form.getBytes(charset))))
+        assertThat(text(post(
+                        "/shop/merge",
+                        "multipart/form-data; boundary=b" + ofForm,
+                        form.getBytes(Charset.forName(charset)))))
                 .isEqualTo("\"" + title + "[Blob[1, video/*, 1 bytes]]\"");
     }
 

@@ -238,7 +238,7 @@ final class FetchedRecords<K, V> {
             partition.backOff(retryNanos);
         } else {
             partition.state = State.GIVING_UP;
-            var unused = sink.keep(partition.id, offset, cause)
+            var _ = sink.keep(partition.id, offset, cause)
                     .whenComplete(
                             (kept, failure) -> gaveUp(partition, failure, failure == null ? nowNanos : retryNanos));
         }

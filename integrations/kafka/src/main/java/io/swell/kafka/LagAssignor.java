@@ -1,6 +1,7 @@
 package io.swell.kafka;
 
-import static java.util.Comparator.comparing;
+import static java.util.Comparator.comparingInt;
+import static java.util.Comparator.comparingLong;
 
 import io.swell.shared.text.Failures;
 import java.time.Duration;
@@ -83,15 +84,15 @@ public final class LagAssignor implements ConsumerPartitionAssignor, Configurabl
             Map<String, List<String>> topicsOfMembers) {
         Map<String, List<TopicPartition>> shares = new TreeMap<>();
         topicsOfMembers.keySet().forEach(member -> shares.put(member, new ArrayList<>()));
-        Comparator<TopicPartition> mostLagFirst = comparing(partition -> -lags.getOrDefault(partition, 0L));
+        Comparator<TopicPartition> mostLagFirst = comparingLong(partition -> -lags.getOrDefault(partition, 0L));
         partitions.stream()
-                .sorted(mostLagFirst.thenComparing(TopicPartition::topic).thenComparing(TopicPartition::partition))
+                .sorted(mostLagFirst.thenComparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
                 .forEachOrdered(partition -> shares.entrySet().stream()
                         .filter(share -> topicsOfMembers
                                 .getOrDefault(share.getKey(), List.of())
                                 .contains(partition.topic()))
                         .map(Map.Entry::getValue)
-                        .min(comparing(List::size))
+                        .min(comparingInt(List::size))
                         .ifPresent(share -> share.add(partition)));
         return shares;
     }

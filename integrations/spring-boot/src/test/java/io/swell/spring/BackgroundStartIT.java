@@ -135,7 +135,9 @@ class BackgroundStartIT {
                 assertServesAndCounts(shop);
                 open = get(shop);
                 await().atMost(PATIENCE).until(answers::hasQueuedThreads);
-                assertThat(CompletableFuture.anyOf(get(shop), get(shop)).join()).isEqualTo(503);
+                var first = get(shop);
+                var second = get(shop);
+                assertThat(CompletableFuture.anyOf(first, second).join()).isEqualTo(503);
             } finally {
                 mayStart.complete(null);
             }

@@ -206,7 +206,7 @@ final class ActorInbox {
                 .asOriginOf(() -> request.step().withinTrace(() -> giveTurns(actor, delivery)));
         request.waits().enter(System.nanoTime());
         try {
-            Done unused = replica == null
+            var _ = replica == null
                     ? turns.call()
                     : CurrentReplica.call(replica.actor().getSelf(), turns);
         } finally {

@@ -42,6 +42,7 @@ import scala.reflect.ClassTag;
  *
  * @param <M> class of the actor's messages
  */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements TurnTaker, TurnQueue.Owner {
 
     /** They pass no mailbox, and end here. */
@@ -136,7 +137,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
             throw e;
         }
         actor = spawned;
-        var unused = setUp.thenRun(() -> routee.readyKey()
+        var _ = setUp.thenRun(() -> routee.readyKey()
                 .ifPresentOrElse(key -> awaitRegistration(context, key, spawned), () -> ready.complete(null)));
         return ready;
     }

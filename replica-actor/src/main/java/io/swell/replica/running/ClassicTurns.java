@@ -28,6 +28,7 @@ import scala.collection.immutable.Vector;
  *
  * <p>If the actor cannot have a {@link TurnQueue}, its parent has one, and the actor is the worker.
  */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 final class ClassicTurns implements TurnTaker, TurnQueue.Owner {
 
     /** Nothing announces that a message has left the stash of a worker. */

@@ -91,7 +91,7 @@ public final class HostedActor<M> {
         }
         unanswered.put(request, reply);
         CompletableFuture<R> counted = new CompletableFuture<>();
-        var unused = its.deliver(request, 1, (index, onReply) -> {
+        var _ = its.deliver(request, 1, (index, onReply) -> {
                     var unusedStage = reply.handle((value, failure) -> {
                         onReply.accept(failure);
                         return value;

@@ -345,7 +345,7 @@ final class ServedCalls implements Work {
             end(request, outcome.join()); // a message to itself would cost as much as the rest
         } else {
             BorrowedThreads borrowed = site.gauge().borrowed();
-            var unused = outcome.thenRun(
+            var _ = outcome.thenRun(
                     () -> borrowed.completes(request.begunNanos(), site.system().name()));
             context.pipeToSelf(outcome, (ended, never) -> new RequestEnded(request, ended));
         }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Akka has no hook for either, so a catcher goes below each supervisor in the actor's stack of interceptors. It must not go around one,
  * since Akka names the actor's logger after the class that calls the supervisor. The actor's thread only.
  */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 final class Supervision {
 
     private final Catcher catcher = new Catcher();

@@ -114,7 +114,7 @@ public final class StreamLoop<T> extends Spliterators.AbstractSpliterator<T> {
         void cancel() {
             if (cancelled.complete(null)) {
                 signals.add(new End(null)); // wakes the reader
-                var unused = subscription.thenAccept(Flow.Subscription::cancel);
+                var _ = subscription.thenAccept(Flow.Subscription::cancel);
             }
         }
 

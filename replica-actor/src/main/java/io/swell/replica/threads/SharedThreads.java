@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
@@ -235,7 +234,7 @@ public final class SharedThreads {
 
     /** For a short task that needs no thread of a pool. */
     static void later(Runnable task, long nanos) {
-        Future<?> unused = STARTERS.schedule(task, nanos, TimeUnit.NANOSECONDS);
+        var _ = STARTERS.schedule(task, nanos, TimeUnit.NANOSECONDS);
     }
 
     /** Needs the lock. */

@@ -66,8 +66,7 @@ final class ActorInboxTest {
                 System::nanoTime,
                 System.nanoTime(),
                 new WaitGauge());
-        var unused =
-                inbox.deliver(request, 1, (index, onReply) -> new Delivery.Letter("text", "text", Until.END_OF_TURN));
+        var _ = inbox.deliver(request, 1, (index, onReply) -> new Delivery.Letter("text", "text", Until.END_OF_TURN));
         return requireNonNull(request.delivery());
     }
 
@@ -75,7 +74,7 @@ final class ActorInboxTest {
     void anActorOwesNoTurnForAMessageThatHasGoneBeforeItWasCalledAgain() throws Exception {
         Delivery first = deliver();
         Delivery second = deliver();
-        var unused = first.end.thenRun(() -> inbox.abort(second, ActorInbox.noReply()));
+        var _ = first.end.thenRun(() -> inbox.abort(second, ActorInbox.noReply()));
 
         inbox.serve(new Idle());
 

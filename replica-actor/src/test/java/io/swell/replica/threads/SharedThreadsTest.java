@@ -48,7 +48,7 @@ final class SharedThreadsTest {
         for (int i = 0; i < MANY; i++) {
             ThreadsOnDemand pool = pool("blocks");
             for (int task = 0; task < 3; task++) {
-                Future<?> unused = pool.submit(() -> {
+                Future<?> _ = pool.submit(() -> {
                     blocking.countDown();
                     return release.await(60, SECONDS);
                 });

@@ -120,7 +120,7 @@ public final class Rejoining {
             began.complete(Done.getInstance());
             stopping.complete(Done.getInstance());
         }
-        var unused = began.thenRun(() -> reasonOf(system)
+        var _ = began.thenRun(() -> reasonOf(system)
                 .filter(RemovalExit::isRemoval)
                 .ifPresent(reason -> removed(system, reason, stopping, recipe)));
     }

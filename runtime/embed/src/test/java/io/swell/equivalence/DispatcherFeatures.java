@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Akka's chapters on dispatchers. */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 final class DispatcherFeatures {
 
     static final String SETTINGS = """

@@ -42,6 +42,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** Akka's chapters on serialization, and the messages that a pool takes without any. */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 final class SerializationFeatures {
 
     static final String SETTINGS = """

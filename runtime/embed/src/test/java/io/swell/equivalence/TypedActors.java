@@ -567,7 +567,7 @@ final class TypedActors {
 
     static Feature runsAStream() {
         return setup((context, trace) -> onAsk(ask -> {
-                    var unused = Source.range(1, 3)
+                    var _ = Source.range(1, 3)
                             .runForeach(ask.replyTo()::tell, Materializer.createMaterializer(context));
                     return Behaviors.same();
                 }))

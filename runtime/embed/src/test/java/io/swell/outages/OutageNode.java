@@ -124,7 +124,7 @@ public final class OutageNode {
             isSending = false;
             return CompletableFuture.completedFuture(Done.done());
         });
-        var unused = clock.scheduleWithFixedDelay(this::printCounts, COUNT_MILLIS, COUNT_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = clock.scheduleWithFixedDelay(this::printCounts, COUNT_MILLIS, COUNT_MILLIS, TimeUnit.MILLISECONDS);
         CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "counts", () -> {
             printsEach = true;
             printCounts();

@@ -108,7 +108,7 @@ class DrawnActorsTest {
                                 story.behind(Caller.ROUTER, story.number()),
                                 story.behind(Caller.HANDLE, story.number() + MOST_DRAWN))
                         : Stream.of(story))
-                .sorted(Comparator.comparing(story -> -story.load().seconds()))
+                .sorted(Comparator.comparingDouble(story -> -story.load().seconds()))
                 .toList();
         assertThat(stories).as("stories with %s", wanted).isNotEmpty();
         return stories;

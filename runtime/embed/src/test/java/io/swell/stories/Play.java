@@ -191,7 +191,7 @@ final class Play {
     }
 
     private static void at(ScheduledExecutorService clock, double time, Runnable step) {
-        var unused = clock.schedule(step, (long) (time * 1e9), TimeUnit.NANOSECONDS);
+        var _ = clock.schedule(step, (long) (time * 1e9), TimeUnit.NANOSECONDS);
     }
 
     void note(List<DeploymentStatus> all, MeterRegistry meters) {

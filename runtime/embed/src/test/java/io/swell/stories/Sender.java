@@ -28,7 +28,7 @@ final class Sender {
             }
         } else {
             for (Story.Arrival arrival : side.arrivals) {
-                var unused = clock.schedule(
+                var _ = clock.schedule(
                         () -> router.accept(side.ledger.send()),
                         nanos(arrival.at() - side.ledger.now()),
                         TimeUnit.NANOSECONDS);
@@ -48,7 +48,7 @@ final class Sender {
             return;
         }
         int number = side.ledger.send();
-        var unused = side.ledger
+        var _ = side.ledger
                 .whenDone(number)
                 .completeOnTimeout(
                         false, nanos(side.arrivals.get(number).work() + TIMEOUT_SECONDS), TimeUnit.NANOSECONDS)

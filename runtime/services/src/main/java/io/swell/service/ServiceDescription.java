@@ -131,7 +131,7 @@ public final class ServiceDescription<S> {
         // An interface that narrows an inherited method has both forms; the narrowest comes first.
         List<ServiceMethod> called = sameName.stream()
                 .filter(method -> sameName.size() == 1 || !method.isDefault())
-                .sorted(Comparator.comparing(method -> sameName.stream()
+                .sorted(Comparator.comparingLong(method -> sameName.stream()
                         .filter(other -> method.getDeclaringClass().isAssignableFrom(other.getDeclaringClass()))
                         .count()))
                 .map(method -> new ServiceMethod(type, method))

@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * @param finish turns that into the class, if it is a view or a copy
  * @param inOrder takes its place if it would change the order, or must be filled later; null if it needs no such help
  */
-@SuppressWarnings("JdkObsolete") // applications use them
+@SuppressWarnings({"JdkObsolete", "ReferenceEquality"}) // applications use them
 record CollectionKind(
         String name,
         Class<?> type,

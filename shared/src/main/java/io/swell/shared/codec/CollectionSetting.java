@@ -98,7 +98,7 @@ enum CollectionSetting {
             clone.put(new Object(), "");
         }
         Object first = clone.keySet().iterator().next();
-        var unused = clone.getOrDefault(first, "");
+        var _ = clone.getOrDefault(first, "");
         return clone.keySet().iterator().next() != first;
     }
 

@@ -72,7 +72,7 @@ public final class ExceptionCopies {
     /** False if its methods need a field that was left out. */
     public static boolean canBePrinted(Throwable copy) {
         try {
-            var unused = copy.getCause();
+            var _ = copy.getCause();
             return copy.toString() != null;
         } catch (RuntimeException needsWhatWasLeftOut) {
             return false;

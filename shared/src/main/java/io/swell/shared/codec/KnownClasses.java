@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The classes that a message to this process may name. Only the application's code adds classes; a name in a message never loads
  * one. Thread-safe.
  */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 public final class KnownClasses {
 
     private static final Set<String> SHORT_NAMES =
@@ -121,7 +122,7 @@ public final class KnownClasses {
             modules.stream()
                     .flatMap(module -> module.declaredWith(raw).stream())
                     .forEach(it -> {
-                        var unused = visitor.test(it); // without its parts
+                        var _ = visitor.test(it); // without its parts
                     });
             Stream.concat(Stream.ofNullable(type.getSuperClass()), type.getInterfaces().stream())
                     .forEach(parent -> parent.getBindings().getTypeParameters().forEach(part));

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Serializes ordinary classes field by field. Getters and setters are not called. Whichever constructor runs, the fields get the
  * sender's values afterwards.
  */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 final class ObjectCodec implements Codec {
 
     private final Class<?> type;

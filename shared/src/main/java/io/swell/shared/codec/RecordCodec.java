@@ -12,6 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Serializes records. Only their constructor can set their fields, so the reader verifies that it has not changed a value. */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 final class RecordCodec implements Codec {
 
     private final Class<?> type;

@@ -11,6 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Deserializes one value that a {@link ValueWriter} wrote. */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 final class ValueReader {
 
     /** Fills a set or a map, whose keys may not have had their hash codes yet when they were read. */

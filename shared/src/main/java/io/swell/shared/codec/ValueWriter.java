@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * occurs again. So shared objects stay shared, and cycles arrive, if the reader can create each of their members before it has the
  * member's parts.
  */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 final class ValueWriter {
 
     private static final int DEEPEST = ValueInput.DEEPEST - 2;

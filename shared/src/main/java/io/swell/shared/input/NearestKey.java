@@ -75,7 +75,7 @@ public final class NearestKey {
         return known.stream()
                 .min(Comparator.comparing(
                                 (String key) -> !key.toLowerCase(Locale.ROOT).startsWith(lower))
-                        .thenComparing(key -> distance(lower, key.toLowerCase(Locale.ROOT)))
+                        .thenComparingInt(key -> distance(lower, key.toLowerCase(Locale.ROOT)))
                         .thenComparing(Comparator.naturalOrder()));
     }
 

@@ -144,7 +144,7 @@ public final class PoolGauge {
                 watched.stream()
                         .map(each -> each.read(ofRequests, seconds))
                         .sorted(Comparator.comparing(OfPool::ofDatabase)
-                                .thenComparing(OfPool::busy)
+                                .thenComparingDouble(OfPool::busy)
                                 .reversed())
                         .limit(REPORTED_POOLS)
                         .toList());

@@ -581,7 +581,7 @@ public final class PayloadChannel implements Extension {
     /** A mark may be lost with its connection, so it is repeated. The pauses grow slowly, since a working link must be noticed soon. */
     private void mark(Address address, List<akka.actor.ActorRef> actors, Outlet outlet, Duration waited) {
         long mark = outlet.sent();
-        var unused = CompletableFuture.allOf(actors.stream()
+        var _ = CompletableFuture.allOf(actors.stream()
                         .map(actor -> Patterns.ask(actor, new Identify(mark), LONGEST_TIMEOUT)
                                 .toCompletableFuture())
                         .toArray(CompletableFuture[]::new))

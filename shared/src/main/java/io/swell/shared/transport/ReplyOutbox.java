@@ -105,7 +105,7 @@ public final class ReplyOutbox {
         }
         if (large != null) {
             // An outlet completes the stage under its own lock, which is otherwise taken after this one.
-            var unused = channel.sendAhead(large, recipient, sender)
+            var _ = channel.sendAhead(large, recipient, sender)
                     .whenCompleteAsync(
                             (message, failure) -> {
                                 waiting.message().complete(failure == null ? message : Optional.empty());

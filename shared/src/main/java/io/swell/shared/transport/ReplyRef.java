@@ -76,7 +76,7 @@ public final class ReplyRef<R> extends ForwardingRef {
     private ActorRef<R> adopt(ActorRef<R> replyTo) {
         InternalActorRef own = (InternalActorRef) Adapter.toClassic(replyTo);
         ofAsk = own;
-        var unused = reply.whenComplete((value, failure) -> own.stop());
+        var _ = reply.whenComplete((value, failure) -> own.stop());
         return replyTo;
     }
 

@@ -69,7 +69,7 @@ final class SentReplies {
         if (receiver.isGone()) {
             return;
         }
-        var unused = receiver.arrived(firstCounter + index).whenComplete((arrived, silence) -> {
+        var _ = receiver.arrived(firstCounter + index).whenComplete((arrived, silence) -> {
             if (silence != null) {
                 receiver.later(() -> ask(index));
                 return;

@@ -291,7 +291,7 @@ public final class StreamSender extends AbstractBehavior<Object> {
         if (!hasPublisherEnded) {
             owner.cancelled();
         }
-        var unused = subscription.thenAcceptAsync(it -> owner.within(it::cancel), owner);
+        var _ = subscription.thenAcceptAsync(it -> owner.within(it::cancel), owner);
     }
 
     private boolean isReaderLocal() {

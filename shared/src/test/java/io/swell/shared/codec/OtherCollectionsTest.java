@@ -22,7 +22,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Collections that are not the JDK's, and what those of the JDK have beside their elements. */
@@ -173,7 +172,7 @@ class OtherCollectionsTest {
                         .get("B"))
                 .isEqualTo("1");
         assertRefused(
-                Collections.unmodifiableSet(new TreeSet<>(Comparator.comparing(String::length))),
+                Collections.unmodifiableSet(new TreeSet<>(Comparator.comparingInt(String::length))),
                 Set.class,
                 "is sorted by a lambda");
     }
@@ -194,7 +193,7 @@ class OtherCollectionsTest {
     }
 
     private static Set<String> orderAfterReadingB(Map<String, ?> map) {
-        @Nullable Object unused = map.get("b");
+        var _ = map.get("b");
         return map.keySet();
     }
 

@@ -383,7 +383,7 @@ class WholeValuesTest {
                 case 0 -> new HashSet<>();
                 case 1 -> new LinkedHashSet<>();
                 case 2 -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER.reversed());
-                default -> mayBeRefused ? new TreeSet<>(Comparator.comparing(String::length)) : new TreeSet<>();
+                default -> mayBeRefused ? new TreeSet<>(Comparator.comparingInt(String::length)) : new TreeSet<>();
             };
             set.addAll(some(this::text));
             return set;
@@ -479,7 +479,7 @@ class WholeValuesTest {
                 "it is a proxy",
                         Proxy.newProxyInstance(
                                 getClass().getClassLoader(), new Class<?>[] {Runnable.class}, (a, b, c) -> null),
-                "is sorted by a lambda", new TreeSet<>(Comparator.comparing(String::length)),
+                "is sorted by a lambda", new TreeSet<>(Comparator.comparingInt(String::length)),
                 "Stranger is not known to this process", new Stranger(),
                 "the constructor of Greeting changes it", new Greeting("Ann"));
         causes.forEach((cause, value) -> {

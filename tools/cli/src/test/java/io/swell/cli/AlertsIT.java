@@ -160,7 +160,7 @@ class AlertsIT {
             default -> 10;
         };
         return Behaviors.receiveMessage(job -> {
-            var unused = over.await(
+            var _ = over.await(
                     name.equals("hung") && job.number() > 30 ? Long.MAX_VALUE : millis, TimeUnit.MILLISECONDS);
             boolean isThird = job.number() % 3 == 0;
             if (isThird && name.equals("throwing")) {
@@ -189,7 +189,7 @@ class AlertsIT {
         ActorRef<StatusReply<String>> replies =
                 swell.system().systemActorOf(Behaviors.ignore(), name + "-replies", Props.empty());
         AtomicInteger sent = new AtomicInteger();
-        var unused = clock.scheduleAtFixedRate(
+        var _ = clock.scheduleAtFixedRate(
                 () -> router.tell(new Job(sent.incrementAndGet(), replies)), 0, 200, TimeUnit.MILLISECONDS);
     }
 

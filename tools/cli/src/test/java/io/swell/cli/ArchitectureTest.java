@@ -45,6 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the classes follow the dependency rules of docs/development/architecture.md. */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 class ArchitectureTest {
 
     private static final JavaClasses ALL = PurePackages.classesOf("io.swell")

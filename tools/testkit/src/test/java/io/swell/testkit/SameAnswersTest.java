@@ -120,7 +120,7 @@ class SameAnswersTest {
 
         @Override
         public SortedSet<String> byLength() {
-            return new TreeSet<>(Comparator.comparing(String::length));
+            return new TreeSet<>(Comparator.comparingInt(String::length));
         }
 
         @Override

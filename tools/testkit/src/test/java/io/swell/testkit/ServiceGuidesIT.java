@@ -122,7 +122,7 @@ class ServiceGuidesIT {
 
         @Override
         public SortedSet<String> byLength(String text) {
-            SortedSet<String> words = new TreeSet<>(Comparator.comparing(String::length));
+            SortedSet<String> words = new TreeSet<>(Comparator.comparingInt(String::length));
             words.addAll(List.of(text.split(" ")));
             return words;
         }

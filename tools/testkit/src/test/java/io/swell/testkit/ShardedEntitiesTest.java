@@ -165,7 +165,7 @@ class ShardedEntitiesTest {
     }
 
     private static ActorSystem<?> withSwell(ActorSystem<?> system) {
-        Swell unused = Swell.node(system).start();
+        var _ = Swell.node(system).start();
         return system;
     }
 

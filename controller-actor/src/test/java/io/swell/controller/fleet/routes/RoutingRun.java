@@ -51,7 +51,7 @@ final class RoutingRun {
     private final List<TreeMap<Long, Integer>> underWay = new ArrayList<>();
     private final Map<DeploymentId, PublishedRoutes> published = new HashMap<>();
     private final PriorityQueue<Delivery> channel =
-            new PriorityQueue<>(Comparator.comparingLong(Delivery::at).thenComparing(Delivery::number));
+            new PriorityQueue<>(Comparator.comparingLong(Delivery::at).thenComparingLong(Delivery::number));
     private Term term = RoutingScene.TERM;
     private RoutingBook book = new RoutingBook(term, INTERVAL);
     private boolean quiet;

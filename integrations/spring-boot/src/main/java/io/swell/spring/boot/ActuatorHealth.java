@@ -23,6 +23,7 @@ import org.springframework.util.ClassUtils;
  * Adds two components to Actuator's health: {@code swell} for this node, and {@code swellDeployments} for the application's deployments
  * in the cluster. It uses reflection, since Spring Boot 4 has moved these types.
  */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 final class ActuatorHealth implements BeanDefinitionRegistryPostProcessor {
 
     /** The health of one component. */

@@ -47,7 +47,7 @@ final class DeploymentStates {
 
     /** Whether a replica runs on some node. It does not block, so the answer may be old. */
     boolean isRunning(String deployment) {
-        var unused = refresh();
+        var _ = refresh();
         return find(deployment).filter(status -> status.running() > 0).isPresent();
     }
 

@@ -21,8 +21,7 @@ final class ReadinessDelay implements ApplicationListener<ApplicationReadyEvent>
 
     /** Joining is less work than starting. A node that needs longer for it waits for other nodes, which must not hold the application up. */
     void nodeStarted(Swell swell, long tookNanos) {
-        var unused = begun.thenCompose(
-                        now -> FirstRuns.get(swell.currentSystem()).run(Duration.ofNanos(tookNanos)))
+        var _ = begun.thenCompose(now -> FirstRuns.get(swell.currentSystem()).run(Duration.ofNanos(tookNanos)))
                 .whenComplete((done, failure) -> end());
     }
 

@@ -35,7 +35,7 @@ final class MdcPropagation implements CallInterceptor, RequestInterceptor {
         StringJoiner kept = new StringJoiner(",");
         context.entrySet().stream()
                 .filter(entry -> entry.getValue() != null)
-                .sorted(Comparator.comparing(entry -> entry.getValue().length()))
+                .sorted(Comparator.comparingInt(entry -> entry.getValue().length()))
                 .forEachOrdered(entry -> {
                     String text = BaggageText.join(Stream.of(entry.getKey(), entry.getValue()));
                     if (kept.length() + text.length() < MOST_BYTES) {

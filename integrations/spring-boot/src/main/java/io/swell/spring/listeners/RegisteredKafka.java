@@ -51,7 +51,7 @@ final class RegisteredKafka<K, V> extends ConcurrentMessageListenerContainer<K, 
     protected void doStop(Runnable callback, boolean isNormal) {
         setRunning(false);
         setStoppedNormally(isNormal);
-        var unused = containers.stop().thenRun(callback);
+        var _ = containers.stop().thenRun(callback);
     }
 
     @Override

@@ -45,7 +45,7 @@ final class RegisteredRabbit {
         @Override
         public void stop(Runnable callback) {
             setNotRunning();
-            var unused = containers.stop().thenRun(callback);
+            var _ = containers.stop().thenRun(callback);
         }
 
         @Override
@@ -85,7 +85,7 @@ final class RegisteredRabbit {
         @Override
         public void stop(Runnable callback) {
             setNotRunning();
-            var unused = containers.stop().thenRun(callback);
+            var _ = containers.stop().thenRun(callback);
         }
 
         @Override

@@ -59,7 +59,7 @@ final class ReplicaContainer {
      */
     CompletableFuture<Void> stop(boolean runsHeld) {
         if (!isToStop.getAndSet(true)) {
-            var unused = startEnded
+            var _ = startEnded
                     .thenCompose(ended -> Containers.stop(springs(), runsHeld))
                     .whenComplete((ended, failure) -> {
                         if (failure != null) {

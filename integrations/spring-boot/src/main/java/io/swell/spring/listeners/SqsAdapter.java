@@ -128,7 +128,7 @@ final class SqsAdapter implements BrokerAdapter {
         @Override
         public void stop(Runnable callback) {
             stop();
-            var unused = containers.stop().thenRun(callback);
+            var _ = containers.stop().thenRun(callback);
         }
     }
 

@@ -119,7 +119,7 @@ final class ApplicationServers implements ApplicationListener<ApplicationEvent>,
         threads.setDaemon(true);
         ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor(threads);
         adapters.forEach(this::run);
-        var unused = started.scheduleWithFixedDelay(() -> adapters.forEach(this::run), 1, 1, TimeUnit.SECONDS);
+        var _ = started.scheduleWithFixedDelay(() -> adapters.forEach(this::run), 1, 1, TimeUnit.SECONDS);
         timer = started;
     }
 

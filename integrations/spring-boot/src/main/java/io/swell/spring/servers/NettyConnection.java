@@ -110,6 +110,6 @@ record NettyConnection(Connection exchange, Channel channel, boolean isHttp1) {
     }
 
     void whenClosed(Runnable action) {
-        var unused = channel.closeFuture().addListener(closed -> action.run());
+        var _ = channel.closeFuture().addListener(closed -> action.run());
     }
 }

@@ -133,6 +133,7 @@ final class KafkaListenersIT extends ListenerChecks<KafkaServer> {
     record Observed(Work work) {
 
         @Bean
+        @SuppressWarnings("deprecation") // its builder came with Micrometer 1.18, which Spring Boot 4.1 does not have
         static ObservationRegistry observations(MeterRegistry meters) {
             ObservationRegistry registry = ObservationRegistry.create();
             registry.observationConfig().observationHandler(new DefaultMeterObservationHandler(meters));

@@ -242,6 +242,6 @@ class RemovedApplicationIT {
                 failures.add(e);
             }
         };
-        var unused = load.scheduleWithFixedDelay(noted, 0, 50, TimeUnit.MILLISECONDS);
+        var _ = load.scheduleWithFixedDelay(noted, 0, 50, TimeUnit.MILLISECONDS);
     }
 }

@@ -131,7 +131,7 @@ class WebFluxIT extends WebServerChecks {
                     };
             factory.addService(ServerServiceDefinition.builder("shop.Shop")
                     .addMethod(ORDER, ServerCalls.asyncUnaryCall((any, response) -> {
-                        var unused = books.held().thenAccept(answer -> {
+                        var _ = books.held().thenAccept(answer -> {
                             response.onNext(new ByteArrayInputStream(answer.getBytes(UTF_8)));
                             response.onCompleted();
                         });

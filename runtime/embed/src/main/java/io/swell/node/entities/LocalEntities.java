@@ -41,7 +41,7 @@ public final class LocalEntities {
                 question.replyTo().tell(read(system));
                 return Behaviors.same();
             });
-            var unused = system.systemActorOf(answers, NAME, Props.empty());
+            var _ = system.systemActorOf(answers, NAME, Props.empty());
         }
     }
 

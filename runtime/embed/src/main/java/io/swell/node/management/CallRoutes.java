@@ -232,7 +232,7 @@ final class CallRoutes {
     private static HttpResponse streamed(
             CompletionStage<CallAnswer> answer, CompletableFuture<?> call, Permit permit, boolean readsStreams) {
         Source<ByteString, ?> body = Source.completionStage(answer)
-                .flatMapConcat(ended -> ended.lines().mapMaterializedValue(unused -> NotUsed.getInstance()))
+                .flatMapConcat(ended -> ended.lines().mapMaterializedValue(_ -> NotUsed.getInstance()))
                 .keepAlive(KEEP_ALIVE_INTERVAL, () -> ByteString.fromString(" "))
                 .watchTermination((notUsed, ended) -> {
                     permit.isResponseRead = true;

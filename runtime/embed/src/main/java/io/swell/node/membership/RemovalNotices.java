@@ -105,7 +105,8 @@ final class RemovalNotices extends AbstractActorWithTimers {
         } else if (tells()) {
             Set<Address> due = removed.entrySet().stream()
                     .filter(node -> now - node.getValue().dueNanos() >= 0)
-                    .sorted(Comparator.comparing(node -> now - node.getValue().sinceNanos()))
+                    .sorted(Comparator.comparingLong(
+                            node -> now - node.getValue().sinceNanos()))
                     .limit(MOST_CONCURRENT)
                     .map(Map.Entry::getKey)
                     .collect(Collectors.toSet());

@@ -39,7 +39,7 @@ public final class RequestBookActor {
 
     /** Starts the actor of this process. */
     public static void start(ActorSystem<?> system, RequestBook book) {
-        ActorRef<RequestsCommand> unused = system.systemActorOf(create(book, system), NAME, Props.empty());
+        var _ = system.systemActorOf(create(book, system), NAME, Props.empty());
     }
 
     private static Behavior<RequestsCommand> create(RequestBook book, ActorSystem<?> system) {

@@ -1,6 +1,5 @@
 package io.swell.node.requests;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
@@ -43,7 +42,7 @@ public final class ServiceTimesActor {
                 return Behaviors.same();
             });
         });
-        ActorRef<Due> unused = system.systemActorOf(behavior, "swell-service-times", Props.empty());
+        var _ = system.systemActorOf(behavior, "swell-service-times", Props.empty());
     }
 
     private static void schedule(ActorSystem<?> system, TimerScheduler<Due> timers) {

@@ -58,7 +58,7 @@ final class StartGate {
     }
 
     private void check() {
-        var unused = haveActorsStarted.get().whenComplete((haveStarted, failure) -> {
+        var _ = haveActorsStarted.get().whenComplete((haveStarted, failure) -> {
             if (failure != null || haveStarted || isOverdue()) {
                 open();
             } else {

@@ -248,7 +248,7 @@ public final class Servers {
                 new Thread(new ServerWatch(server, stall, settings.handle().requestTimeout(), report), threadName);
         thread.setDaemon(true);
         thread.start();
-        var unused = ended.thenRun(thread::interrupt);
+        var _ = ended.thenRun(thread::interrupt);
     }
 
     /** Tells the controller how full this node is. */

@@ -80,7 +80,7 @@ public final class JvmExit implements Extension {
                         .toMillis())
                 : Duration.ZERO;
         CompletableFuture<Done> ended = new CompletableFuture<>();
-        var unused = system.getWhenTerminated().whenComplete((terminated, failure) -> ended.complete(Done.done()));
+        var _ = system.getWhenTerminated().whenComplete((terminated, failure) -> ended.complete(Done.done()));
         ended.completeOnTimeout(Done.done(), limit.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }

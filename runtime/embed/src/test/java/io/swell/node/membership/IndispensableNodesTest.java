@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
 
+@SuppressWarnings("ReferenceEquality") // identity is meant
 class IndispensableNodesTest {
 
     private static final Config OWN = config(SwellDowningProvider.class, "");

@@ -143,7 +143,7 @@ final class ModelGossip {
         return is(Status.UP)
                 && members.entrySet().stream()
                         .filter(member -> kind.test(member.getKey()))
-                        .min(Comparator.comparing(member -> member.getValue().upNumber()))
+                        .min(Comparator.comparingInt(member -> member.getValue().upNumber()))
                         .filter(oldest -> oldest.getKey().equals(self))
                         .isPresent();
     }

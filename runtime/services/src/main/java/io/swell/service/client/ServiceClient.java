@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Turns calls of an interface's methods into calls of a handle. Thread-safe. */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 public final class ServiceClient implements InvocationHandler {
 
     private static final Object[] NO_ARGUMENTS = {};

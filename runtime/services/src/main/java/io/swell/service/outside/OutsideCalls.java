@@ -53,7 +53,7 @@ public final class OutsideCalls implements AutoCloseable {
                         routes.options(options, method, request), JsonMethodCall.of(method, request))
                 .toCompletableFuture();
         CompletableFuture<OutsideReply> reply = new CompletableFuture<>();
-        var unused = call.whenComplete((response, failure) -> {
+        var _ = call.whenComplete((response, failure) -> {
             if (failure != null) {
                 reply.completeExceptionally(failure);
             } else if (!reply.complete(reply(call, request, response, method))) {

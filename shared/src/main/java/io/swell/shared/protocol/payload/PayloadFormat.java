@@ -81,6 +81,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * declare, or that this process sends itself. Only if the application binds an interface or a class that others extend,
  * Akka loads the named class, without running it, to check its type.
  */
+@SuppressWarnings("ReferenceEquality") // identity is meant
 public final class PayloadFormat implements Extension {
 
     /** Used in place of the id of an Akka serializer. Must never change, since each message contains it. */

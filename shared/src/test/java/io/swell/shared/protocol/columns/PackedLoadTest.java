@@ -80,7 +80,6 @@ class PackedLoadTest {
         assertThat(PackedLoad.EMPTY.unpacked().rows()).isZero();
     }
 
-    /** Random cells of any size and sign: some columns are constant, some small, some mixed. */
     /** The bytes are those of the released version, which must be able to read them. */
     @Test
     void keepsTheOrderOfItsColumns() {

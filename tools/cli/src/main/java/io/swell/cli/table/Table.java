@@ -187,6 +187,7 @@ public final class Table {
         }
     }
 
+    @SuppressWarnings("removal") // logs have text after a closing quote, and FastCSV has no other option for that
     private static CsvReader<CsvRecord> csv(char separator, Reader text, boolean mayEndInQuotes) {
         return CsvReader.builder()
                 .fieldSeparator(separator)

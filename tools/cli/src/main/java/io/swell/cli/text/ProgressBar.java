@@ -45,7 +45,7 @@ public final class ProgressBar implements Progress {
             thread.setDaemon(true);
             return thread;
         });
-        var unused = painter.scheduleWithFixedDelay(bar::paint, REPAINT_MILLIS, REPAINT_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = painter.scheduleWithFixedDelay(bar::paint, REPAINT_MILLIS, REPAINT_MILLIS, TimeUnit.MILLISECONDS);
         return bar;
     }
 

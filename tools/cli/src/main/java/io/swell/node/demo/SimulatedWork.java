@@ -29,7 +29,7 @@ public final class SimulatedWork implements AutoCloseable {
                     () -> done.complete(new WorkDone(request.serviceMicros())),
                     request.serviceMicros(),
                     TimeUnit.MICROSECONDS);
-            var unused = done.whenComplete((answer, failure) -> {
+            var _ = done.whenComplete((answer, failure) -> {
                 if (done.isCancelled()) {
                     end.cancel(false);
                 }

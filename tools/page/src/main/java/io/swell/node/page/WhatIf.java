@@ -112,7 +112,7 @@ final class WhatIf {
             }
             search = start.get().toCompletableFuture();
             searches.put(subject, search);
-            CompletionStage<Record> unused = search.whenCompleteAsync(
+            CompletionStage<Record> _ = search.whenCompleteAsync(
                     (advice, failure) -> searches.remove(subject),
                     CompletableFuture.delayedExecutor(KEPT_SECONDS, TimeUnit.SECONDS, Runnable::run));
         }

@@ -26,7 +26,7 @@ class SlotQueueTest {
             double timeout = seed % 2 == 0 ? Callers.NO_TIMEOUT : 1 + random.nextDouble(5);
             Conditions conditions = new Conditions(3, Duration.ZERO, Duration.ofMillis(500), 1, 9, replicas)
                     .withCallers(Callers.PATIENT.withTimeout(timeout));
-            Outcome pool = Simulation.run("fixed", trace, conditions, unused -> new FixedSize(), Witness.NOBODY);
+            Outcome pool = Simulation.run("fixed", trace, conditions, _ -> new FixedSize(), Witness.NOBODY);
 
             SlotQueue queue = new SlotQueue(trace, 0.5, timeout);
             for (double now = 0; now < trace.end() + trace.work(); now += random.nextDouble(20)) {
