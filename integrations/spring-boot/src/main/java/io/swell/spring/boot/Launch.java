@@ -42,7 +42,8 @@ record Launch(Optional<Class<?>> mainClass, List<String> arguments) {
         return Stream.concat(
                         Stream.ofNullable(application.getMainApplicationClass()), application.getAllSources().stream())
                 .<Class<?>>flatMap(source -> source instanceof Class<?> type ? Stream.of(type) : Stream.empty())
-                .filter(type -> ReflectionUtils.findMethod(type, "main", String[].class) != null)
+                .filter(type -> ReflectionUtils.findMethod(type, "main", String[].class) != null
+                        || ReflectionUtils.findMethod(type, "main") != null)
                 .findFirst();
     }
 

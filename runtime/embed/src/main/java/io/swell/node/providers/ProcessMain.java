@@ -9,7 +9,6 @@ import io.swell.shared.text.Failures;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,18 +66,7 @@ public final class ProcessMain {
         } else {
             Class<?> program = Class.forName(
                     config.mainClass(), true, Thread.currentThread().getContextClassLoader());
-            Method main = mainOf(program);
-            main.setAccessible(true);
-            main.invoke(null, (Object) config.arguments().toArray(String[]::new));
-        }
-    }
-
-    /** From Java 25 on, a main method need not be public. */
-    private static Method mainOf(Class<?> program) throws NoSuchMethodException {
-        try {
-            return program.getMethod("main", String[].class);
-        } catch (NoSuchMethodException e) {
-            return program.getDeclaredMethod("main", String[].class);
+            MainMethod.run(program, config.arguments());
         }
     }
 
