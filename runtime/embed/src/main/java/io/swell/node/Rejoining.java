@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,7 +47,9 @@ public final class Rejoining {
     private volatile Optional<String> obstacle = Optional.of("the program owns the actor system");
 
     private volatile boolean isLeaving;
-    private volatile @Nullable Thread successor;
+
+    /** The thread that starts the next system, while it runs. An ended thread still refers to its task, and so to the old system. */
+    private final AtomicReference<@Nullable Thread> successor = new AtomicReference<>();
 
     private Rejoining(LastingNode node) {
         this.node = node;
@@ -98,7 +101,7 @@ public final class Rejoining {
     /** Blocks until the node's last system has ended. It does not return if the JVM exits for a removal. */
     public void awaitEnd() throws InterruptedException {
         node.ended().toCompletableFuture().join();
-        Thread last = successor;
+        Thread last = successor.get();
         if (last != null) {
             last.join();
         }
@@ -147,11 +150,12 @@ public final class Rejoining {
                     whyNot.or(() -> failure)
                             .or(() -> startNext(old.name(), recipe))
                             .ifPresent(why -> giveUp(why, reason, recipe));
+                    successor.compareAndSet(Thread.currentThread(), null);
                 },
                 "swell-rejoin");
         thread.setDaemon(false); // between two systems, no other thread may keep the JVM alive
         thread.setContextClassLoader(recipe.classes());
-        successor = thread;
+        successor.set(thread);
         thread.start();
     }
 
