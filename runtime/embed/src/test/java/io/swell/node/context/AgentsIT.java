@@ -44,6 +44,8 @@ class AgentsIT {
                 .classPath(classPathWith("kamon-bundle_2.13", "kamon-core_2.13"))
                 .jvmFlags(
                         "-javaagent:" + jar("kanela-agent"),
+                        // Otherwise Kanela 1 cannot read the classes of Java 25.
+                        "-Dkanela.agent.libs.net.bytebuddy.experimental=true",
                         "-Dkanela.show-banner=false",
                         "-Dkamon.environment.host=localhost"));
     }
