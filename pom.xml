@@ -103,8 +103,8 @@
     <!-- Each fork loads and compiles Akka anew, so only the modules that others wait for have two. -->
     <forkCount>1</forkCount>
     <!-- Tests end before the optimizing compiler pays off, and it would take processors from them. Without it, the code cache shrinks from
-         240 to 48 MB, which the tests of one module fill. A small metaspace costs full collections. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=192m</argLine>
+         240 to 48 MB, which the tests of one module fill. A small metaspace costs full collections. Akka uses Unsafe. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=192m --sun-misc-unsafe-memory-access=allow</argLine>
   </properties>
 
   <dependencyManagement>
