@@ -472,11 +472,11 @@ public final class DeploymentScaler {
     /** Which of its actors beyond {@link #needed} may stay. */
     public IdleTerms idleTerms() {
         if (latest == null) {
-            return IdleTerms.of(config(), config().maxReplicas());
+            return IdleTerms.of(config(), config().maxReplicas()).beside(target);
         }
         int room = budget == null ? Integer.MAX_VALUE : Math.max(target, budget.room());
-        return IdleTerms.of(
-                config(), latest.reason().limit == Link.Limit.NONE ? Math.min(mostReplicas(), room) : target);
+        int most = latest.reason().limit == Link.Limit.NONE ? Math.min(mostReplicas(), room) : target;
+        return IdleTerms.of(config(), most).beside(needed());
     }
 
     /** The target that it would have without {@code recommend-only}. */

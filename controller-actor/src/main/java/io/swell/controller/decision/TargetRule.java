@@ -73,7 +73,8 @@ enum TargetRule {
         if (actors.all() == 0) {
             return null;
         }
-        IdleTerms terms = IdleTerms.of(its.config(), actors.all());
+        IdleTerms terms =
+                IdleTerms.of(its.config(), actors.all()).beside(soFar.decision().target());
         int least = terms.floor(actors);
         return terms.keepsAll(actors) && actors.all() > least
                 ? floor(actors.all(), DecisionReason.IDLE_ACTORS_STAY, its)

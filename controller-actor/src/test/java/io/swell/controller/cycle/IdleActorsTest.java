@@ -238,6 +238,18 @@ class IdleActorsTest {
     }
 
     @Test
+    void aDeploymentThatMayScaleToZeroKeepsItsActorsUntilTheLastOneGoes() {
+        String settings = README + ", autoscaling { min-replicas = 0, downscale-to-zero-delay = 20m }";
+        Cluster cluster = new Cluster(settings, A).peak(8);
+
+        assertThat(cluster.play(1_100).stops).isEmpty();
+        assertThat(cluster.hostsOf(TAX)).hasSize(8);
+
+        assertThat(cluster.play(600).hostsOf(TAX)).isEmpty();
+        assertThat(cluster.stops).hasSize(8).containsOnly("the deployment scales down to 0");
+    }
+
+    @Test
     void theNextPeakGetsTheSameActors() {
         Cluster cluster = new Cluster(README, A).peak(8).play(600);
         List<ReplicaOperation.Start> before = List.copyOf(cluster.replicas);

@@ -16,13 +16,18 @@ public record IdleTerms(int most, boolean mayStay, boolean hasFloor) {
     /** The nodes that keep an actor, in case one is lost. */
     public static final int NODES = 2;
 
+    /** The terms while some actor is needed. */
     public static IdleTerms of(AutoscalingConfig config, int most) {
         return new IdleTerms(
                 most,
                 config.policy().equals(AutoscalingConfig.ADAPTIVE)
-                        && config.minReplicas() > 0
                         && !config.more().hasWrittenKeepAfterPeak(),
                 config.minReplicas() == 1 && !config.more().hasWrittenMinimumOfOne());
+    }
+
+    /** The terms beside so many needed actors. A deployment that scales to zero stops its idle actors with the last needed one. */
+    public IdleTerms beside(int needed) {
+        return needed > 0 ? this : new IdleTerms(most, false, hasFloor);
     }
 
     /** Of these actors, those that belong to the floor. */
