@@ -80,6 +80,27 @@ enum KnownLimit {
     /** If a partner recovers during that trial, its cut seems to have helped, and is lifted only step by step. */
     END_OF_AN_OUTAGE(it -> it.story().trouble() == Trouble.PARTNER_FAILS, Fault.LATE),
 
+    /**
+     * The control's actors have passed a whole backlog to their children before they begin to throw, while Swell's router still holds it.
+     * No more may fail than the children would have done in that time.
+     */
+    BACKLOG_IN_AN_OUTAGE(
+            it -> kind(it).work() == Work.CHILDREN
+                    && it.story().trouble() == Trouble.PARTNER_FAILS
+                    && isSurge(it)
+                    && it.swell().ledger.lost() <= it.control().ledger.lost() + childrensWorkInAnOutage(it),
+            Fault.LOST),
+
+    /** A future without a reply leaves no trace, so one actor may get many of a surge. They end with it, and count as completed. */
+    FUTURES_OF_A_STOPPED_ACTOR(
+            it -> kind(it).work() == Work.FUTURE
+                    && kind(it).replies() != Replies.ALL
+                    && it.story().trouble() == Trouble.STOPS_ITSELF
+                    && isSurge(it),
+            Fault.LATE,
+            Fault.LOST,
+            Fault.MISCOUNTED_LOST),
+
     /** A surge waits for its actors to start, and for the first replies from futures. */
     START_OF_A_SURGE(it -> isSurge(it) && !it.isLateBeyond(1), Fault.LATE),
 
@@ -141,6 +162,14 @@ enum KnownLimit {
 
     private static boolean isBelowAParent(Outcome outcome) {
         return kind(outcome).api() == Api.CLASSIC && kind(outcome).supervisor() != Supervisor.NONE;
+    }
+
+    /** In messages. */
+    private static double childrensWorkInAnOutage(Outcome outcome) {
+        return Story.TROUBLE_SECONDS
+                * Story.MAX_REPLICAS
+                * Story.CHILDREN
+                / outcome.story().load().meanWork();
     }
 
     private static boolean isSurge(Outcome outcome) {

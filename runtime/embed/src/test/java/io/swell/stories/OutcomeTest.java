@@ -63,6 +63,16 @@ class OutcomeTest {
     }
 
     @Test
+    void anOutageMayCostOnlyAsMuchOfABacklogAsTheChildrenWouldHaveDone() {
+        Load ofLongJobs = new Load(new Shape.Batch(10, 0), 10, 45, 20, Sizes.EVEN, 10, 1); // 20 children do five in 5 s
+        Kind kind = story(Work.CHILDREN, ofLongJobs).kind();
+        Story outage = new Story(0, 0, Caller.ROUTER, kind, ofLongJobs, Trouble.PARTNER_FAILS, 4);
+
+        assertThat(losing(5, outage, IDLE).unlistedFaults()).doesNotContain(Fault.LOST);
+        assertThat(losing(6, outage, IDLE).unlistedFaults()).contains(Fault.LOST);
+    }
+
+    @Test
     void theSummaryCountsAndNamesEachFailure() {
         Outcome outcome = losing(2, story(Work.RECEIVE, LIGHT), IDLE);
 
