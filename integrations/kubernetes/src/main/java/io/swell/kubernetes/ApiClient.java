@@ -60,7 +60,7 @@ final class ApiClient {
         this.retryNanos = nanos.getAsLong();
         this.server = server;
         this.token = account.resolve("token");
-        // With HTTP/2, Java 17 fails the requests that are open when the API server asks clients to reconnect.
+        // With HTTP/1.1, a connection that breaks or hangs fails only one request.
         HttpClient.Builder builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .proxy(HttpClient.Builder.NO_PROXY)

@@ -38,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -141,12 +140,6 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .haveSimpleNameEndingWith("Scheduler")
                 .check(ALL);
-    }
-
-    /** Java 17 looks for it with the thread's class loader, and finds none in Play's development mode. */
-    @Test
-    void noClassAsksForTheDefaultRandomGenerator() {
-        noClasses().should().callMethod(RandomGenerator.class, "getDefault").check(ALL);
     }
 
     /** Some versions of Scala, such as 2.13.12, ask each stage whether it is done. A minimal stage throws then. */
