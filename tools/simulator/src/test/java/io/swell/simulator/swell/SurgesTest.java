@@ -139,7 +139,12 @@ final class SurgesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', 100, 100", "keep-after-peak = 30s, 1, 1", "keep-after-peak = 3m, 100, 1", "min-replicas = 0, 1, 1"
+    @CsvSource({
+        "'', 100, 100",
+        "keep-after-peak = 30s, 1, 1",
+        "keep-after-peak = 3m, 100, 1",
+        "min-replicas = 0, 100, 100",
+        "'min-replicas = 0, keep-after-peak = 30s', 1, 1"
     })
     void theActorsOfABatchStayUnlessTheUserLetsThemGo(String key, int afterTwoMinutes, int inTheEnd) {
         batch(5, 1000, 0.5);
