@@ -1,7 +1,12 @@
 package io.swell.node;
 
+import akka.actor.AbstractActor;
 import akka.actor.ActorIdentity;
 import akka.actor.ActorSelection;
+import akka.actor.ExtendedActorSystem;
+import akka.actor.FSM;
+import akka.actor.Identify;
+import akka.actor.Props;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
@@ -9,15 +14,17 @@ import akka.cluster.Cluster;
 import akka.cluster.InternalClusterAction;
 import akka.cluster.ddata.Replicator;
 import akka.cluster.singleton.ClusterSingletonManager$Internal$HandOverToMe$;
+import akka.cluster.singleton.ClusterSingletonManager$Internal$WasOldest$;
+import akka.pattern.Patterns;
 import io.swell.controller.ControllerSingleton;
 import io.swell.controller.LocalController;
 import io.swell.handle.reports.MetricsPusherActor;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.protocol.ControllerCommand;
+import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.PusherCommand;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import scala.Option;
 
@@ -29,7 +36,7 @@ import scala.Option;
 public final class LoneNode {
 
     private static final String DAEMON = "cluster/core/daemon";
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(1);
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
 
     private LoneNode() {}
 
@@ -38,16 +45,30 @@ public final class LoneNode {
      *
      * @param proxy of the controller's singleton, which looks for it only at intervals
      */
-    static void hurryStart(ActorSystem<?> system, ActorRef<ControllerCommand> proxy, ActorRef<PusherCommand> pusher) {
+    static void hurryStart(
+            ActorSystem<?> system,
+            ActorRef<ControllerCommand> proxy,
+            ActorRef<PusherCommand> pusher,
+            Optional<ActorRef<HostCommand>> host) {
         LocalController.get(system).first().thenAccept(controller -> {
             if (isAlone(system)) {
                 proxy.unsafeUpcast().tell(new ActorIdentity("", Option.apply(Adapter.toClassic(controller))));
                 pusher.tell(new MetricsPusherActor.NoteController());
-                // The receptionist lists the replica host when its replicator next announces changes.
-                select(system, "clusterReceptionist/replicator")
-                        .tell(Replicator.flushChanges(), akka.actor.ActorRef.noSender());
+                host.ifPresent(present -> hurryListing(system, present));
             }
         });
+    }
+
+    /** The receptionist lists the host when its replicator next announces changes. The host's registration must have arrived by then. */
+    private static void hurryListing(ActorSystem<?> system, ActorRef<HostCommand> host) {
+        afterEarlierMessages(host)
+                .thenCompose(registered -> afterEarlierMessages(system.receptionist()))
+                .thenRun(() -> select(system, "clusterReceptionist/replicator")
+                        .tell(Replicator.flushChanges(), akka.actor.ActorRef.noSender()));
+    }
+
+    private static CompletionStage<?> afterEarlierMessages(ActorRef<?> actor) {
+        return Patterns.ask(Adapter.toClassic(actor), new Identify(""), ANSWER_LIMIT);
     }
 
     /**
@@ -55,21 +76,42 @@ public final class LoneNode {
      * The manager gets a request for a hand-over: that stops the controller, but the manager stays to answer Akka's tasks of this phase.
      */
     public static void hurryExit(ActorSystem<?> system) {
-        String manager = ControllerSingleton.managerName(system);
         select(system, DAEMON).tell(InternalClusterAction.LeaderActionsTick$.MODULE$, akka.actor.ActorRef.noSender());
-        // The news of the exit takes this way to the manager, which would warn if that came during the hand-over.
-        CompletionStage<?> passed = CompletableFuture.completedFuture(null);
-        for (String actor : List.of(DAEMON, "cluster/core/publisher", manager + "/$a")) {
-            passed = passed.thenCompose(before -> select(system, actor).resolveOne(ANSWER_LIMIT));
+        ((ExtendedActorSystem) system.classicSystem())
+                .systemActorOf(
+                        Props.create(ControllerEnd.class, () -> new ControllerEnd(system)), "swell-controller-end");
+    }
+
+    /** Asks for the hand-over once the manager has heard of the exit. The manager would warn if it heard of that during the hand-over. */
+    private static final class ControllerEnd extends AbstractActor {
+
+        private final ActorSystem<?> system;
+        private final ActorSelection manager;
+
+        ControllerEnd(ActorSystem<?> system) {
+            this.system = system;
+            this.manager = select(system, ControllerSingleton.managerName(system));
         }
-        passed.thenRun(() -> {
-            if (isAlone(system) && LocalController.get(system).running().isPresent()) {
-                select(system, manager)
-                        .tell(
-                                ClusterSingletonManager$Internal$HandOverToMe$.MODULE$,
-                                Adapter.toClassic(system.ignoreRef()));
+
+        @Override
+        public void preStart() {
+            manager.tell(new FSM.SubscribeTransitionCallBack(getSelf()), getSelf());
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .match(FSM.CurrentState.class, current -> onState(current.state()))
+                    .match(FSM.Transition.class, transition -> onState(transition.to()))
+                    .build();
+        }
+
+        private void onState(Object state) {
+            if (state instanceof ClusterSingletonManager$Internal$WasOldest$ && isAlone(system)) {
+                manager.tell(
+                        ClusterSingletonManager$Internal$HandOverToMe$.MODULE$, Adapter.toClassic(system.ignoreRef()));
             }
-        });
+        }
     }
 
     public static boolean isAlone(ActorSystem<?> system) {

@@ -151,7 +151,7 @@ public final class ProcessParts implements HandleRegistry {
         parts.management.ifPresent(endpoint -> settings.deployments().stream()
                 .findFirst()
                 .ifPresent(any -> FirstRuns.get(system).add(() -> endpoint.answerItself(any.id(), system))));
-        LoneNode.hurryStart(system, parts.controller, parts.pusher);
+        LoneNode.hurryStart(system, parts.controller, parts.pusher, parts.host);
         Joining.warnIfOutside(system);
         OtherToolkitWatch.start(system);
         MissingRoles.warn(system);

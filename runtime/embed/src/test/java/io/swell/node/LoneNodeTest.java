@@ -2,15 +2,19 @@ package io.swell.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.Done;
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
+import akka.actor.CoordinatedShutdown;
 import akka.actor.Props;
 import akka.pattern.Patterns;
 import akka.routing.FromConfig;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
-import org.junit.jupiter.api.Test;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.RepeatedTest;
 
 class LoneNodeTest {
 
@@ -41,11 +45,12 @@ class LoneNodeTest {
             swell.deployments.echo {}
             """;
 
-    @Test
+    @RepeatedTest(5)
     void answersAndEndsWithoutTheTimersOfACluster() {
         try (LoggedLines log = new LoggedLines()) {
             ActorSystem system = ActorSystem.create("lone", ConfigFactory.load(ConfigFactory.parseString(SLOW_TIMERS)));
             try {
+                delayTasksOfExit(system);
                 ActorRef pool = system.actorOf(FromConfig.getInstance().props(Props.create(Echo.class)), "echo");
 
                 assertThat(Patterns.ask(pool, "hello", PATIENCE)
@@ -59,6 +64,16 @@ class LoneNodeTest {
             assertThat(system.getWhenTerminated()).succeedsWithin(PATIENCE);
             assertThat(log.all())
                     .noneMatch(line -> line.contains("unhandled event") || line.contains("failed in phase"));
+        }
+    }
+
+    /** One thread begins the tasks of a phase in any order. These make it pause between Swell's and Akka's, as on a busy machine. */
+    private static void delayTasksOfExit(ActorSystem system) {
+        for (int task = 0; task < 20; task++) {
+            CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseClusterExiting(), "slow-" + task, () -> {
+                LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
+                return CompletableFuture.completedFuture(Done.done());
+            });
         }
     }
 }
