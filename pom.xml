@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.swell</groupId>
     <artifactId>swell-bom</artifactId>
-    <version>0.12.0-SNAPSHOT</version>
+    <version>0.13.0-SNAPSHOT</version>
     <relativePath>build-support/bom</relativePath>
   </parent>
   <artifactId>swell-parent</artifactId>

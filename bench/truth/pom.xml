@@ -59,22 +59,22 @@
     <dependency>
       <groupId>io.swell</groupId>
       <artifactId>swell-spring-boot-starter</artifactId>
-      <version>0.12.0-SNAPSHOT</version>
+      <version>0.13.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>io.swell</groupId>
       <artifactId>swell-postgres</artifactId>
-      <version>0.12.0-SNAPSHOT</version>
+      <version>0.13.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>io.swell</groupId>
       <artifactId>swell-prometheus</artifactId>
-      <version>0.12.0-SNAPSHOT</version>
+      <version>0.13.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>io.swell</groupId>
       <artifactId>swell-page</artifactId>
-      <version>0.12.0-SNAPSHOT</version>
+      <version>0.13.0-SNAPSHOT</version>
     </dependency>
   </dependencies>
 </project>

@@ -46,17 +46,17 @@
         <dependency>
           <groupId>io.swell</groupId>
           <artifactId>swell-spring-boot-starter</artifactId>
-          <version>0.12.0-SNAPSHOT</version>
+          <version>0.13.0-SNAPSHOT</version>
         </dependency>
         <dependency>
           <groupId>io.swell</groupId>
           <artifactId>swell-kubernetes</artifactId>
-          <version>0.12.0-SNAPSHOT</version>
+          <version>0.13.0-SNAPSHOT</version>
         </dependency>
         <dependency>
           <groupId>io.swell</groupId>
           <artifactId>swell-page</artifactId>
-          <version>0.12.0-SNAPSHOT</version>
+          <version>0.13.0-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>
@@ -66,7 +66,7 @@
         <dependency>
           <groupId>io.swell</groupId>
           <artifactId>swell-web-spring-boot-starter</artifactId>
-          <version>0.12.0-SNAPSHOT</version>
+          <version>0.13.0-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>

@@ -5,7 +5,7 @@ scalaVersion := "2.13.18"
 libraryDependencies += guice
 Compile / doc / sources := Nil
 
-val swellVersion = "0.12.0-SNAPSHOT"
+val swellVersion = "0.13.0-SNAPSHOT"
 resolvers += Resolver.mavenLocal
 libraryDependencies += "com.typesafe.akka" %% "akka-cluster-typed" % play.core.PlayVersion.akkaVersion
 val chosenByPlay = Seq("org.scala-lang", "com.typesafe.akka") ++

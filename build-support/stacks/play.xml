@@ -25,7 +25,7 @@
     <profile>
       <id>with-swell</id>
       <dependencies>
-        <dependency><groupId>io.swell</groupId><artifactId>swell-pekko</artifactId><version>0.12.0-SNAPSHOT</version></dependency>
+        <dependency><groupId>io.swell</groupId><artifactId>swell-pekko</artifactId><version>0.13.0-SNAPSHOT</version></dependency>
       </dependencies>
     </profile>
     <!-- The oldest versions of further libraries that a program may have pinned. -->

@@ -17,4 +17,4 @@ configMapGenerator:
 images:
   - name: swell
     newName: registry.example/swell
-    newTag: 0.12.0-SNAPSHOT
+    newTag: 0.13.0-SNAPSHOT

@@ -10,7 +10,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fields of a form have the names of the parameters. -->
     <maven.compiler.parameters>true</maven.compiler.parameters>
-    <swell.version>0.12.0-SNAPSHOT</swell.version>
+    <swell.version>0.13.0-SNAPSHOT</swell.version>
   </properties>
 
   <dependencies>

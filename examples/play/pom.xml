@@ -43,7 +43,7 @@
         <exclusion><groupId>org.lz4</groupId><artifactId>lz4-java</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <dependency><groupId>io.swell</groupId><artifactId>swell</artifactId><version>0.12.0-SNAPSHOT</version></dependency>
+    <dependency><groupId>io.swell</groupId><artifactId>swell</artifactId><version>0.13.0-SNAPSHOT</version></dependency>
 
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -2,7 +2,7 @@ name := "shop"
 scalaVersion := "3.3.7"
 crossScalaVersions := Seq("2.13.18", "3.3.7")
 
-val swellVersion = "0.12.0-SNAPSHOT"
+val swellVersion = "0.13.0-SNAPSHOT"
 val pekkoVersion = "1.1.3"
 
 resolvers += Resolver.mavenLocal

@@ -17,7 +17,7 @@
       <dependency>
         <groupId>io.swell</groupId>
         <artifactId>swell-pekko-scala3-bom</artifactId>
-        <version>0.12.0-SNAPSHOT</version>
+        <version>0.13.0-SNAPSHOT</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -10,7 +10,7 @@
     <!-- Calls in JSON name the parameters. -->
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <swell.version>0.12.0-SNAPSHOT</swell.version>
+    <swell.version>0.13.0-SNAPSHOT</swell.version>
   </properties>
 
   <dependencies>

@@ -19,12 +19,12 @@
     <dependency>
       <groupId>io.swell</groupId>
       <artifactId>swell-spring-boot-starter</artifactId>
-      <version>0.12.0-SNAPSHOT</version>
+      <version>0.13.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>io.swell</groupId>
       <artifactId>swell-kubernetes</artifactId>
-      <version>0.12.0-SNAPSHOT</version>
+      <version>0.13.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -8,7 +8,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <swell.version>0.12.0-SNAPSHOT</swell.version>
+    <swell.version>0.13.0-SNAPSHOT</swell.version>
   </properties>
 
   <dependencies>

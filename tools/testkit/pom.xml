@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.swell</groupId>
     <artifactId>swell-parent</artifactId>
-    <version>0.12.0-SNAPSHOT</version>
+    <version>0.13.0-SNAPSHOT</version>
     <relativePath>../..</relativePath>
   </parent>
   <artifactId>swell-testkit</artifactId>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.swell</groupId>
     <artifactId>swell-bom</artifactId>
-    <version>0.12.0-SNAPSHOT</version>
+    <version>0.13.0-SNAPSHOT</version>
   </parent>
   <artifactId>swell-akka-2.6-bom</artifactId>
   <packaging>pom</packaging>

@@ -5,7 +5,7 @@
   <!-- No child of the other BOM, whose version of scala-library would replace that of Scala 3.8 and later. -->
   <groupId>io.swell</groupId>
   <artifactId>swell-scala3-bom</artifactId>
-  <version>0.12.0-SNAPSHOT</version>
+  <version>0.13.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Swell BOM for Scala 3</name>
   <description>Swell's artifacts without their libraries for Scala 2.13. The service declares those for Scala 3.</description>

@@ -1,5 +1,5 @@
 # The example of docs/start/on-kubernetes.md#kubernetes-in-production.
-image: registry.example/swell:0.12.0-SNAPSHOT
+image: registry.example/swell:0.13.0-SNAPSHOT
 args: [node, --config, /etc/swell/application.conf]
 longestJobSeconds: 300
 config: |

@@ -1,4 +1,4 @@
-image: registry.example/swell:0.12.0-SNAPSHOT
+image: registry.example/swell:0.13.0-SNAPSHOT
 pools:
   general: { existingDeployment: shop, minNodes: 2, maxNodes: 10 }
 config: |
