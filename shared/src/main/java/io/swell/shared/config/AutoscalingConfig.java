@@ -63,6 +63,9 @@ public record AutoscalingConfig(
     /** Name of the default policy otherwise. */
     public static final String ONGOING_REQUESTS = "ongoing-requests";
 
+    /** As in {@code reference.conf}. */
+    private static final int DEFAULT_MAXIMUM = 100;
+
     /** Replaces settings that cannot be read while the rest of the deployment is checked; never returned. */
     static final AutoscalingConfig STAND_IN = new AutoscalingConfig(
             1,
@@ -279,6 +282,11 @@ public record AutoscalingConfig(
         return slo.longestWait();
     }
 
+    /** Whether the user has chosen {@code max-replicas}, or a fixed number of replicas. */
+    public boolean hasWrittenMaximum() {
+        return maxReplicas != DEFAULT_MAXIMUM || more.keys.isDefaultMaximumWritten();
+    }
+
     /** The same with another policy. */
     public AutoscalingConfig withPolicy(String name) {
         return with(name, slo, overlays, downscaleToRecentPeak);
@@ -370,7 +378,7 @@ public record AutoscalingConfig(
 
         /** The values of {@code reference.conf}. */
         public static final MoreSettings DEFAULT =
-                new MoreSettings(new Keys(OptionalInt.empty(), Map.of(), Duration.ofMinutes(3), false, false));
+                new MoreSettings(new Keys(OptionalInt.empty(), Map.of(), Duration.ofMinutes(3), false, false, false));
 
         /** An applied configuration saves each component under its name with hyphens, which must be its key. */
         private record Keys(
@@ -378,7 +386,8 @@ public record AutoscalingConfig(
                 Map<String, Object> policyConfig,
                 Duration keepAfterPeak,
                 @JsonIgnore boolean isKeepWritten,
-                @JsonIgnore boolean isOneWritten) {
+                @JsonIgnore boolean isOneWritten,
+                @JsonIgnore boolean isDefaultMaximumWritten) {
             Keys {
                 new Require()
                         .atLeast(1, "max-connections", maxConnections.orElse(1))
@@ -409,7 +418,9 @@ public record AutoscalingConfig(
                     !autoscaling.isFromReference("keep-after-peak") || !keep.equals(DEFAULT.keepAfterPeak()),
                     !autoscaling.isFromReference("min-replicas")
                             && autoscaling.wholeNumber("min-replicas") == 1
-                            && autoscaling.wholeNumber("max-replicas") > 1));
+                            && autoscaling.wholeNumber("max-replicas") > 1,
+                    !autoscaling.isFromReference("max-replicas")
+                            && autoscaling.wholeNumber("max-replicas") == DEFAULT_MAXIMUM));
         }
 
         /** The settings of a custom policy. */

@@ -104,6 +104,10 @@ public final class DeploymentText {
         if (config.autoscaling().more().hasWrittenMinimumOfOne()) { // it turns the actor on a second node off
             section(differing, AUTOSCALING).put("min-replicas", 1);
         }
+        if (config.autoscaling().hasWrittenMaximum()) { // even the default value then starts before a broadcast
+            section(differing, AUTOSCALING)
+                    .put("max-replicas", config.autoscaling().maxReplicas());
+        }
         return ConfigValueFactory.fromMap(differing).render(ConfigRenderOptions.concise());
     }
 

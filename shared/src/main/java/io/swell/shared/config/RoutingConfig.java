@@ -19,6 +19,7 @@ import java.util.OptionalInt;
  * @param avoidOutliers whether replicas that do much worse than the others get fewer calls
  * @param batch handles send the requests of a batch to the same replica
  * @param http whether nodes with {@code swell.http.enabled} serve the deployment
+ * @param statelessBroadcasts whether an actor may miss a broadcast, so that broadcasts do not hold the deployment's actors
  */
 public record RoutingConfig(
         boolean idempotent,
@@ -26,7 +27,8 @@ public record RoutingConfig(
         @JsonIgnore OptionalInt hedgePercentile,
         boolean avoidOutliers,
         BatchConfig batch,
-        boolean http) {
+        boolean http,
+        boolean statelessBroadcasts) {
 
     /** As in {@code reference.conf}. */
     public static final RoutingConfig DEFAULT = new RoutingConfig(false, 0.2, OptionalInt.empty(), true);
@@ -41,7 +43,7 @@ public record RoutingConfig(
             OptionalInt hedgePercentile,
             boolean avoidOutliers,
             BatchConfig batch) {
-        this(idempotent, retryBudget, hedgePercentile, avoidOutliers, batch, false);
+        this(idempotent, retryBudget, hedgePercentile, avoidOutliers, batch, false, false);
     }
 
     /** Routing without batches and HTTP. */
@@ -64,13 +66,15 @@ public record RoutingConfig(
         boolean idempotent = deployment.read("idempotent", ValueType.TRUTH);
         boolean avoidOutliers = deployment.read("avoid-outliers", ValueType.TRUTH);
         boolean http = deployment.read("http", ValueType.TRUTH);
+        boolean statelessBroadcasts = deployment.read("stateless-broadcasts", ValueType.TRUTH);
         ConfigSection retries = deployment.section("retries");
         double budget = retries.read("budget", ValueType.SHARE);
         retries.require(budget >= 0 && budget <= 1, "budget", "must be from 0 to 100 %");
         OptionalInt hedge =
                 retries.optional("hedge-after", PERCENTILE).map(OptionalInt::of).orElse(OptionalInt.empty());
         BatchConfig batch = deployment.part(BatchConfig.read(deployment.section("batch")), BatchConfig.DEFAULT);
-        return retries.build(() -> new RoutingConfig(idempotent, budget, hedge, avoidOutliers, batch, http));
+        return retries.build(
+                () -> new RoutingConfig(idempotent, budget, hedge, avoidOutliers, batch, http, statelessBroadcasts));
     }
 
     private static int percentile(ConfigValue value) {

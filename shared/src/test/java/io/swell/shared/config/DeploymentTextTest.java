@@ -29,6 +29,7 @@ class DeploymentTextTest {
             Map.entry("abandoned-request-timeout", "null"),
             Map.entry("retries.hedge-after", "p95"),
             Map.entry("avoid-outliers", "false"),
+            Map.entry("stateless-broadcasts", "true"),
             Map.entry("hosted", "false"),
             Map.entry("autoscaling.initial-replicas", "2"),
             Map.entry("autoscaling.aggregation-function", "max"),
@@ -236,6 +237,23 @@ class DeploymentTextTest {
             assertThat(config.autoscaling().more().hasWrittenKeepAfterPeak())
                     .as(written)
                     .isEqualTo(!written.isEmpty());
+            assertThat(DeploymentText.read(ECHO, DeploymentText.of(config))).isEqualTo(config);
+        }
+    }
+
+    @Test
+    void aWrittenMaximumStaysWrittenEvenWithTheDefaultValue() {
+        for (String written : List.of(
+                "",
+                "swell.deployment-defaults.autoscaling.max-replicas = 100",
+                "swell.deployments.echo.autoscaling.max-replicas = 100",
+                "swell.deployments.echo.autoscaling.max-replicas = 7")) {
+            DeploymentConfig config = SwellSettings.fromConfig(ConfigFactory.load(
+                            ConfigFactory.parseString("swell.deployments.echo.autoscaling {}\n" + written)))
+                    .deployments()
+                    .get(0);
+
+            assertThat(config.autoscaling().hasWrittenMaximum()).as(written).isEqualTo(!written.isEmpty());
             assertThat(DeploymentText.read(ECHO, DeploymentText.of(config))).isEqualTo(config);
         }
     }

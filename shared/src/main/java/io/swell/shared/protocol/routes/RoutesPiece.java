@@ -57,6 +57,7 @@ public final class RoutesPiece {
             int batchSize,
             long batchWaitNanos,
             boolean http,
+            boolean statelessBroadcasts,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) int mostBusyActors,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean atMaximum) {
 
@@ -70,6 +71,7 @@ public final class RoutesPiece {
                     routing.batch().maxSize().orElse(0),
                     routing.batch().maxWait().toNanos(),
                     routing.http(),
+                    routing.statelessBroadcasts(),
                     limits.mostBusyActors(),
                     limits.atMaximum());
         }
@@ -83,7 +85,8 @@ public final class RoutesPiece {
                     batchSize == 0
                             ? BatchConfig.DEFAULT
                             : new BatchConfig(Optional.of(batchSize), Duration.ofNanos(batchWaitNanos)),
-                    http);
+                    http,
+                    statelessBroadcasts);
         }
     }
 
