@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.typed.ActorRef;
 import io.swell.handle.directory.DirectoryNotice;
 import io.swell.handle.statistics.CallCounts;
+import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.probes.NodeState;
 import io.swell.shared.protocol.HandleCommand;
@@ -74,6 +75,26 @@ class RetriedCallsTest {
         assertThat(canary.failed()).isOne();
         assertThat(bench.load(handle).get(ARRIVALS)).isOne();
         assertThat(bench.load(handle).get(FAILURES)).isZero();
+    }
+
+    @Test
+    void retriesEndWhenTheirBudgetIsUsedUp() {
+        int calls = 200;
+        bench.setRouting(IDEMPOTENT);
+        bench.route(handle, calls, calls, "r1");
+        for (int call = 0; call < calls; call++) {
+            bench.call(handle, "a");
+            bench.executed("r1", "a");
+        }
+        bench.route(handle, calls, calls, "r1", "r2", "r3");
+        bench.end(handle, "r1");
+        bench.settle(handle);
+
+        int allowed = calls / 5 + 100;
+        assertThat(bench.events)
+                .filteredOn(CallEvent.RETRY_REPLICA_LOST::equals)
+                .hasSize(allowed);
+        assertThat(bench.caller.receiveSeveralMessages(calls - allowed)).hasOnlyElementsOfType(ReplicaDied.class);
     }
 
     @Test

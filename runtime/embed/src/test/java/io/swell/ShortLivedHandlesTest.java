@@ -12,8 +12,6 @@ import akka.pattern.StatusReply;
 import com.typesafe.config.ConfigFactory;
 import io.swell.handle.ActorHandle;
 import io.swell.testsupport.FreePorts;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryType;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -41,17 +39,6 @@ class ShortLivedHandlesTest {
     private final Semaphore free = new Semaphore(AT_A_TIME);
     private final AtomicInteger failed = new AtomicInteger();
 
-    private record Use(long heapKiB, int threads) {
-        static Use now() {
-            System.gc();
-            long heap = ManagementFactory.getMemoryPoolMXBeans().stream()
-                    .filter(pool -> pool.getType() == MemoryType.HEAP)
-                    .mapToLong(pool -> pool.getCollectionUsage().getUsed())
-                    .sum();
-            return new Use(heap / 1_024, ManagementFactory.getThreadMXBean().getThreadCount());
-        }
-    }
-
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     @SuppressWarnings("try") // the server only has to run
@@ -62,17 +49,17 @@ class ShortLivedHandlesTest {
                 Swell swell = node(0, "handle").start()) {
             ActorRef<Integer> parent = swell.system().systemActorOf(parent(swell), "visitors", Props.empty());
             visit(parent, 2_000);
-            Use first = Use.now();
+            JvmUse first = JvmUse.now();
             System.out.println("at first: " + first);
             for (int part = 1; part <= PARTS; part++) {
                 visit(parent, ACTORS / PARTS);
-                System.out.println("after " + part * (ACTORS / PARTS) + " actors: " + Use.now());
+                System.out.println("after " + part * (ACTORS / PARTS) + " actors: " + JvmUse.now());
             }
 
             assertThat(failed).hasValue(0);
             // Repeated, since handles are still stopping, and a full collection may leave some garbage in place.
-            Use last = TestProbe.create(swell.system()).awaitAssert(PATIENCE, Duration.ofSeconds(2), () -> {
-                Use use = Use.now();
+            JvmUse last = TestProbe.create(swell.system()).awaitAssert(PATIENCE, Duration.ofSeconds(2), () -> {
+                JvmUse use = JvmUse.now();
                 assertThat(use.heapKiB()).isLessThan(first.heapKiB() + HEAP_NOISE_KIB);
                 assertThat(use.threads()).isLessThan(first.threads() + THREAD_NOISE);
                 return use;

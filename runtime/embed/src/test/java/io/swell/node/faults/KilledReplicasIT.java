@@ -64,6 +64,29 @@ class KilledReplicasIT {
         }
     }
 
+    @Test
+    void noIdempotentCallFails() {
+        String settings = SETTINGS + "swell.deployments.work { idempotent = true, handler-config.time = 500ms }";
+        try (FaultCluster cluster = new FaultCluster("killed-idempotent", settings)) {
+            NodeProcess caller = cluster.start("caller", "controller, handle, replica");
+            NodeProcess victim = cluster.start("victim", "handle, replica");
+            cluster.awaitReporting(caller, victim);
+            cluster.awaitReplicas(6, caller);
+            assertThat(victim.replicas()).isNotEmpty();
+            caller.load(20); // more than the slots of all replicas, so that the victim's are in use
+            awaitCompleted(caller, 40);
+
+            victim.jvm().kill();
+            caller.awaitStatus(
+                    caller.now(),
+                    "status without the killed node",
+                    LONG,
+                    status -> !status.processes().containsKey(victim.address()));
+
+            Histories.hasNoFailure(caller.stopLoad(LONG));
+        }
+    }
+
     private static void awaitCompleted(NodeProcess node, int requests) {
         node.awaitPulse(0, requests + " completed", LONG, pulse -> pulse.completed() >= requests);
     }
