@@ -111,16 +111,6 @@
       <groupId>io.swell</groupId>
       <artifactId>swell-test-support</artifactId>
     </dependency>
-    <dependency>
-      <groupId>com.esotericsoftware</groupId>
-      <artifactId>kryo</artifactId>
-      <version>5.7.1</version>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.fory</groupId>
-      <artifactId>fory-core</artifactId>
-      <version>1.7.8</version>
-    </dependency>
   </dependencies>
   <build>
     <plugins>

@@ -1,6 +1,5 @@
 package io.swell.spring.listeners;
 
-import io.swell.Swell;
 import io.swell.testsupport.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,26 +13,18 @@ public final class ListenerBench {
     private ListenerBench() {}
 
     public static void main(String[] args) throws Exception {
-        if (Swell.isPoolProcess()) {
-            PoolTrial.start(args);
-            return;
-        }
         Path folder = Files.createTempDirectory("swell-listeners");
         TestBroker broker =
                 switch (args[1]) {
                     case "rabbit" -> new RabbitServer(folder);
-                    case "kafka" -> args[0].matches("goal|incidents") ? new KafkaServer(folder, 24) : new KafkaServer(folder);
-                    case "postgres" -> new PostgresTables();
+                    case "kafka" -> args[0].equals("incidents") ? new KafkaServer(folder, 24) : new KafkaServer(folder);
                     default -> new SqsServer();
                 };
         boolean isMet;
         try {
-            isMet = switch (args[0]) {
-                case "rate" -> new EmptyJobs(broker).run();
-                case "goal" -> new GoalTrial(broker).run();
-                case "incidents" -> new IncidentTrial(broker, args[1]).run(List.of(args).subList(2, args.length));
-                default -> new PoolTrial(broker, folder).run(args[0]);
-            };
+            isMet = args[0].equals("rate")
+                    ? new EmptyJobs(broker).run()
+                    : new IncidentTrial(broker, args[1]).run(List.of(args).subList(2, args.length));
         } finally {
             broker.kill();
             FileSystemUtils.deleteRecursively(folder);

@@ -1,11 +1,10 @@
-"""The benches `warm-up` and `steady` of bench/web/run: JVMs under CPU limits, with requests that arrive at random.
+"""The bench `warm-up` of bench/web/run: JVMs under CPU limits, with requests that arrive at random.
 
-usage: pods.py warm-up|steady LOG_FOLDER COMMAND...
+usage: pods.py LOG_FOLDER COMMAND...
 A limit is a new control group below that of this process. That needs root, and the cpu controller of cgroup v1.
 """
 import asyncio
 import collections
-import json
 import os
 import random
 import re
@@ -16,12 +15,9 @@ import sys
 from pathlib import Path
 from time import monotonic
 
-BENCH, WORK, *COMMAND = sys.argv[1:]
+WORK, *COMMAND = sys.argv[1:]
 LATE_SECONDS = 0.5
 TIMEOUT_SECONDS = 60
-SMALL_LIMIT = 0.25
-STEADY_RATE = 20
-SETTLING_MINUTES = 7
 THREADS = {"requests": "http-nio", "compiler": "C[12] Compiler", "Swell": "swell"}
 launched = []
 
@@ -95,13 +91,12 @@ class Pod:
 
 
 class Member(Pod):
-    """A pod whose seed node is the first."""
+    """A pod that is a cluster of its own."""
 
     def __init__(self, limit):
         self.cluster, self.management = free_port(), free_port()
-        seed = launched[0] if launched else self
         super().__init__(
-            [*COMMAND, f"--akka.remote.artery.canonical.port={self.cluster}", f"--akka.cluster.seed-nodes=akka://swell@127.0.0.1:{seed.cluster}",
+            [*COMMAND, f"--akka.remote.artery.canonical.port={self.cluster}", f"--akka.cluster.seed-nodes=akka://swell@127.0.0.1:{self.cluster}",
              f"--swell.cluster.state-folder={WORK}/{self.cluster}", f"--swell.replica-host.resources.cpu={limit}",
              "--swell.management.enabled=true", f"--swell.management.port={self.management}",
              "--swell.deployments.shop.autoscaling.max-replicas=5"], limit)
@@ -151,38 +146,6 @@ async def warm_up():
         since = until
 
 
-async def steady():
-    """Plays the HPA of the manual: every 15 s, it runs the most pods that Swell has wanted within a minute."""
-    pods = [await first_pod(SMALL_LIMIT)]
-    pods += [Member(SMALL_LIMIT) for _ in range(2)]
-    await asyncio.gather(*(pod.start for pod in pods))
-    callers, wanted = Callers(pods, rate=1), collections.deque(maxlen=4)
-
-    async def follow_for_a_minute():
-        for _ in range(4):
-            await asyncio.sleep(15)
-            answer = await ask(pods[0].management, "/deployments/shop/wanted")
-            callers.counts.update(unanswered=answer is None)
-            wanted.append(json.loads(answer)["nodes"] if answer else len(pods))
-            while len(pods) < wanted[-1]:
-                pods.append(Member(SMALL_LIMIT))
-            while len(pods) > max(wanted) and len(wanted) == wanted.maxlen:
-                pods.pop().stop()
-
-    for minute in range(SETTLING_MINUTES + 20):
-        callers.rate = STEADY_RATE * min(1, (minute + 1) / 3)
-        if minute == SETTLING_MINUTES:
-            settled, before = len(launched), callers.counts.copy()
-        await follow_for_a_minute()
-        status = json.loads(await ask(pods[0].management, "/deployments/shop") or "{}")
-        print(f"minute {minute + 1}: {len(pods)} pods, {callers.counts['late']} late so far; {status.get('reason')}", flush=True)
-    starts, counts = len(launched) - settled, callers.counts - before
-    print(f"in 20 minutes: {starts} starts, {counts['ended']} requests, {counts['failed']} failed, {counts['late']} late;",
-          f"Swell's number was missing {counts['unanswered']} times")
-    if starts > 1 or counts["unanswered"]:
-        sys.exit(1)
-
-
 async def play(bench):
     asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, asyncio.current_task().cancel)
     try:
@@ -195,4 +158,4 @@ async def play(bench):
 
 
 if __name__ == "__main__":
-    asyncio.run(play(warm_up if BENCH == "warm-up" else steady))
+    asyncio.run(play(warm_up))

@@ -116,14 +116,8 @@ async def steps():
     pods = {"without Swell": launch("plain"), "step 1": launch("web"), "steps 2 and 3, controller": launch("web", api)}
     filled = asyncio.create_task(fill(launched[0]))
     plain, *late = await asyncio.gather(*(measure(title, pod, filled) for title, pod in pods.items()))
-    pods = {}
-    if before := os.environ.get("BEFORE"):
-        controller = launch("before", api)
-        controller.set_limit(1)
-        await controller.start
-        pods[f"other pod with the starter of {before}"] = launch("before", api)
-    pods |= {"without Swell, second round": launch("plain"), "steps 2 and 3, other pod": launch("web", api)}
-    *_, other_plain, other = await asyncio.gather(*(measure(title, pod, filled) for title, pod in pods.items()))
+    pods = {"without Swell, second round": launch("plain"), "steps 2 and 3, other pod": launch("web", api)}
+    other_plain, other = await asyncio.gather(*(measure(title, pod, filled) for title, pod in pods.items()))
     if max(max(late) - plain, other - other_plain) > MOST_POINTS_LATER:
         sys.exit(f"a pod was more than {MOST_POINTS_LATER} points later than without Swell")
 

@@ -6,25 +6,15 @@ import io.swell.bench.cost.FirstHour;
 import io.swell.bench.guest.Guest;
 import io.swell.bench.idle.IdleActors;
 import io.swell.bench.jvm.BenchFailure;
-import io.swell.bench.nodes.ColdNodes;
-import io.swell.bench.nodes.NodeKills;
-import io.swell.bench.nodes.NodeLoop;
-import io.swell.bench.nodes.QuietFleet;
-import io.swell.bench.nodes.SharedPool;
 import io.swell.bench.quality.Bottlenecks;
 import io.swell.bench.quality.DecisionQuality;
 import io.swell.bench.quality.DrawnLoads;
-import io.swell.bench.queues.WorkerFaults;
 import io.swell.bench.queues.WorkerSpeed;
 import io.swell.bench.reports.FanIn;
 import io.swell.bench.reports.Fleet;
 import io.swell.bench.routers.RouterBench;
 import io.swell.bench.services.HttpCalls;
-import io.swell.bench.services.ValueFormats;
-import io.swell.bench.slots.KindsOfCode;
-import io.swell.bench.slots.RealSlots;
 import io.swell.bench.soak.Soak;
-import io.swell.bench.tenants.Tenants;
 import io.swell.bench.truth.Truth;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +27,7 @@ import java.util.Set;
 
 /**
  * Runs one bench and prints its results. Arguments:
- * {@code NAME [--quick] [--json FILE] [--markdown FILE] [--shared DIR] [--first N] [--beside DIR]
+ * {@code NAME [--quick] [--json FILE] [--markdown FILE] [--shared DIR] [--first N]
  * [--server NAME] [--only NAMES] [--minutes N] [--data DIR] [--days N] [--callers N] [--deployments N] [--jvms N]
  * [--seed N] [--count N] [--parallel N] [--simulated] [--verbose]}.
  *
@@ -51,7 +41,6 @@ public final class BenchMain {
             "--markdown",
             "--shared",
             "--first",
-            "--beside",
             "--server",
             "--only",
             "--minutes",
@@ -118,7 +107,7 @@ public final class BenchMain {
     private static int usage() {
         System.err.println(
                 "usage: bench/run NAME [--quick] [--json FILE] [--markdown FILE]"
-                        + " [--shared DIR] [--first N] [--beside DIR] [--server NAME] [--only NAMES] [--minutes N] [--data DIR] [--days N] [--callers N]\n");
+                        + " [--shared DIR] [--first N] [--server NAME] [--only NAMES] [--minutes N] [--data DIR] [--days N] [--callers N]\n");
         BENCHES.forEach((name, bench) -> System.err.printf("  %-22s %s%n", name, bench.question()));
         return 2;
     }
@@ -127,34 +116,20 @@ public final class BenchMain {
         Map<String, Bench> benches = new LinkedHashMap<>();
         benches.put("fan-in", new FanIn());
         benches.put("fleet", new Fleet());
-        benches.put("tenants", new Tenants());
         benches.put("calls", new Calls());
         benches.put("routers", new RouterBench());
         benches.put("guest", new Guest());
         benches.put("idle-actors", new IdleActors());
-        benches.put("values", new ValueFormats());
         benches.put("http", new HttpCalls());
-        benches.put("kills", TroubledCalls.KILLS);
-        benches.put("failures", TroubledCalls.FAILURES);
-        benches.put("overload", TroubledCalls.OVERLOAD);
-        benches.put("hedging", TroubledCalls.HEDGING);
         benches.put("fail-over", new FailOver());
         benches.put("workers", new WorkerSpeed());
-        benches.put("worker-faults", new WorkerFaults());
         benches.put("full-database", new FullDatabase());
         benches.put("truth", new Truth());
-        benches.put("slots", new RealSlots());
-        benches.put("nodes", new NodeLoop());
-        benches.put("warm-up", new ColdNodes());
-        benches.put("node-kills", new NodeKills());
-        benches.put("quiet-fleet", new QuietFleet());
-        benches.put("shared-pool", new SharedPool());
         benches.put("batches", new Batches());
         benches.put("soak", new Soak());
         benches.put("decision-quality", new DecisionQuality());
         benches.put("drawn-loads", new DrawnLoads());
         benches.put("bottlenecks", new Bottlenecks());
-        benches.put("kinds-of-code", new KindsOfCode());
         benches.put("first-hour", new FirstHour());
         benches.put("cost", new Costs());
         return benches;

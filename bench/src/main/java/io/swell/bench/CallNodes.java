@@ -21,24 +21,11 @@ final class CallNodes implements AutoCloseable {
     private final ChildJvm peer;
     private CpuUse idle = CpuUse.NONE;
 
-    private CallNodes(boolean hasAllKinds, List<String> options) {
+    CallNodes() {
         String callerPort = Integer.toString(BenchNode.freePort());
         String peerPort = Integer.toString(BenchNode.freePort());
-        String allKinds = Boolean.toString(hasAllKinds);
-        caller = ChildJvm.start(
-                "caller", CallNode.class, HEAP_MEBIBYTES, options, callerPort, callerPort, peerPort, allKinds);
-        peer = ChildJvm.start(
-                "peer", CallNode.class, HEAP_MEBIBYTES, options, peerPort, callerPort, peerPort, allKinds);
-    }
-
-    /** Nodes of this version, for all kinds of calls. */
-    static CallNodes withAllKinds() {
-        return new CallNodes(true, List.of());
-    }
-
-    /** Nodes without routers and sharded entities, whose JVMs get these options. */
-    static CallNodes withOptions(List<String> options) {
-        return new CallNodes(false, options);
+        caller = ChildJvm.start("caller", CallNode.class, HEAP_MEBIBYTES, callerPort, callerPort, peerPort);
+        peer = ChildJvm.start("peer", CallNode.class, HEAP_MEBIBYTES, peerPort, callerPort, peerPort);
     }
 
     /** Measures what the nodes use without calls, which is subtracted from now on. */

@@ -1,9 +1,7 @@
 package io.swell.bench;
 
 import io.swell.bench.jvm.BenchFailure;
-import io.swell.bench.jvm.OtherVersion;
 import io.swell.cli.text.TextTable;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,8 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Measures the CPU time of a call within a JVM and to another one, beside a group router, and the asks of an actor and a sharded entity,
- * which answer with as little work. With {@code --beside}, it compares the calls of two versions instead. Both versions then run
- * the same kinds of calls, since the JIT compiler may make slower code in a JVM that runs more kinds. The routers follow afterwards.
+ * which answer with as little work.
  *
  * <p>All alternate, in an order that is reversed in every other round, so that a drift of the machine's speed cancels
  * out. CPU time that the nodes use without calls is subtracted.
@@ -51,9 +48,6 @@ final class Calls implements Bench {
             this.title = title;
         }
     }
-
-    /** Version 0.8 has no router. */
-    private static final List<Way> OF_BOTH_VERSIONS = List.of(Way.SWELL, Way.SERVICE, Way.SPAWNED);
 
     private static final List<Way> OF_ACTORS = List.of(Way.SPAWNED, Way.GROUP, Way.ROUTER, Way.LIMITED);
 
@@ -96,9 +90,6 @@ final class Calls implements Bench {
         }
     }
 
-    /** The same calls in this version and in another one. */
-    private record Pair(Kind own, Kind other) {}
-
     @Override
     public String question() {
         return "what does a call cost? CPU time within a JVM and between two, beside an ask and a group router";
@@ -106,15 +97,9 @@ final class Calls implements Bench {
 
     @Override
     public BenchReport run(BenchMain.Call call) {
-        return call.file("--beside")
-                .map(checkout -> besideVersion(checkout, call.quick()))
-                .orElseGet(() -> besideAsks(call));
-    }
-
-    private static BenchReport besideAsks(BenchMain.Call call) {
         String only = call.options().get("--only");
         BenchFailure.unless(only == null || only.equals("routers"), "calls takes only --only routers, was: " + only);
-        try (CallNodes nodes = CallNodes.withAllKinds()) {
+        try (CallNodes nodes = new CallNodes()) {
             return only == null
                     ? report(measureGroups(nodes, List.of(Way.values()), call.quick()))
                     : addRouters(new BenchReport("calls"), measureGroups(nodes, OF_ACTORS, call.quick()));
@@ -133,36 +118,19 @@ final class Calls implements Bench {
                 groups.add(new Group(kinds));
             }
         }
-        measure(groups.stream().flatMap(group -> group.kinds().values().stream()), quick);
+        measure(nodes, groups.stream().flatMap(group -> group.kinds().values().stream()), quick);
         return groups;
     }
 
-    private static BenchReport besideVersion(Path checkout, boolean quick) {
-        try (CallNodes others = CallNodes.withOptions(OtherVersion.options(checkout));
-                CallNodes own = CallNodes.withAllKinds()) {
-            List<Pair> pairs = new ArrayList<>();
-            for (String to : RECEIVERS) {
-                for (int inFlight : IN_FLIGHT) {
-                    for (Way way : OF_BOTH_VERSIONS) {
-                        pairs.add(new Pair(new Kind(way, own, to, inFlight), new Kind(way, others, to, inFlight)));
-                    }
-                }
-            }
-            measure(pairs.stream().flatMap(pair -> Stream.of(pair.own(), pair.other())), quick);
-            return addRouters(reportPairs(pairs), measureGroups(own, OF_ACTORS, quick));
-        }
-    }
-
-    private static void measure(Stream<Kind> inOrder, boolean quick) {
+    private static void measure(CallNodes nodes, Stream<Kind> inOrder, boolean quick) {
         List<Kind> kinds = new ArrayList<>(inOrder.toList());
         kinds.forEach(kind -> Rig.await(
-                kind.name() + " of the " + kind.to() + " to be answered",
-                () -> kind.nodes().isReady(kind.name(), kind.to())));
+                kind.name() + " of the " + kind.to() + " to be answered", () -> nodes.isReady(kind.name(), kind.to())));
         // Until the JVMs have compiled what both kinds run, with one call in flight and with many.
         kinds.stream()
                 .filter(kind -> kind.inFlight() > 1)
                 .forEach(kind -> kind.cost(Duration.ofSeconds(quick ? 3 : 10)));
-        kinds.stream().map(Kind::nodes).distinct().forEach(nodes -> nodes.measureIdle(Duration.ofSeconds(5)));
+        nodes.measureIdle(Duration.ofSeconds(5));
         for (int round = 0; round < (quick ? 6 : 24); round++) {
             kinds.forEach(Kind::measure);
             Collections.reverse(kinds);
@@ -222,23 +190,6 @@ final class Calls implements Bench {
                     report.must(Must.atMost(what, "times a group router", most, times.median()));
                 }
             }
-        }
-        return report.table(table);
-    }
-
-    private static BenchReport reportPairs(List<Pair> pairs) {
-        BenchReport report = new BenchReport("calls");
-        TextTable table = new TextTable("", ">CPU µs", ">in the other version", ">times the other");
-        for (Pair pair : pairs) {
-            String what = pair.own().title() + " " + pair.own().where();
-            Samples times = pair.own().micros().dividedBy(pair.other().micros());
-            table.row(
-                    what,
-                    pair.own().micros().text("%.1f"),
-                    pair.other().micros().text("%.1f"),
-                    times.text("%.2f"));
-            report.variant(what).put("timesOtherVersion", times.median());
-            report.must(Must.atMost(what, "times the other version", OtherVersion.TOLERANCE, times.median()));
         }
         return report.table(table);
     }

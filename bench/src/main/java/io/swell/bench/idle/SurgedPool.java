@@ -7,7 +7,7 @@ import io.swell.bench.Rig;
 import io.swell.bench.idle.Census.Counts;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
-import io.swell.bench.nodes.PoolProcesses;
+import io.swell.bench.jvm.PoolProcesses;
 import io.swell.cli.text.TextTable;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.NodesStatus.NodeStatus;

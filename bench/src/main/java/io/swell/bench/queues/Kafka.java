@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,7 +20,6 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -128,7 +126,12 @@ final class Kafka implements QueueKind {
                     .all()
                     .get();
             producer.partitionsFor(queue.name());
-            unfinished(queue); // waits for the leaders
+            for (int number = 0; number < queue.slots(); number++) {
+                // Waits for the partition's leader.
+                admin.listOffsets(Map.of(new TopicPartition(queue.name(), number), OffsetSpec.latest()))
+                        .all()
+                        .get();
+            }
         }
 
         @Override
@@ -138,30 +141,6 @@ final class Kafka implements QueueKind {
                         new ProducerRecord<>(queue.name(), (int) (job % queue.slots()), "", Long.toString(job)));
             }
             producer.flush();
-        }
-
-        @Override
-        public long unfinished(Queue queue) throws ExecutionException, InterruptedException {
-            Map<TopicPartition, OffsetAndMetadata> committed = admin.listConsumerGroupOffsets(queue.name())
-                    .partitionsToOffsetAndMetadata()
-                    .get();
-            long lag = 0;
-            for (int number = 0; number < queue.slots(); number++) {
-                TopicPartition partition = new TopicPartition(queue.name(), number);
-                OffsetAndMetadata commit = committed.get(partition);
-                long end = admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
-                        .partitionResult(partition)
-                        .get()
-                        .offset();
-                lag += end - (commit == null ? 0 : commit.offset());
-            }
-            return lag;
-        }
-
-        /** Without a dead-letter topic no record is given up. */
-        @Override
-        public Set<Long> dead(Queue queue) {
-            return Set.of();
         }
 
         @Override

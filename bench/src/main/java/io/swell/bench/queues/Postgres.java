@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
@@ -69,12 +68,6 @@ final class Postgres implements QueueKind {
         return QueueWorker.of(
                 new PostgresQueue(pool(queue.address()), queue.name(), Duration.ofSeconds(queue.leaseSeconds()), 5),
                 job -> task.run(job.id()));
-    }
-
-    /** A row whose lease has ended waits behind older ones. With many of those, no node would take the jobs of a frozen one. */
-    @Override
-    public int supply() {
-        return 24;
     }
 
     @Override
@@ -170,18 +163,6 @@ final class Postgres implements QueueKind {
             if (count > 1_000) {
                 numbers(address(), "ANALYZE " + queue.name());
             }
-        }
-
-        @Override
-        public long unfinished(Queue queue) throws SQLException {
-            return numbers(address(), "SELECT id FROM " + queue.name() + " WHERE done_at IS NULL AND isfinite(run_at)")
-                    .size();
-        }
-
-        @Override
-        public Set<Long> dead(Queue queue) throws SQLException {
-            return Set.copyOf(numbers(
-                    address(), "SELECT id FROM " + queue.name() + " WHERE run_at = 'infinity' AND error IS NOT NULL"));
         }
 
         @Override

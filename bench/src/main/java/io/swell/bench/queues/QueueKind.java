@@ -4,7 +4,6 @@ import io.swell.bench.BenchMain;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.worker.QueueWorker;
 import java.util.List;
-import java.util.Set;
 
 /** One kind of server: how a bench starts it and adds jobs, and how a child JVM consumes them. A job is a number. */
 interface QueueKind {
@@ -20,11 +19,6 @@ interface QueueKind {
 
     /** The worker of one replica of Swell. */
     QueueWorker<?> worker(Queue queue, Task task) throws Exception;
-
-    /** Jobs are added before each fault until so many are unfinished. By default that is more than the nodes do during one. */
-    default int supply() {
-        return 150;
-    }
 
     /** Other ways to consume the queue. */
     List<Rival> rivals();
@@ -69,12 +63,6 @@ interface QueueKind {
 
         /** Adds the jobs {@code first} to {@code first + count - 1}, and returns when the server has them. */
         void add(Queue queue, long first, int count) throws Exception;
-
-        /** The number of jobs that are neither acknowledged nor dead, by the server's own account. */
-        long unfinished(Queue queue) throws Exception;
-
-        /** The jobs that were given up. */
-        Set<Long> dead(Queue queue) throws Exception;
     }
 
     static List<QueueKind> all() {

@@ -1,7 +1,5 @@
 package io.swell.bench.queues;
 
-import static java.util.stream.Collectors.toSet;
-
 import io.swell.redis.RedisQueue;
 import io.swell.testsupport.RedisServer;
 import io.swell.worker.QueueWorker;
@@ -9,14 +7,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import redis.clients.jedis.JedisPooled;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.params.XReadGroupParams;
 import redis.clients.jedis.resps.StreamEntry;
-import redis.clients.jedis.resps.StreamGroupInfo;
 
 /** Streams with one group, on a server that stores nothing. */
 final class Redis implements QueueKind {
@@ -99,22 +95,6 @@ final class Redis implements QueueKind {
                     all.xadd(queue.name(), StreamEntryID.NEW_ENTRY, Map.of("job", Long.toString(job)));
                 }
             }
-        }
-
-        @Override
-        public long unfinished(Queue queue) {
-            JedisPooled redis = pool(address());
-            StreamGroupInfo group = redis.xinfoGroups(queue.name()).get(0);
-            return group.getPending()
-                    + redis.xrange(queue.name(), "(" + group.getLastDeliveredId(), "+")
-                            .size();
-        }
-
-        @Override
-        public Set<Long> dead(Queue queue) {
-            return pool(address()).xrange(queue.name() + ":" + GROUP + ":dead", "-", "+").stream()
-                    .map(Redis::job)
-                    .collect(toSet());
         }
 
         @Override

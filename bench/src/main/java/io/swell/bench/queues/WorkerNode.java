@@ -15,29 +15,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A JVM with one replica of a worker, which prints when each job begins and ends. It is a cluster of its own, so that only the
- * queue's server keeps it from running the job of another node.
+ * A JVM with one replica of a worker, which prints when each job begins. It is a cluster of its own.
  */
 public final class WorkerNode {
 
     static final String BEGUN = "job begun";
-    static final String DONE = "job done";
-    static final String CUT_OFF = "job interrupted";
 
     private static final String STARTED = "node started";
 
     private WorkerNode() {}
 
-    /** Starts such a JVM, whose jobs sleep for so long, and waits until it creates its worker. */
-    static ForkedJvm fork(QueueKind kind, Queue queue, Duration jobTime) {
+    /** Starts such a JVM, and waits until it creates its worker. */
+    static ForkedJvm fork(QueueKind kind, Queue queue) {
         ForkedJvm jvm = ForkedJvm.of(
                         WorkerNode.class,
                         kind.name(),
                         queue.address(),
                         queue.name(),
                         Integer.toString(queue.slots()),
-                        Integer.toString(queue.leaseSeconds()),
-                        Long.toString(jobTime.toMillis()))
+                        Integer.toString(queue.leaseSeconds()))
                 .start("worker");
         jvm.awaitLine(STARTED, Duration.ofMinutes(2));
         return jvm;
@@ -46,25 +42,15 @@ public final class WorkerNode {
     public static void main(String[] arguments) throws Exception {
         Queue queue =
                 new Queue(arguments[1], arguments[2], Integer.parseInt(arguments[3]), Integer.parseInt(arguments[4]));
-        long jobMillis = Long.parseLong(arguments[5]);
-        var _ = start(QueueKind.named(arguments[0]), queue, job -> {
-            print(BEGUN, job);
-            try {
-                Thread.sleep(jobMillis);
-            } catch (InterruptedException e) {
-                print(CUT_OFF, job);
-                throw e;
-            }
-            print(DONE, job);
-        });
+        var _ = start(QueueKind.named(arguments[0]), queue, WorkerNode::printBegin);
         System.out.println(STARTED);
         System.in.transferTo(OutputStream.nullOutputStream()); // ends with the bench
         Runtime.getRuntime().halt(0);
     }
 
     /** On Linux {@code nanoTime} is the same clock in all JVMs. */
-    private static void print(String event, long job) {
-        System.out.println(event + " " + job + " " + System.nanoTime());
+    private static void printBegin(long job) {
+        System.out.println(BEGUN + " " + job + " " + System.nanoTime());
     }
 
     /** Starts a node in this JVM, and waits until it creates its worker. */

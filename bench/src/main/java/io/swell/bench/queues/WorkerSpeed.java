@@ -93,7 +93,7 @@ public final class WorkerSpeed implements Bench {
     private Samples waits(QueueKind kind, Server server, int inserts) throws Exception {
         Queue queue = create(server, 4);
         Samples millis = new Samples();
-        try (ForkedJvm node = WorkerNode.fork(kind, queue, Duration.ZERO)) {
+        try (ForkedJvm node = WorkerNode.fork(kind, queue)) {
             for (int job = 0; job <= inserts; job++) {
                 long added = System.nanoTime();
                 server.add(queue, job, 1);

@@ -10,22 +10,19 @@ import io.swell.bench.Must;
 import io.swell.bench.Samples;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.ChildJvm;
-import io.swell.bench.jvm.OtherVersion;
 import io.swell.cli.text.TextTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Benchmarks the HTTP port with wrk, beside the same handler behind Akka HTTP alone. Each has a JVM, and they take turns. Then it
- * posts bodies of 1 MB to a replica on another node, and to a plain Netty server that forwards them to a second JVM. With
- * {@code --beside}, it compares two versions of Swell instead.
+ * posts bodies of 1 MB to a replica on another node, and to a plain Netty server that forwards them to a second JVM.
  */
 public final class HttpCalls implements Bench {
 
@@ -81,17 +78,12 @@ public final class HttpCalls implements Bench {
             Path script = Files.createTempFile("swell-bench-", ".lua");
             try {
                 BenchReport report = new BenchReport("http");
-                Optional<Path> other = call.file("--beside");
                 if (call.includes("json")) {
                     Files.writeString(script, SMALL_JSON + SCRIPT);
-                    if (other.isPresent()) {
-                        besideVersion(report, other.get(), script, call.quick());
-                    } else {
-                        smallJson(report, script, call.quick());
-                    }
+                    smallJson(report, script, call.quick());
                 }
                 if (call.includes("bodies")) {
-                    largeBodies(report, other, Files.writeString(script, LARGE_BODY + SCRIPT), call.quick());
+                    largeBodies(report, Files.writeString(script, LARGE_BODY + SCRIPT), call.quick());
                 }
                 return report;
             } finally {
@@ -110,43 +102,12 @@ public final class HttpCalls implements Bench {
         }
     }
 
-    private static void besideVersion(BenchReport report, Path checkout, Path script, boolean isQuick)
-            throws IOException {
-        List<String> options = OtherVersion.options(checkout);
-        try (ChildJvm other = ChildJvm.start("other", HttpNode.class, HEAP_MEBIBYTES, options, "swell");
-                ChildJvm own = ChildJvm.start("swell", HttpNode.class, HEAP_MEBIBYTES, "swell")) {
-            for (ChildJvm node : List.of(other, own)) {
-                String url = url(node, "words");
-                warmUp(node, script, List.of(url + "blocking", url + "async"), CONNECTIONS.get(0), isQuick);
-            }
-            TextTable table = newTable();
-            for (int connections : CONNECTIONS) {
-                for (String method : List.of("blocking", "async")) {
-                    List<Variant> variants = List.of(
-                            new Variant("other version, " + method + " method", url(other, "words") + method),
-                            new Variant("Swell, " + method + " method", url(own, "words") + method));
-                    measure(variants, script, connections, isQuick);
-                    addRows(report, table, variants, connections, OptionalDouble.of(1 / OtherVersion.TOLERANCE));
-                }
-            }
-            report.table(table);
-            own.requireCleanLog();
-        }
-    }
-
-    /** @param other the checkout of a version that takes the place of plain Netty */
-    private static void largeBodies(BenchReport report, Optional<Path> other, Path script, boolean isQuick)
-            throws IOException {
-        String kind = other.isPresent() ? "swell" : "plain";
-        String name = other.isPresent() ? "other version" : "plain Netty";
-        OptionalDouble leastShare =
-                other.isPresent() ? OptionalDouble.of(1 / OtherVersion.TOLERANCE) : OptionalDouble.empty();
-        List<String> options = other.map(OtherVersion::options).orElse(List.of());
-        try (ChildJvm firstBack = bodyNode("first-back", options, kind);
-                ChildJvm first = bodyNode("first", options, kind, port(firstBack));
-                ChildJvm swellBack = bodyNode("swell-back", List.of(), "swell");
-                ChildJvm swell = bodyNode("swell", List.of(), "swell", port(swellBack))) {
-            for (ChildJvm node : List.of(first, swell)) {
+    private static void largeBodies(BenchReport report, Path script, boolean isQuick) throws IOException {
+        try (ChildJvm plainBack = bodyNode("plain-back", "plain");
+                ChildJvm plain = bodyNode("plain", "plain", port(plainBack));
+                ChildJvm swellBack = bodyNode("swell-back", "swell");
+                ChildJvm swell = bodyNode("swell", "swell", port(swellBack))) {
+            for (ChildJvm node : List.of(plain, swell)) {
                 String url = url(node, "bodies");
                 warmUp(node, script, List.of(url + "length", url + "echo"), CONNECTIONS_FOR_BODIES, isQuick);
             }
@@ -154,18 +115,18 @@ public final class HttpCalls implements Bench {
             for (String method : List.of("length", "echo")) {
                 String what = method.equals("echo") ? ", 1 MB in and out" : ", 1 MB in";
                 List<Variant> variants = List.of(
-                        new Variant(name + what, url(first, "bodies") + method),
+                        new Variant("plain Netty" + what, url(plain, "bodies") + method),
                         new Variant("Swell" + what, url(swell, "bodies") + method));
                 measure(variants, script, CONNECTIONS_FOR_BODIES, isQuick);
-                addRows(report, table, variants, CONNECTIONS_FOR_BODIES, leastShare);
+                addRows(report, table, variants, CONNECTIONS_FOR_BODIES, OptionalDouble.empty());
             }
             report.table(table);
             swell.requireCleanLog();
         }
     }
 
-    private static ChildJvm bodyNode(String name, List<String> options, String... arguments) {
-        return ChildJvm.start(name, BodyNode.class, HEAP_MEBIBYTES, options, arguments);
+    private static ChildJvm bodyNode(String name, String... arguments) {
+        return ChildJvm.start(name, BodyNode.class, HEAP_MEBIBYTES, arguments);
     }
 
     private static String port(ChildJvm node) {

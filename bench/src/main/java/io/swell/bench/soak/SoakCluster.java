@@ -10,7 +10,7 @@ import io.swell.Swell;
 import io.swell.bench.Rig;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.jvm.ChildJvm;
-import io.swell.bench.nodes.PoolProcesses;
+import io.swell.bench.jvm.PoolProcesses;
 import io.swell.node.NodeMain;
 import io.swell.shared.protocol.ClusterStatus;
 import java.io.IOException;

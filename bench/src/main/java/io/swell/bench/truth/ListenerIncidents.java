@@ -18,10 +18,8 @@ final class ListenerIncidents {
 
     private ListenerIncidents() {}
 
-    /** None for another version, whose classes those benches cannot use. */
     static List<String> brokers(BenchMain.Call call) {
         return BROKERS.stream()
-                .filter(any -> call.file("--beside").isEmpty())
                 .filter(broker -> call.includes("incidents") || call.includes(broker))
                 .toList();
     }

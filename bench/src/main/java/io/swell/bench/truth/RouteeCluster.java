@@ -7,7 +7,6 @@ import io.swell.bench.jvm.BenchCluster;
 import io.swell.bench.jvm.BenchFailure;
 import io.swell.bench.jvm.BenchNode;
 import io.swell.bench.jvm.ChildJvm;
-import io.swell.bench.jvm.OtherVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -20,7 +19,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** A JVM with the callers and the controller, and one with the replicas. */
 final class RouteeCluster implements AutoCloseable {
@@ -40,12 +38,10 @@ final class RouteeCluster implements AutoCloseable {
     private final ChildJvm callers;
     private final ChildJvm replicas;
 
-    /** @param otherJars of another version of Swell */
-    RouteeCluster(List<Deployment> deployments, Optional<Path> otherJars, Path logs) {
+    RouteeCluster(List<Deployment> deployments, Path logs) {
         this.logs = logs;
         // The light compiler leaves the CPU to the load.
-        List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
-        otherJars.map(OtherVersion::withJars).ifPresent(options::addAll);
+        List<String> options = List.of("-XX:TieredStopAtLevel=1");
         String config = configuration(deployments);
         nodes = new BenchCluster(RouteeNode.class, HEAP_MIB, options);
         String endpoint = "swell.management { enabled = true, port = " + management + " }";

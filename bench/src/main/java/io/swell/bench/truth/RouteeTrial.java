@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -47,13 +46,13 @@ final class RouteeTrial {
         this.logs = logs;
     }
 
-    static List<RouteeRow> run(List<RouteeLoad> loads, Optional<Path> otherJars) throws IOException {
+    static List<RouteeRow> run(List<RouteeLoad> loads) throws IOException {
         List<Play> plays = loads.stream().flatMap(RouteeTrial::plays).toList();
         List<Deployment> deployments = Stream.concat(
                         Stream.of(WARM_UP), plays.stream().map(Play::deployment))
                 .toList();
         Path logs = Files.createTempDirectory("swell-routees");
-        try (RouteeCluster cluster = new RouteeCluster(deployments, otherJars, logs)) {
+        try (RouteeCluster cluster = new RouteeCluster(deployments, logs)) {
             System.err.println("logs and timelines: " + logs + "\nlive page: " + cluster.page());
             cluster.awaitReplicas();
             cluster.load(WARM_UP, 100, RouteeLoad.draw(new Random(1), 200, 0, 4).toList());

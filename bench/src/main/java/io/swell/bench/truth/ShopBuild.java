@@ -7,15 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The classes and libraries of {@code bench/truth}, which is a Maven project of its own, like a user's. */
 record ShopBuild(List<Path> classPath) {
 
-    /** @param otherJars of another version of Swell, in place of the installed one */
-    static ShopBuild of(Path project, Optional<Path> otherJars) throws IOException, InterruptedException {
+    static ShopBuild of(Path project) throws IOException, InterruptedException {
         Path listed = project.resolve("target/libraries");
         try (Stream<Path> sources = Files.walk(project.resolve("src"))) {
             if (Stream.concat(sources, Stream.of(project.resolve("pom.xml")))
@@ -38,23 +36,8 @@ record ShopBuild(List<Path> classPath) {
         List<Path> path = new ArrayList<>(List.of(project.resolve("target/classes")));
         Stream.of(Files.readString(listed).split(File.pathSeparator, -1))
                 .map(Path::of)
-                .filter(jar -> otherJars.isEmpty() || !isOfSwell(jar))
                 .forEach(path::add);
-        if (otherJars.isPresent()) {
-            try (Stream<Path> jars = Files.list(otherJars.get().toAbsolutePath())) {
-                jars.filter(jar -> !jar.getFileName()
-                                .toString()
-                                .matches("(swell-(node|sharding|kubernetes|testkit)|logback|netty)-.*"))
-                        .sorted()
-                        .forEach(path::add);
-            }
-        }
         return new ShopBuild(path);
-    }
-
-    /** A version brings its own Jackson 2, whose modules must match. */
-    private static boolean isOfSwell(Path jar) {
-        return jar.getFileName().toString().matches("swell-.*|jackson-.*-2\\..*");
     }
 
     /** The command for one of its classes. The light compiler leaves the CPU to the load. */

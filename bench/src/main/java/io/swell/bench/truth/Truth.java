@@ -28,7 +28,6 @@ import java.util.stream.Stream;
 /**
  * Loads real JVMs from outside, and compares the callers' clock with Swell's counts, health and named cause. It then follows Swell's advice, and
  * scales ordinary actors. {@code --only} takes ways, troubles, actors and rows, as in {@code webflux,heap,mvc/lock,stashes}.
- * {@code --beside} takes the jars of another version.
  */
 public final class Truth implements Bench {
 
@@ -107,7 +106,7 @@ public final class Truth implements Bench {
         List<RouteeRow> routees;
         try {
             results = needsShop ? runWays(ways, trials, call) : new Results(List.of(), List.of());
-            routees = loads.isEmpty() ? List.of() : RouteeTrial.run(loads, call.file("--beside"));
+            routees = loads.isEmpty() ? List.of() : RouteeTrial.run(loads);
         } catch (BenchFailure e) {
             throw e;
         } catch (Exception e) {
@@ -155,8 +154,7 @@ public final class Truth implements Bench {
     }
 
     private static Results runWays(List<WayIn> ways, List<Trial> trials, BenchMain.Call call) throws Exception {
-        ShopBuild build =
-                ShopBuild.of(Path.of(System.getProperty("bench.root"), "bench", "truth"), call.file("--beside"));
+        ShopBuild build = ShopBuild.of(Path.of(System.getProperty("bench.root"), "bench", "truth"));
         Path logs = Files.createTempDirectory("swell-truth");
         System.err.println("logs: " + logs);
         ExecutorService lanes = Executors.newFixedThreadPool(Math.max(1, call.number("--jvms", 4)));

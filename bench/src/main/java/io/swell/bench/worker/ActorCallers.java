@@ -31,11 +31,6 @@ final class ActorCallers {
             swell.deployments {
               caller-actor { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }
               peer-actor { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }
-            }
-            """;
-
-    static final String OF_ROUTERS = """
-            swell.deployments {
               caller-routee { replicas = 1, resources.cpu = null }
               peer-routee { replicas = 1, resources.cpu = null }
               caller-limited { max-ongoing-requests = 1000, replicas = 1, resources.cpu = null }

@@ -33,8 +33,7 @@ import java.util.function.LongFunction;
  * Main class of the two nodes of the calls bench, the caller and its peer. Each has deployments, an actor and a
  * sharded entity, which answer a number with the same number.
  *
- * <p>Arguments: own port, port of the caller, port of the peer, and whether there are routers and sharded entities. Another
- * version of Swell runs without them.
+ * <p>Arguments: own port, port of the caller, and port of the peer.
  */
 public final class CallNode {
 
@@ -73,17 +72,11 @@ public final class CallNode {
     /** By kind and receiver, such as {@code ask peer}. */
     private final Map<String, Caller> callers = new HashMap<>();
 
-    private CallNode(int port, int callerPort, int peerPort, boolean hasAllKinds) {
+    private CallNode(int port, int callerPort, int peerPort) {
         String node = port == callerPort ? "caller" : "peer";
         String roles = (port == callerPort ? "controller, " : "") + "handle, replica, " + node;
         ActorSystem<Void> system = NodeMain.start(BenchNode.config(
-                port,
-                callerPort,
-                roles,
-                CONFIGURATION
-                        + BenchServices.CONFIGURATION
-                        + ActorCallers.CONFIGURATION
-                        + (hasAllKinds ? ActorCallers.OF_ROUTERS : "")));
+                port, callerPort, roles, CONFIGURATION + BenchServices.CONFIGURATION + ActorCallers.CONFIGURATION));
         Swell.get(system).registerHandler(node, context -> new Echo());
         Swell.get(system).registerHandler(node + "-behavior", context -> RequestHandler.ofBehavior(echoHandler()));
         Map<String, LongFunction<CompletionStage<Long>>> callable = new HashMap<>();
@@ -91,9 +84,7 @@ public final class CallNode {
         ActorRef<Ask> echo = system.systemActorOf(echo(), ACTOR, DispatcherSelector.defaultDispatcher());
         ActorCallers actors = new ActorCallers(system, callers);
         actors.startHandles(node);
-        if (hasAllKinds) {
-            actors.startRouters(node, echo);
-        }
+        actors.startRouters(node, echo);
         for (String called : new String[] {"caller", "peer"}) {
             callable.put("swell " + called, deployment(system, called));
             callable.put("behavior " + called, deployment(system, called + "-behavior"));
@@ -103,19 +94,14 @@ public final class CallNode {
             callable.put(
                     "ask " + called,
                     number -> AskPattern.ask(actor, replyTo -> new Ask(number, replyTo), TIMEOUT, system.scheduler()));
-            if (hasAllKinds) {
-                callable.put("entity " + called, ShardedEcho.on(called, system, TIMEOUT));
-            }
+            callable.put("entity " + called, ShardedEcho.on(called, system, TIMEOUT));
         }
         callable.forEach((name, called) -> callers.put(name, (inFlight, end) -> callFromThread(called, inFlight, end)));
     }
 
     public static void main(String[] arguments) {
         CallNode node = new CallNode(
-                Integer.parseInt(arguments[0]),
-                Integer.parseInt(arguments[1]),
-                Integer.parseInt(arguments[2]),
-                Boolean.parseBoolean(arguments[3]));
+                Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
         new ChildCommands().on("call", node::call).serve();
     }
 

@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** An ordinary web application, which runs with and without Swell. */
 @SpringBootApplication
-@RestController("pages") // the bean of a service has the name of its deployment, shop
+@RestController
 public class Shop {
 
     @Entity(name = "Book")

@@ -13,7 +13,7 @@ import java.util.Map;
 /** The processors of a simulated node, measured once a second as its host would. */
 final class PlayedProcessors {
 
-    /** Of Swell itself on a member of a cluster, by {@code bench/web/run join}. Requests get the rest. */
+    /** Of Swell itself on a member of a cluster. Requests get the rest. */
     private static final double OWN_CPU = 0.04;
 
     /** The share of its processors from which a host calls them used up. */

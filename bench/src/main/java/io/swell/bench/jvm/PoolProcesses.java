@@ -1,4 +1,4 @@
-package io.swell.bench.nodes;
+package io.swell.bench.jvm;
 
 import io.swell.bench.Rig;
 import java.time.Duration;
@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Counts the processes of the pool in the operating system, without asking Swell. It also follows those whose parent has died. */
+/** Counts the processes of the pool in the operating system, without asking Swell. */
 public final class PoolProcesses implements AutoCloseable {
 
     /** The option by which the JVMs of the pool are known. */
@@ -15,8 +15,6 @@ public final class PoolProcesses implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(200);
 
     private final Set<ProcessHandle> living = new HashSet<>();
-    private long countedNanos = System.nanoTime();
-    private double seconds;
     private int started;
     private int most;
     private volatile boolean isClosed;
@@ -35,9 +33,6 @@ public final class PoolProcesses implements AutoCloseable {
     }
 
     private synchronized void count() {
-        long now = System.nanoTime();
-        seconds += living.size() * ((now - countedNanos) / 1e9);
-        countedNanos = now;
         living.removeIf(process -> !isOfPool(process));
         ProcessHandle.current()
                 .descendants()
@@ -51,10 +46,6 @@ public final class PoolProcesses implements AutoCloseable {
         return process.info().commandLine().orElse("").contains(" " + MARK + " ");
     }
 
-    synchronized int living() {
-        return living.size();
-    }
-
     public synchronized Set<Long> pids() {
         return living.stream().map(ProcessHandle::pid).collect(Collectors.toSet());
     }
@@ -65,16 +56,6 @@ public final class PoolProcesses implements AutoCloseable {
 
     public synchronized int most() {
         return most;
-    }
-
-    synchronized void forgetMost() {
-        most = living.size();
-    }
-
-    /** The sum of their lifetimes so far. */
-    synchronized double seconds() {
-        count();
-        return seconds;
     }
 
     @Override
