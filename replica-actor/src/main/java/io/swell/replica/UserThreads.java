@@ -23,10 +23,7 @@ final class UserThreads extends ExecutorServiceConfigurator {
     UserThreads(Config dispatcher, DispatcherPrerequisites prerequisites) {
         super(dispatcher, prerequisites);
         this.most = dispatcher.getInt("thread-pool-executor.fixed-pool-size");
-        // Up to version 0.8, the key was in the dispatcher's section.
-        this.virtual = dispatcher.hasPath("virtual-threads")
-                ? dispatcher.getBoolean("virtual-threads")
-                : prerequisites.settings().config().getBoolean("swell.replica-host.virtual-threads");
+        this.virtual = prerequisites.settings().config().getBoolean("swell.replica-host.virtual-threads");
     }
 
     @Override

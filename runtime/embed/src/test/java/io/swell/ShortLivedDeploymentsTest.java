@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Timeout;
 /** Tenants come and go: each is applied, called once, and removed. {@code -Dtests.tenants=10000} sets their number. */
 class ShortLivedDeploymentsTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** What is left of a stopped replica stays in the heap for over a minute. */
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
     private static final int TENANTS = Integer.getInteger("tests.tenants", 1_000);
     private static final int AT_A_TIME = 20;
 
@@ -50,7 +52,7 @@ class ShortLivedDeploymentsTest {
     void heapAndThreadsStayLevel() throws Exception {
         try (ManagedNode node = ManagedNode.start("swell.deployments.other.autoscaling.min-replicas = 0")) {
             node.order("/deployments/other/resume", ""); // waits until a controller runs
-            visitAll(node.swell(), "first-", 200);
+            visitAll(node.swell(), "first-", 50);
             JvmUse first = JvmUse.now();
 
             visitAll(node.swell(), "second-", TENANTS);

@@ -18,8 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each deployment has a pool of its own, so blocking code does not delay other deployments. */
 final class UserDispatchersTest {
@@ -142,11 +140,11 @@ final class UserDispatchersTest {
         assertThat(most).as("tasks that ran at the same time").isEqualTo(3);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"swell.replica-host", DEFAULT})
-    void threadsAreVirtualIfConfigured(String section) throws Exception {
-        ActorTestKit virtual = ActorTestKit.create(
-                ConfigFactory.parseString(section + ".virtual-threads = true").withFallback(ConfigFactory.load()));
+    @Test
+    void threadsAreVirtualIfConfigured() throws Exception {
+        ActorTestKit virtual =
+                ActorTestKit.create(ConfigFactory.parseString("swell.replica-host.virtual-threads = true")
+                        .withFallback(ConfigFactory.load()));
         try {
             String dispatcher = new UserDispatchers(virtual.system(), DEFAULT, any -> {}).of(WORKS, 1);
             String thread = CompletableFuture.supplyAsync(

@@ -6,6 +6,7 @@ import io.swell.shared.config.hocon.Require;
 import io.swell.shared.config.hocon.ValueType;
 import io.swell.shared.id.DeploymentId;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -74,10 +75,12 @@ public record ReplicaHostSettings(
 
     /** Reads the content of {@code swell.replica-host}; Akka reads the dispatchers in it. */
     static Optional<ReplicaHostSettings> read(ConfigSection section) {
-        section.permit("user-code-dispatcher");
-        // Only checked here; the threads are made from Akka's settings.
-        section.read("virtual-threads", ValueType.TRUTH);
-        section.read("virtual-threads-for-services", ValueType.TRUTH);
+        ConfigSection dispatcher = section.section("user-code-dispatcher");
+        // Only checked here; the threads are made from Akka's settings. Akka would ignore these keys in a dispatcher.
+        for (String key : List.of("virtual-threads", "virtual-threads-for-services")) {
+            section.read(key, ValueType.TRUTH);
+            dispatcher.require(!dispatcher.keys().contains(key), key, "must stand directly under swell.replica-host");
+        }
         return section.build(() -> new ReplicaHostSettings(
                 section.part(ResourceAmounts.read(section.section("resources"), AUTO), ResourceAmounts.NONE),
                 section.duration("report-interval"),

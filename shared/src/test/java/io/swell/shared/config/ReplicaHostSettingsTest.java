@@ -7,6 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ReplicaHostSettingsTest {
 
@@ -29,6 +30,15 @@ final class ReplicaHostSettingsTest {
                         true,
                         false,
                         Duration.ofSeconds(60)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"virtual-threads", "virtual-threads-for-services"})
+    void aKeyForThreadsIsRefusedInTheDispatcher(String key) {
+        String path = "swell.replica-host.user-code-dispatcher." + key;
+
+        assertThat(Reading.problems(path + " = true"))
+                .containsExactly(path + " must stand directly under swell.replica-host, was: true");
     }
 
     @Test

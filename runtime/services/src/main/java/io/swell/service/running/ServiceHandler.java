@@ -288,7 +288,7 @@ final class ServiceHandler implements MethodHandler {
     @Override
     public CompletionStage<Void> check() {
         CompletableFuture<Void> checked = new CompletableFuture<>();
-        threads.execute(() -> {
+        threads.executeCheck(() -> {
             try {
                 if (service instanceof HealthCheck health) {
                     health.check();
