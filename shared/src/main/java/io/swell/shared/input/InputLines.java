@@ -1,19 +1,16 @@
 package io.swell.shared.input;
 
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.Reader;
-import java.util.zip.ZipException;
+import java.nio.charset.CharacterCodingException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads numbered lines of limited length. */
 public final class InputLines implements Closeable {
 
     private final String source;
-    private final InputStream bytes;
-    private @Nullable Reader reader;
+    private final Reader reader;
     private final int longest;
     private final StringBuilder line = new StringBuilder();
     private long number;
@@ -21,31 +18,27 @@ public final class InputLines implements Closeable {
     private boolean endedWithCr;
 
     /**
-     * Decodes the text with {@link InputDecoder}.
-     *
      * @param source name for messages
      * @param longest a longer line, in characters, is refused
      */
-    public InputLines(String source, InputStream bytes, int longest) {
+    public InputLines(String source, Reader reader, int longest) {
         this.source = source;
-        this.bytes = bytes;
+        this.reader = reader;
         this.longest = longest;
     }
 
     /**
      * The next line without its end, or null after the last.
      *
-     * @throws BadInput if it is too long or its compressed data are broken
+     * @throws BadInput if it is too long or cannot be decoded
      */
     public @Nullable String next() throws IOException {
         number++;
         line.setLength(0);
         try {
             return readLine();
-        } catch (EOFException e) {
-            throw refuse("compressed data", "must be complete", "cut off");
-        } catch (ZipException e) {
-            throw refuse("compressed data", "must be valid gzip", e.getMessage());
+        } catch (CharacterCodingException _) {
+            throw BadInput.of(source, "must be text in UTF-8", "other bytes");
         }
     }
 
@@ -60,9 +53,6 @@ public final class InputLines implements Closeable {
     }
 
     private @Nullable String readLine() throws IOException {
-        if (reader == null) {
-            reader = InputDecoder.text(InputDecoder.unzipped(bytes));
-        }
         int c = reader.read();
         if (endedWithCr && c == '\n') {
             c = reader.read();
@@ -83,6 +73,6 @@ public final class InputLines implements Closeable {
 
     @Override
     public void close() throws IOException {
-        bytes.close();
+        reader.close();
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,7 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,13 +26,21 @@ final class ConfigurationFileTest {
     @TempDir
     private Path folder;
 
-    @ParameterizedTest(name = "{0}")
-    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "windows-1252, false"})
-    void readsCommonEncodings(String charset, boolean isMarked) throws IOException {
-        String text = (isMarked ? "\uFEFF" : "") + BOTS;
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\uFEFF"})
+    void readsUtf8WithAndWithoutAByteOrderMark(String mark) throws IOException {
+        assertThat(replicas(save("bots.conf", mark + BOTS))).isEqualTo(Map.of("bots", 3));
+        assertThat(replicas(save("bots.properties", mark + "bots.replicas=3"))).isEqualTo(Map.of("bots", 3));
+    }
 
-        assertThat(replicas(save("bots.conf", text.getBytes(Charset.forName(charset)))))
-                .isEqualTo(Map.of("bots", 3));
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "windows-1252"})
+    void refusesOtherEncodings(Charset charset) throws IOException {
+        Path file = save("bots.conf", BOTS.getBytes(charset));
+
+        assertThat(Reading.problemsOf(() -> ConfigurationFile.read(file)))
+                .extracting(ConfigProblem::toString)
+                .containsExactly(file + " must be text in UTF-8: save it in that encoding");
     }
 
     @ParameterizedTest(name = "{index}")
@@ -43,20 +49,9 @@ final class ConfigurationFileTest {
                 "a {\r\n replicas = 3\r\n}\r\n",
                 "a {\r replicas = 3\r}\r",
                 "{\"a\": {\"replicas\": 3,},}",
-                "\u001B[32ma\u001B[0m { replicas = 3 }"
             })
-    void readsAnyLineEndsTrailingCommasAndTerminalColours(String text) throws IOException {
+    void readsAnyLineEndsAndTrailingCommas(String text) throws IOException {
         assertThat(replicas(save("a.json", text))).isEqualTo(Map.of("a", 3));
-    }
-
-    @Test
-    void readsCompressedFiles() throws IOException {
-        Path file = folder.resolve("bots.conf.gz");
-        try (OutputStream zipped = new GZIPOutputStream(Files.newOutputStream(file))) {
-            zipped.write(BOTS.getBytes(StandardCharsets.UTF_8));
-        }
-
-        assertThat(replicas(file)).isEqualTo(Map.of("bots", 3));
     }
 
     @Test
@@ -123,8 +118,6 @@ final class ConfigurationFileTest {
             value = {
                 "bots:\\n  autoscaling:\\n    max-replicas: 3 ! is YAML, must be HOCON or JSON",
                 "list:\\n\\n  # first\\n  - bots\\n  - cars ! is YAML, must be HOCON or JSON",
-                "bots { note = \"Gr\u00FC\u00DFe\" } ! must be saved as UTF-8: some letters are of another encoding",
-                "PK\\0\\0 ! must be text in UTF-8, or in UTF-16 with a byte-order mark",
                 "include \"bots.conf\" ! must not include itself",
                 "include required(\"gone.conf\") ! cannot be read: it must include gone.conf, which does not exist (FILE)",
                 "a { b = 1 ! cannot be read: it ends before everything that was opened is closed, was: a { b = 1 (FILE:1)",
@@ -135,8 +128,8 @@ final class ConfigurationFileTest {
                 "[1, 2] ! cannot be read: it must be an object, not a list, was: [1, 2] (FILE:1)",
             })
     void refusesAnUnreadableFileWithItsCause(String text, String rule) throws IOException {
-        String unescaped = text.replace("\\n", "\n").replace("\\0", "\0");
-        Path file = save("bots.conf", unescaped.getBytes(StandardCharsets.ISO_8859_1));
+        String unescaped = text.replace("\\n", "\n");
+        Path file = save("bots.conf", unescaped);
 
         assertThat(Reading.problemsOf(() -> ConfigurationFile.read(file)))
                 .extracting(ConfigProblem::toString)

@@ -2,7 +2,7 @@ package io.swell.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.shared.input.InputDecoder;
+import io.swell.shared.input.InputFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -72,7 +72,7 @@ public final class RecordedLoads {
         if (!Files.exists(file)) {
             Assumptions.abort("skipped: a recorded load, for " + file + " is not there");
         }
-        try (InputStream bytes = InputDecoder.open(file)) {
+        try (InputStream bytes = InputFiles.open(file)) {
             List<String> lines = new String(bytes.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .toList();

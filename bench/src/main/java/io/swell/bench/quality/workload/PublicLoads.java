@@ -1,12 +1,16 @@
 package io.swell.bench.quality.workload;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.swell.cli.table.Table;
 import io.swell.shared.input.BadInput;
-import io.swell.shared.input.InputDecoder;
+import io.swell.shared.input.InputFiles;
 import io.swell.simulator.Trace;
 import io.swell.simulator.trace.ServiceLaw;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,10 +69,16 @@ public final class PublicLoads {
     }
 
     private static Trace read(Path file, Recording recording, RandomGenerator random) {
-        try (InputStream bytes = InputDecoder.open(file)) {
+        try (InputStream bytes = InputFiles.open(file)) {
             List<String> columns = recording.columns();
             String rule = "must be " + String.join(",", columns);
-            return recording.read(Table.open(file.toString(), InputDecoder.text(bytes), columns::equals, rule), random);
+            return recording.read(
+                    Table.open(
+                            file.toString(),
+                            new BufferedReader(new InputStreamReader(bytes, UTF_8)),
+                            columns::equals,
+                            rule),
+                    random);
         } catch (IOException e) {
             throw BadInput.of(file.toString(), "must be a file that can be read", e);
         }

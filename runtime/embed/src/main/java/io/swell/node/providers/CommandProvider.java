@@ -85,8 +85,7 @@ public final class CommandProvider implements NodeProvider {
         boolean isScaledToZero = false;
         Set<String> surge = new HashSet<>();
         List<Exit> exits = new ArrayList<>();
-        for (String line :
-                output.replace("\uFEFF", "").lines().map(String::strip).toList()) {
+        for (String line : output.lines().map(String::strip).toList()) {
             String[] words = line.split("\\s+", 2);
             String rest = words.length > 1 ? words[1] : "";
             String key = words[0].toLowerCase(Locale.ROOT);

@@ -42,7 +42,7 @@ class CommandProviderTest {
     void readsAListingInAnyLetterCaseAndLineEnding() throws IOException {
         assertThat(CommandProvider.parse(String.join(
                         "\r\n",
-                        "\uFEFFOrdered 3",
+                        "Ordered 3",
                         "",
                         "node\ti-1\tRUNNING",
                         "node i-2 starting no \u001b room",

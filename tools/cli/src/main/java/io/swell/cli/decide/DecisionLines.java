@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * Passes steps to a dry run, line by line, and writes its answers. Each answer is written before the next line is read,
@@ -42,7 +43,7 @@ public final class DecisionLines {
      * @throws io.swell.shared.input.BadInput at the first line that breaks a rule; those before it have been answered
      */
     public void answerAll(InputStream in) throws IOException {
-        try (InputLines lines = new InputLines("stdin", in, LONGEST_LINE)) {
+        try (InputLines lines = new InputLines("stdin", new UnicodeReader(in), LONGEST_LINE)) {
             for (@Nullable String line = lines.next(); line != null; line = lines.next()) {
                 if (!line.isBlank()) {
                     answer(lines, StepJson.parse(lines, line));

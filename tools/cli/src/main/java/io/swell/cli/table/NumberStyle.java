@@ -16,8 +16,8 @@ final class NumberStyle {
     static final NumberStyle POINT = new NumberStyle('.', ',');
     static final NumberStyle COMMA = new NumberStyle(',', '.');
 
-    /** Spaces of several widths, apostrophes, and what a no-break space of a legacy code page becomes. */
-    private static final String GROUPING = " \u00a0\u2009\u202f'\u2019\ufffd";
+    /** Spaces of several widths, and apostrophes. */
+    private static final String GROUPING = " \u00a0\u2009\u202f'\u2019";
 
     private final char decimal;
     private final char group;

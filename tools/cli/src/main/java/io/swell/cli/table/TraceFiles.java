@@ -2,7 +2,7 @@ package io.swell.cli.table;
 
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.input.BadInput;
-import io.swell.shared.input.InputDecoder;
+import io.swell.shared.input.InputFiles;
 import io.swell.shared.recording.RecordingReader;
 import io.swell.simulator.trace.LoadedTrace;
 import io.swell.simulator.trace.RequestLimit;
@@ -10,6 +10,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class TraceFiles {
         RequestLimit limit = RequestLimit.ofProcess();
         RecordingFiles recordings = new RecordingFiles(options.deployment(), warnings);
         for (Path file : files) {
-            try (InputStream bytes = InputDecoder.open(file)) {
+            try (InputStream bytes = InputFiles.open(file)) {
                 if (RecordingReader.isRecording(bytes)) {
                     recordings.read(file, bytes);
                 } else if (files.size() == 1) {
@@ -62,7 +63,7 @@ public final class TraceFiles {
             if (!Files.isRegularFile(file)) {
                 return Optional.empty();
             }
-            try (InputStream bytes = InputDecoder.open(file)) {
+            try (InputStream bytes = InputFiles.open(file)) {
                 if (!RecordingReader.isRecording(bytes)) {
                     return Optional.empty();
                 }
@@ -77,8 +78,13 @@ public final class TraceFiles {
     }
 
     private static BadInput unreadable(Path file, @Nullable IOException cause) {
-        return cause instanceof EOFException || cause instanceof ZipException
-                ? BadInput.of(file.toString(), "must be complete and valid gzip", "damaged or cut off")
-                : BadInput.of(file.toString(), "must be a file that can be read", String.valueOf(cause));
+        return switch (cause) {
+            case EOFException _, ZipException _ ->
+                BadInput.of(file.toString(), "must be complete and valid gzip", "damaged or cut off");
+            case CharacterCodingException _ ->
+                BadInput.of(file.toString(), "must be text in UTF-8, such as Excel's \"CSV UTF-8\"", "other bytes");
+            case null, default ->
+                BadInput.of(file.toString(), "must be a file that can be read", String.valueOf(cause));
+        };
     }
 }

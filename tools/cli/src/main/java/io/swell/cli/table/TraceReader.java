@@ -4,7 +4,6 @@ import io.swell.cli.table.TraceColumns.Column;
 import io.swell.cli.table.TraceColumns.Meaning;
 import io.swell.cli.text.Figures;
 import io.swell.shared.input.BadInput;
-import io.swell.shared.input.InputDecoder;
 import io.swell.simulator.Trace;
 import io.swell.simulator.trace.LoadedTrace;
 import io.swell.simulator.trace.RequestLimit;
@@ -25,9 +24,10 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
- * Reads a table or an access log as the requests of a simulation. Makes a trace of a table, in four steps: {@link InputDecoder} makes
+ * Reads a table or an access log as the requests of a simulation. Makes a trace of a table, in four steps: {@link UnicodeReader} makes
  * text of bytes, {@link Table} rows of text, {@link TraceCells} times and numbers of cells, and this class requests of those. A row is
  * one request, or a number of requests. An {@link AccessLog} takes the place of the two steps in the middle.
  */
@@ -79,7 +79,9 @@ final class TraceReader {
      * @throws BadInput naming line, column, rule and value where something is wrong
      */
     LoadedTrace read(InputStream bytes) throws IOException {
-        BufferedReader text = InputDecoder.text(bytes);
+        // UTF-8, or UTF-16 if a byte-order mark declares it, as in Excel's "Unicode Text". It throws for bytes that do
+        // not fit.
+        BufferedReader text = new BufferedReader(new UnicodeReader(bytes));
         Optional<AccessLog> log = AccessLog.recognise(text);
         if (log.isPresent()) {
             return logged(log.get());

@@ -15,6 +15,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,6 +203,24 @@ class TraceReaderTest {
         assertThat(arrivals(trace)).containsExactly(0, 1.5, 61.5);
         assertThat(services(trace)).containsExactly(new double[] {0.25, 2, 1.234}, within(1e-12));
         assertThat(warnings).allMatch(warning -> warning.endsWith("(3 rows)") || form.startsWith("a title"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void readsWhatExcelSavesWithAByteOrderMark(Charset charset) throws IOException {
+        byte[] table = "\ufeffarrival_s;service_s;Größe\r\n3;0,25;ä\r\n4;1,5;ö\r\n".getBytes(charset);
+
+        assertThat(services(load(table, "", Map.of(), 1).trace())).containsExactly(0.25, 1.5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 50_000})
+    void refusesBytesThatAreNotUtf8(int rowsBefore) {
+        String table = "arrival_s;service_s\n" + "1;2\n".repeat(rowsBefore) + "1\u00a0000;2\n";
+
+        assertThatThrownBy(() -> load(table.getBytes(StandardCharsets.ISO_8859_1), "", Map.of(), 1))
+                .isInstanceOf(BadInput.class)
+                .hasMessageContaining("t.csv must be text in UTF-8");
     }
 
     @Test
