@@ -6,6 +6,7 @@ import static io.swell.http.Client.headFor;
 import static io.swell.http.Client.request;
 import static io.swell.http.TestNode.eventually;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -84,7 +85,7 @@ class CallsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ISO-8859-1,'',;charset=latin1", "UTF-8,\uFEFF,''", "UTF-16LE,\uFEFF,''", "UTF-16,'',; charset=utf-16"})
+    @CsvSource({"ISO-8859-1,'',;charset=latin1", "UTF-8,\uFEFF,''", "UTF-16,'',; charset=utf-16"})
     void readsOtherCharsets(Charset charset, String mark, String parameter) throws IOException {
         byte[] body = (mark + "\"Größe\"").getBytes(charset);
 
@@ -97,6 +98,7 @@ class CallsTest {
     @Test
     void refusesBytesThatAreNotOfTheCharset() throws IOException {
         post("\"Größe\"".getBytes(ISO_8859_1)).isProblem(400, "not valid UTF-8");
+        post("\"a\"".getBytes(UTF_16), "Content-Type: application/json").isProblem(400, "not valid UTF-8");
         assertThat(node.post("/shop/echo", "\"\uFFFD\"").result().asText()).isEqualTo("\uFFFD");
     }
 

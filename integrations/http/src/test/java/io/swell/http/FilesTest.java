@@ -20,6 +20,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -140,18 +141,16 @@ class FilesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            KOI8-R       | чай  | ''                   | ''           | text/plain; Charset="koi8-r"
-            Shift_JIS    | 表示 | ; charset=Shift_JIS  | ''           | text/plain
-            windows-1251 | чай  | ''                   | windows-1251 | ''
-            ISO-8859-1   | thé  | ; charset=ISO-8859-1 | ''           | ''
-            UTF-8        | thé  | ; charset=ISO-8859-1 | ''           | ''
+            KOI8-R     | чай  | ''                   | text/plain; Charset="koi8-r"
+            Shift_JIS  | 表示 | ; charset=Shift_JIS  | text/plain
+            ISO-8859-1 | thé  | ; charset=ISO-8859-1 | ''
+            UTF-8      | thé  | ; charset=ISO-8859-1 | text/plain; charset=UTF-8
             """)
-    void textIsReadInTheCharsetOfItsPartOrForm(String charset, String title, String ofForm, String hidden, String type)
+    void textIsReadInTheCharsetOfItsPartOrForm(String charset, String title, String ofForm, String type)
             throws Exception {
         String part = "\r\n--b\r\nContent-Disposition: form-data; name=";
-        String form = part + "pages[]; filename=1\r\nContent-Type: video/*\r\n\r\na"
-                + part + "title\r\nContent-Type: " + type + "\r\n\r\n" + title
-                + (hidden.isEmpty() ? "" : part + "_charset_\r\n\r\n" + hidden) + "\r\n--b--";
+        String form = part + "pages[]; filename=1\r\nContent-Type: video/*\r\n\r\na" + part + "title\r\nContent-Type: "
+                + type + "\r\n\r\n" + title + "\r\n--b--";
 
         assertThat(text(post(
                         "/shop/merge",
@@ -160,11 +159,22 @@ class FilesTest {
                 .isEqualTo("\"" + title + "[Blob[1, video/*, 1 bytes]]\"");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"/shop/merge?title=th%C3%A9", "/shop/merge?title=th%E9"})
-    void aFormTakesArgumentsFromItsUrl(String url) throws Exception {
+    @Test
+    void aFormTakesArgumentsFromItsUrl() throws Exception {
+        String url = "/shop/merge?title=th%C3%A9";
         assertThat(text(form(url, "name=pages", "a"))).startsWith("\"thé[Blob");
         assertThat(text(form(url, "name=pages", "a", "name=title", "tea"))).contains("must be given once");
+    }
+
+    @Test
+    void textThatIsNotOfItsCharsetIsRefused() throws Exception {
+        String part = "\r\n--b\r\nContent-Disposition: form-data; name=";
+        String latin = part + "pages\r\n\r\na" + part + "title\r\n\r\nthé\r\n--b--";
+
+        assertThat(text(post("/shop/merge", FORM, latin.getBytes(StandardCharsets.ISO_8859_1))))
+                .contains("\"status\":400", "title must be text in UTF-8");
+        assertThat(text(form("/shop/merge?title=th%E9", "name=pages", "a")))
+                .contains("\"status\":400", "the query is not valid UTF-8");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.swell.node.management;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.StatusCode;
@@ -13,6 +15,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import io.swell.shared.input.BadInput;
 import io.swell.shared.input.DurationText;
+import io.swell.shared.input.StrictText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -35,14 +38,16 @@ public final class RequestBody {
 
     private RequestBody() {}
 
-    /** Fails with a {@link Refusal} if the body is too large, too slow or incomplete. */
+    /** Fails with a {@link Refusal} if the body is too large, too slow, incomplete or not UTF-8. */
     public static CompletionStage<String> read(HttpRequest request, ActorSystem<?> system) {
         return read(request, system, MOST_BYTES);
     }
 
     /** The same with another limit. */
     public static CompletionStage<String> read(HttpRequest request, ActorSystem<?> system, int mostBytes) {
-        return bytes(request, system, mostBytes, TIMEOUT).thenApply(ByteString::utf8String);
+        return bytes(request, system, mostBytes, TIMEOUT)
+                .thenApply(bytes -> StrictText.of(bytes.asByteBuffer(), UTF_8)
+                        .orElseThrow(() -> Refusal.badRequest("body", "must be text in UTF-8", "other bytes")));
     }
 
     static CompletionStage<ByteString> bytes(

@@ -8,6 +8,7 @@ import io.swell.node.management.ManagedNode.Answer;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -353,6 +354,15 @@ class ManagementEndpointTest {
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.error()).startsWith("body must be one JSON object").contains(", was: " + body);
+    }
+
+    @Test
+    void refusesABodyThatIsNotUtf8() throws Exception {
+        Answer answer = node.send(HttpRequest.newBuilder(node.url().resolve("/deployments/echo/call"))
+                .POST(BodyPublishers.ofString("\"thé\"", StandardCharsets.ISO_8859_1)));
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.error()).startsWith("body must be text in UTF-8");
     }
 
     @Test

@@ -1,9 +1,9 @@
 package io.swell.service.outside;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.swell.shared.input.BadInput;
+import io.swell.shared.input.StrictText;
 import io.swell.shared.json.PayloadJson;
 import io.swell.shared.protocol.JsonCall;
 import io.swell.shared.protocol.service.Upload;
@@ -95,15 +95,8 @@ public final class BodyFormat {
     }
 
     private List<Upload.Item> parts(byte[] bytes, int size) {
-        List<FormPart> parts = Multipart.split(bytes, size, type.parameter("boundary"));
-        Charset ofForm = parts.stream()
-                .flatMap(part -> part.charsetOfForm().stream())
-                .findFirst()
-                .map(BodyFormat::charset)
-                .orElse(charset);
-        return parts.stream()
-                .filter(part -> part.charsetOfForm().isEmpty())
-                .map(part -> part.item(ofForm))
+        return Multipart.split(bytes, size, type.parameter("boundary")).stream()
+                .map(part -> part.item(charset))
                 .toList();
     }
 
@@ -112,7 +105,7 @@ public final class BodyFormat {
                 "",
                 size == bytes.length ? bytes : Arrays.copyOf(bytes, size),
                 isDefault() && !type.value().equals("text/plain") ? "" : contentType.strip(),
-                HeaderValue.parse(Encodings.text(details.disposition(), UTF_8)).fileName());
+                HeaderValue.parse(details.disposition()).fileName());
         return upload(List.of(file), details, notJson);
     }
 
@@ -121,8 +114,8 @@ public final class BodyFormat {
         details.parameters().forEach((name, values) -> {
             for (String value : values) {
                 items.add(new Upload.Item(
-                        Encodings.text(name, UTF_8),
-                        Encodings.text(value, UTF_8).getBytes(UTF_8),
+                        HeaderValue.text(name, UTF_8, "the query"),
+                        HeaderValue.text(value, UTF_8, "the query").getBytes(UTF_8),
                         "",
                         ""));
             }
@@ -132,20 +125,10 @@ public final class BodyFormat {
 
     /** Empty if the bytes are not of the charset. */
     private Optional<String> text(byte[] bytes, int size) {
-        Charset actual = hasMarkOfUtf16(bytes, size) && charset.equals(UTF_8) ? UTF_16 : charset;
-        if (!Encodings.isValid(ByteBuffer.wrap(bytes, 0, size), actual)) {
-            return Optional.empty();
-        }
-        String text = new String(bytes, 0, size, actual);
-        return Optional.of(text.startsWith("\uFEFF") ? text.substring(1) : text);
+        return StrictText.of(ByteBuffer.wrap(bytes, 0, size), charset);
     }
 
     private String notText() {
         return "the body is not valid " + charset + "; name its charset in Content-Type";
-    }
-
-    /** As in the files that Windows PowerShell writes. */
-    private static boolean hasMarkOfUtf16(byte[] bytes, int size) {
-        return size >= 2 && ((bytes[0] == -1 && bytes[1] == -2) || (bytes[0] == -2 && bytes[1] == -1));
     }
 }

@@ -1,6 +1,5 @@
 package io.swell.service.outside;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.swell.shared.input.BadInput;
@@ -9,20 +8,16 @@ import java.nio.charset.Charset;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
  * One part of a form, and what its headers mean. Each method throws {@link BadBody} if the meaning is unclear.
  *
- * <p>Text is decoded by the charset of its part, by the field {@code _charset_}, by the charset of the form, or else as
- * UTF-8. A file name is decoded by the form's charset, or else as Latin-1. A media type with a wildcard is passed on as
- * it is.
+ * <p>A field's text is in the charset of its part, or else of the form. Names are in UTF-8. A media type with a wildcard is passed on as it is.
  */
 final class FormPart {
 
     private static final Pattern FOLD = Pattern.compile("\r?\n(?=[ \t])");
-    private static final int LONGEST_CHARSET = 40;
 
     private final Map<String, String> headers = new HashMap<>();
     private final byte[] content;
@@ -53,63 +48,45 @@ final class FormPart {
         return headers.getOrDefault(name, "");
     }
 
-    /** The charset of the whole form, if this is the hidden field in which a browser names it. */
-    Optional<String> charsetOfForm() {
-        return HeaderValue.parse(header("content-disposition"))
-                        .parameter("name")
-                        .equals("_charset_")
-                ? Optional.of(new String(content, 0, Math.min(content.length, LONGEST_CHARSET), ISO_8859_1).strip())
-                : Optional.empty();
-    }
-
     Upload.Item item(Charset ofForm) {
-        HeaderValue disposition = HeaderValue.parse(Encodings.text(header("content-disposition"), ofForm));
+        HeaderValue disposition = HeaderValue.parse(header("content-disposition"));
         String name = disposition.decoded("name");
         if (name.isEmpty()) {
             throw new BadBody(400, "each part of a form must have Content-Disposition: form-data, with a name");
         }
         String fileName = disposition.fileName();
-        byte[] bytes = decodedContent();
+        requirePlainContent();
         // Mail libraries repeat the file's name here, and a media type has only ASCII.
         String type = header("content-type")
                 .replaceAll("(?i);\\s*+name=(\"[^\"]*+\"|[^;]*+)", "")
                 .replace('\t', ' ');
-        return new Upload.Item(name, bytes, fileName.isEmpty() ? typeOfField(type, bytes, ofForm) : type, fileName);
+        return new Upload.Item(name, content, fileName.isEmpty() ? typeOfField(type, ofForm) : type, fileName);
     }
 
     /** Only the replica knows whether a part is text, so the form's charset travels in the part's media type. */
-    private static String typeOfField(String written, byte[] bytes, Charset ofForm) {
+    private static String typeOfField(String written, Charset ofForm) {
         HeaderValue type = HeaderValue.parse(written);
         if (type.value().startsWith("multipart/")) {
             throw refusal(415, "Content-Type", "must not be multipart: send each file as a part of its own", written);
         }
         boolean inherits = (written.isEmpty() || type.value().startsWith("text/"))
                 && type.parameter("charset").isEmpty()
-                && !Encodings.actual(bytes, ofForm).equals(UTF_8);
+                && !ofForm.equals(UTF_8);
         return inherits ? (written.isEmpty() ? "text/plain" : written) + "; charset=" + ofForm : written;
     }
 
-    private byte[] decodedContent() {
+    private void requirePlainContent() {
         if (header("content-encoding").matches("(?i).*(gzip|deflate|compress|br|zstd).*")) {
             throw refusal(
                     415, "Content-Encoding", "must be left out: compress the whole body", header("content-encoding"));
         }
-        String encoding = header("content-transfer-encoding").toLowerCase(Locale.ROOT);
-        try {
-            return switch (encoding) {
-                case "", "7bit", "8bit", "binary" -> content;
-                case "base64" -> Encodings.base64(content);
-                case "quoted-printable" -> Encodings.quotedPrintable(content);
-                default ->
-                    throw refusal(
-                            415,
-                            "Content-Transfer-Encoding",
-                            "must be binary, 8bit, 7bit, base64 or quoted-printable",
-                            encoding);
-            };
-        } catch (IllegalArgumentException e) {
-            throw new BadBody(
-                    400, "a part is not valid " + encoding + ", although its Content-Transfer-Encoding says so");
+        String encoding = header("content-transfer-encoding");
+        if (!encoding.matches("(?i)|7bit|8bit|binary")) {
+            throw refusal(
+                    415,
+                    "Content-Transfer-Encoding",
+                    "must be binary, 8bit or 7bit: send the bytes as they are",
+                    encoding);
         }
     }
 

@@ -1,18 +1,17 @@
 package io.swell.service.outside;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.swell.shared.input.StrictText;
 import io.swell.shared.text.LogText;
 import io.swell.shared.text.ShortText;
 import io.swell.value.Blob;
 import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -26,10 +25,6 @@ public record HeaderValue(String value, Map<String, String> parameters) {
     /** Browsers do not escape a backslash, so it escapes only a quote. */
     private static final Pattern PARAMETER =
             Pattern.compile("\\G;[\\s;]*+([^\\s=;]++)\\s*+=\\s*+(?:\"((?:[^\"\\\\]++|\\\\\"?+)*+)\"\\s*+|([^;]*+))");
-
-    /** RFC 2047, as .NET and mail libraries write names. White space between two words does not count. */
-    private static final Pattern ENCODED_WORD =
-            Pattern.compile("=\\?([\\w-]++)\\?([BbQq])\\?([^?]*+)\\?=(?:\\s++(?==\\?))?");
 
     /** Some clients on Windows send the whole path. */
     private static final Pattern WINDOWS_FOLDER = Pattern.compile("^(?:[A-Za-z]:|\\\\)(?=\\\\).*\\\\");
@@ -72,44 +67,35 @@ public record HeaderValue(String value, Map<String, String> parameters) {
     }
 
     /**
-     * A parameter of a {@code Content-Disposition}, in the notation of RFC 2231, RFC 2047 or HTML forms; empty if it is missing.
+     * A parameter of a {@code Content-Disposition}, in the notation of RFC 8187 or of HTML forms; empty if it is missing.
      *
      * @throws BadBody if the notation is broken
      */
     String decoded(String name) {
+        String[] extended = parameter(name + "*").split("'", 3); // charset'language'percent-encoded
+        if (extended.length < 3 || extended[2].isEmpty()) {
+            return text(parameter(name), UTF_8, "Content-Disposition")
+                    .replace("%0A", "\n")
+                    .replace("%0D", "\r")
+                    .replace("%22", "\"");
+        }
         try {
-            String[] extended = extended(name).split("'", 3);
-            if (extended.length == 3 && !extended[2].isEmpty()) {
-                return URLDecoder.decode(
-                        extended[2].replace("+", "%2B"), extended[0].isEmpty() ? UTF_8 : Charset.forName(extended[0]));
-            }
-            String plain =
-                    parameter(name).replace("%0A", "\n").replace("%0D", "\r").replace("%22", "\"");
-            return ENCODED_WORD.matcher(plain).replaceAll(word -> Matcher.quoteReplacement(textOf(word)));
+            String raw = URLDecoder.decode(extended[2].replace("+", "%2B"), ISO_8859_1);
+            return text(raw, extended[0].isEmpty() ? UTF_8 : Charset.forName(extended[0]), "Content-Disposition");
         } catch (IllegalArgumentException e) {
             throw invalid(e);
         }
     }
 
-    /** As {@code charset'language'percent-encoded}. A long value comes in numbered sections, which a star marks as encoded. */
-    private String extended(String name) {
-        StringBuilder joined = new StringBuilder(parameters.containsKey(name + "*0") ? "''" : "");
-        for (int i = 0; ; i++) {
-            String key = name + "*" + i;
-            String section = parameter(key + "*")
-                    + URLEncoder.encode(parameter(key), UTF_8).replace('+', ' ');
-            if (section.isEmpty()) {
-                return i == 0 ? parameter(name + "*") : joined.toString();
-            }
-            joined.append(section);
-        }
-    }
-
-    private static String textOf(MatchResult word) {
-        byte[] bytes = word.group(2).equalsIgnoreCase("B")
-                ? Encodings.base64(word.group(3).getBytes(UTF_8))
-                : Encodings.quotedPrintable(word.group(3).replace('_', ' ').getBytes(UTF_8));
-        return new String(bytes, Charset.forName(word.group(1)));
+    /**
+     * The text of a header or URL.
+     *
+     * @param raw with a character for each byte
+     * @throws BadBody if it is not of the charset
+     */
+    static String text(String raw, Charset charset, String what) {
+        return StrictText.of(ISO_8859_1.encode(raw), charset)
+                .orElseThrow(() -> new BadBody(400, what + " is not valid " + charset));
     }
 
     private static BadBody invalid(IllegalArgumentException e) {

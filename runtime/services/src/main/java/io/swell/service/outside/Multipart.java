@@ -9,7 +9,8 @@ import java.util.List;
 /**
  * Splits a body of the type {@code multipart/form-data} (RFC 7578) that is in memory, in linear time. For one body.
  *
- * <p>Netty's decoder is not used, since it decodes no transfer encodings, and the management endpoint reads forms without Netty.
+ * <p>Netty's decoder is not used. It silently drops the last part of a form that is cut off, turns commas and colons in a file's name into
+ * spaces, and loses the media type of a field, which tells JSON from text. And the management endpoint reads forms without Netty.
  */
 final class Multipart {
 

@@ -6,14 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.swell.shared.protocol.service.Upload;
 import io.swell.testsupport.Seeds;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In the forms of these tests, each character is one byte. */
 class FormsTest {
@@ -37,19 +36,13 @@ class FormsTest {
             "=",
             ":",
             "%",
-            "=4",
             "ÿ",
             "; name=",
             "; filename=",
             "; filename*=UTF-8''%C3",
-            "; filename*0*=x'",
-            "; filename*1=",
-            "=?utf-8?B?YQ==?=",
-            "=?l1?Q?=E4?=",
             "C:\\",
             "\r\nContent-Type: text/plain; name=\"",
             "\r\nContent-Type: multipart/mixed",
-            PART + "name=_charset_\r\n\r\nISO-2022-JP\r\n",
             PART + "name=a\r\n\r\n\r\n");
 
     private static List<Upload.Item> read(String form) {
@@ -63,14 +56,11 @@ class FormsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             filename="cafÃ©.txt"
-            filename="café.txt"
-            FILENAME = café.txt
+            FILENAME = cafÃ©.txt
             filename="cafe.txt"; filename*="utf-8''caf%C3%A9.txt"
             filename*=iso-8859-1'fr'caf%E9.txt
-            filename*0*=utf-8''caf%C3; filename*1*=%A9; filename*2=".txt"
-            filename*0="caf"; filename*1="é.txt"
-            filename="=?utf-8?B?Y2Fmw6k=?= =?utf-8?Q?=2Etxt?="
-            filename="D:\\Menus\\café.txt"
+            filename="=?utf-8?B?Y2Fmw6kudHh0?="; filename*=utf-8''caf%C3%A9.txt
+            filename="D:\\Menus\\cafÃ©.txt"
             """)
     void aFileNameIsTheSameInEveryNotation(String written) {
         assertThat(read(PART + "name=a;\r\n\t" + written + "\r\n\r\n" + END)
@@ -81,9 +71,8 @@ class FormsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Content-Transfer-Encoding: base64           | not valid base64
-            Content-Transfer-Encoding: quoted-printable | not valid quoted-printable
-            Content-Transfer-Encoding: x-uuencode       | x-uuencode
+            Content-Transfer-Encoding: base64           | send the bytes as they are
+            Content-Transfer-Encoding: quoted-printable | send the bytes as they are
             Content-Encoding: gzip                      | compress the whole body
             Content-Type: multipart/mixed; boundary=in  | a part of its own
             Content-Disposition: form-data; name=b      | given once
@@ -94,8 +83,31 @@ class FormsTest {
                 .hasMessageContaining(cause);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"filename=\"café.txt\"", "filename*=utf-8''caf%E9.txt"})
+    void aFileNameThatIsNotOfItsCharsetIsRefused(String written) {
+        assertThatThrownBy(() -> read(PART + "name=a; " + written + "\r\n\r\n" + END))
+                .isInstanceOf(BadBody.class)
+                .hasMessageContaining("Content-Disposition is not valid UTF-8");
+    }
+
     @Test
-    void contentArrivesUnchangedInEveryEncodingAndWithBothLineEnds() {
+    void aFileNameKeepsItsPunctuation() {
+        assertThat(read(PART + "name=a; filename=\"May, 9:30; a=b.pdf\"\r\n\r\n" + END)
+                        .getFirst()
+                        .fileName())
+                .isEqualTo("May, 9:30; a=b.pdf");
+    }
+
+    @Test
+    void aFormThatIsCutOffIsRefused() {
+        assertThatThrownBy(() -> read(PART + "name=a\r\n\r\nwhole\r\n" + PART + "name=b\r\n\r\nha"))
+                .isInstanceOf(BadBody.class)
+                .hasMessageContaining("without its last boundary");
+    }
+
+    @Test
+    void contentArrivesUnchangedWithBothLineEnds() {
         Seeds.check(5_000, random -> {
             byte[] content = content(random);
             assertThat(read(form(content, random)))
@@ -129,13 +141,7 @@ class FormsTest {
 
     private static String form(byte[] content, SplittableRandom random) {
         String line = random.nextBoolean() ? "\r\n" : "\n";
-        String encoded = switch (random.nextInt(3)) {
-            case 0 -> "BASE64" + line + line + Base64.getMimeEncoder().encodeToString(content);
-            case 1 ->
-                "quoted-printable" + line + line
-                        + HexFormat.ofDelimiter("=" + line).withPrefix("=").formatHex(content);
-            default -> "binary" + line + line + new String(content, ISO_8859_1);
-        };
+        String encoded = "binary" + line + line + new String(content, ISO_8859_1);
         String part = "--edge" + " ".repeat(random.nextInt(2)) + line + "content-disposition: form-data; name=\"a\""
                 + line + "Content-Transfer-Encoding: " + encoded + line;
         return (random.nextBoolean() ? "" : "preamble" + line) + part + part + "--edge--"

@@ -1,17 +1,16 @@
 package io.swell.shared.json;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.swell.shared.input.BadInput;
+import io.swell.shared.input.StrictText;
 import io.swell.shared.protocol.payload.Attachments;
 import io.swell.shared.protocol.service.BinaryKind;
 import io.swell.shared.protocol.service.Upload.Item;
 import io.swell.value.Blob;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -177,21 +176,17 @@ final class FormJson {
     private static String decoded(Item item, Slot slot) {
         Matcher declared = CHARSET.matcher(item.mediaType());
         String name = declared.find() ? declared.group(1) : UTF_8.name();
+        Charset charset;
         try {
-            Charset charset = Charset.forName(name);
-            String text = (charset.equals(US_ASCII) ? UTF_8 : charset)
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(item.bytes()))
-                    .toString();
-            return text.startsWith("\uFEFF") ? text.substring(1) : text;
-        } catch (CharacterCodingException e) {
-            throw BadInput.of(
-                    slot.name(),
-                    "must be text in " + name + ", or name its charset in Content-Type",
-                    item.bytes().length + " other bytes");
+            charset = Charset.forName(name);
         } catch (IllegalArgumentException e) {
             throw BadInput.of(slot.name(), "must have a known charset, such as UTF-8", name);
         }
+        return StrictText.of(ByteBuffer.wrap(item.bytes()), charset)
+                .orElseThrow(() -> BadInput.of(
+                        slot.name(),
+                        "must be text in " + name + ", or name its charset in Content-Type",
+                        item.bytes().length + " other bytes"));
     }
 
     private static String quoted(String text) {
