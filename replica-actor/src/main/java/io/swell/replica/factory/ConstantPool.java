@@ -1,25 +1,19 @@
 package io.swell.replica.factory;
 
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.constantpool.Utf8Entry;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The classes that a class file names: those that its code uses, and those in the signatures of what it declares or calls. */
 record ConstantPool(List<String> used, List<String> inSignatures) {
-
-    // Tags of the constant pool, JVMS 4.4.
-    private static final int UTF8 = 1;
-    private static final int LONG = 5;
-    private static final int DOUBLE = 6;
-    private static final int CLASS = 7;
-    private static final int METHOD_HANDLE = 15;
-    private static final List<Integer> OF_TWO_BYTES = List.of(8, 16, 19, 20);
 
     private static final Pattern IN_SIGNATURE = Pattern.compile("L([\\p{javaJavaIdentifierPart}/]++)[;<]");
     private static final ConstantPool EMPTY = new ConstantPool(List.of(), List.of());
@@ -30,36 +24,26 @@ record ConstantPool(List<String> used, List<String> inSignatures) {
         int lambda = name.indexOf("$$Lambda");
         String file = (lambda < 0 ? name : name.substring(0, lambda)).replace('.', '/') + ".class";
         try (InputStream code = type.getClassLoader().getResourceAsStream(file)) {
-            return code == null ? EMPTY : read(new DataInputStream(new BufferedInputStream(code)));
-        } catch (IOException | IndexOutOfBoundsException e) {
+            return code == null ? EMPTY : read(ClassFile.of().parse(code.readAllBytes()));
+        } catch (IOException | IllegalArgumentException _) {
             return EMPTY;
         }
     }
 
-    private static ConstantPool read(DataInputStream code) throws IOException {
-        code.skipNBytes(8); // magic number and version
-        String[] texts = new String[code.readUnsignedShort()];
-        List<Integer> names = new ArrayList<>();
-        for (int i = 1; i < texts.length; i++) {
-            int tag = code.readUnsignedByte();
-            switch (tag) {
-                case UTF8 -> texts[i] = code.readUTF();
-                case CLASS -> names.add(code.readUnsignedShort());
-                case METHOD_HANDLE -> code.skipNBytes(3);
-                case LONG, DOUBLE -> {
-                    code.skipNBytes(8);
-                    i++; // they take two entries
-                }
-                default -> code.skipNBytes(OF_TWO_BYTES.contains(tag) ? 2 : 4);
+    private static ConstantPool read(ClassModel model) {
+        List<String> used = new ArrayList<>();
+        List<String> inSignatures = new ArrayList<>();
+        for (PoolEntry entry : model.constantPool()) {
+            if (entry instanceof ClassEntry type) {
+                used.add(type.asInternalName().replace('/', '.'));
+            } else if (entry instanceof Utf8Entry text) {
+                IN_SIGNATURE
+                        .matcher(text)
+                        .results()
+                        .forEach(match -> inSignatures.add(match.group(1).replace('/', '.')));
             }
         }
-        return new ConstantPool(
-                names.stream().map(index -> texts[index].replace('/', '.')).toList(),
-                Stream.of(texts)
-                        .filter(Objects::nonNull)
-                        .flatMap(text -> IN_SIGNATURE.matcher(text).results())
-                        .map(match -> match.group(1).replace('/', '.'))
-                        .toList());
+        return new ConstantPool(used, inSignatures);
     }
 
     /** Does not initialize it. Empty if it is missing. */

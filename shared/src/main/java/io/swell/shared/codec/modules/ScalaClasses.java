@@ -2,19 +2,21 @@ package io.swell.shared.codec.modules;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.Utf8Entry;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.jar.JarEntry;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,10 +26,6 @@ final class ScalaClasses {
     private static final Logger LOG = LoggerFactory.getLogger(ScalaClasses.class);
 
     private static final String CLASS = ".class";
-
-    /** A constant of a class file that is the name of its source, after the tag and the length. */
-    private static final Pattern SOURCE =
-            Pattern.compile("(?s)\\x01\\x00.[^\\x00-\\x1F]+\\.(scala|sc)(?=[\\x00-\\x1F])");
 
     private ScalaClasses() {}
 
@@ -57,21 +55,25 @@ final class ScalaClasses {
         URL file = type.getResource("/" + path + CLASS);
         List<Class<?>> found = new ArrayList<>();
         try {
-            Matcher source = SOURCE.matcher(contentOf(type, path + CLASS));
-            if (file == null || !source.find()) {
+            String source = read(type, path + CLASS).map(ScalaClasses::sourceOf).orElse("");
+            if (file == null || !(source.endsWith(".scala") || source.endsWith(".sc"))) {
                 return found;
             }
-            String mention = new String(path.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
             for (String name : filesBeside(file, folder)) {
-                String content = name.endsWith(CLASS) ? contentOf(type, folder + name) : "";
-                if (content.contains(source.group()) && content.contains(mention)) {
+                Optional<ClassModel> other = name.endsWith(CLASS) ? read(type, folder + name) : Optional.empty();
+                if (other.filter(it -> sourceOf(it).equals(source) && mentions(it, path))
+                        .isPresent()) {
                     found.add(Class.forName(
                             (folder + name.substring(0, name.length() - CLASS.length())).replace('/', '.'),
                             false,
                             type.getClassLoader()));
                 }
             }
-        } catch (IOException | URISyntaxException | ClassNotFoundException | LinkageError e) {
+        } catch (IOException
+                | URISyntaxException
+                | ClassNotFoundException
+                | IllegalArgumentException
+                | LinkageError e) {
             LOG.warn(
                     "Cannot search for the subclasses of a type; accept them in a ValueModule. type={}",
                     type.getName(),
@@ -82,10 +84,23 @@ final class ScalaClasses {
                 .toList();
     }
 
-    private static String contentOf(Class<?> neighbour, String path) throws IOException {
+    private static Optional<ClassModel> read(Class<?> neighbour, String path) throws IOException {
         try (InputStream in = neighbour.getResourceAsStream("/" + path)) {
-            return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+            return in == null ? Optional.empty() : Optional.of(ClassFile.of().parse(in.readAllBytes()));
         }
+    }
+
+    private static String sourceOf(ClassModel model) {
+        return model.findAttribute(Attributes.sourceFile())
+                .map(it -> it.sourceFile().stringValue())
+                .orElse("");
+    }
+
+    /** Asked before a class is loaded, so that those of other types stay unloaded. */
+    private static boolean mentions(ClassModel model, String path) {
+        return StreamSupport.stream(model.constantPool().spliterator(), false)
+                .anyMatch(
+                        it -> it instanceof Utf8Entry text && text.stringValue().contains(path));
     }
 
     /** A jar stays open, since the class loader may share it. */

@@ -1,7 +1,9 @@
 package io.swell.cli.doctor;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.MethodRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -41,13 +43,24 @@ final class NodeStarts {
         try (Stream<Path> files = Files.walk(root)) {
             for (Iterator<Path> each = files.iterator(); each.hasNext(); ) {
                 Path file = each.next();
-                if (mayStartNode(root.relativize(file))) {
-                    String bytes = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
-                    if (WITHOUT_SYSTEM.stream().anyMatch(bytes::contains)) {
-                        return true;
-                    }
+                if (mayStartNode(root.relativize(file)) && startsNode(file)) {
+                    return true;
                 }
             }
+            return false;
+        }
+    }
+
+    private static boolean startsNode(Path file) throws IOException {
+        try {
+            for (PoolEntry entry : ClassFile.of().parse(file).constantPool()) {
+                if (entry instanceof MethodRefEntry call
+                        && WITHOUT_SYSTEM.contains(call.type().stringValue())) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IllegalArgumentException damagedOrForNewerJava) {
             return false;
         }
     }
