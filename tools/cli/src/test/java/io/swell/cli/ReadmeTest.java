@@ -43,10 +43,10 @@ class ReadmeTest {
                 .filter(line -> line.startsWith(side))
                 .map(line -> line.substring(1))
                 .collect(joining("\n"));
-        String method = "static void start(ActorSystem<?> system, ActorContext<?> context, ServiceKey<Job> KEY) {"
-                + lines + "}";
+        String method =
+                "void start(ActorSystem<?> system, ActorContext<?> context, ServiceKey<Job> KEY) {" + lines + "}";
         String program = "import akka.actor.typed.javadsl.*; import akka.actor.typed.receptionist.*;"
-                + found("```java\n(.*?)}\n```") + method + "}";
+                + found("```java\n(.*?)```") + method;
         Path file = Files.writeString(folder.resolve("Hello.java"), program);
 
         assertThat(lines).hasLineCount(2);
