@@ -247,25 +247,6 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
     }
 
     /**
-     * Reads the stream that a call with these options has opened.
-     *
-     * @deprecated interceptors do not learn of the stream's end; pass the call itself
-     * @hidden
-     */
-    @Deprecated
-    public <T> void read(
-            StreamCall.Opened stream,
-            CallOptions options,
-            StreamFormat.Content<T> content,
-            Flow.Subscriber<? super T> subscriber) {
-        StreamReader.start(
-                link.system(),
-                CompletableFuture.completedFuture(stream),
-                new StreamFormat<>(deployment, Objects.requireNonNullElse(options.requestId, ""), content, null),
-                subscriber);
-    }
-
-    /**
      * Cancels a call of this handle, or the stream that it has opened and that has no reader.
      *
      * @hidden

@@ -27,16 +27,6 @@ public interface AutoscalingPolicy {
     double desiredReplicas(AutoscalingContext context);
 
     /**
-     * Whether it never wants fewer replicas for more load.
-     *
-     * @deprecated not used: a deployment is evaluated whenever its load has changed
-     */
-    @Deprecated
-    default boolean isMonotone() {
-        return false;
-    }
-
-    /**
      * Creates the policy of that name: one that comes with Swell, or a custom class with a public constructor without
      * parameters. Each deployment has its own instance.
      *

@@ -25,17 +25,6 @@ public interface WatchingPolicy extends AutoscalingPolicy {
     double desiredReplicas(AutoscalingContext context);
 
     /**
-     * Until when another {@link #watch} would tell it nothing.
-     *
-     * @deprecated not used: a policy that evaluates less often returns early from {@link #watch}, and names its next
-     *     evaluation in {@link #dueMicros}
-     */
-    @Deprecated
-    default long restsUntilMicros() {
-        return Long.MIN_VALUE;
-    }
-
-    /**
      * When {@link #watch} must be called again though nothing happens; {@link Long#MAX_VALUE} for never. Read after
      * each {@link #watch}.
      */

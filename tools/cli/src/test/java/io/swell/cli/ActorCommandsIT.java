@@ -14,7 +14,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
-import io.swell.node.cli.SwellCommand;
+import io.swell.cli.command.RootCommand;
 import io.swell.testsupport.ForkedJvm;
 import io.swell.testsupport.FreePorts;
 import java.io.IOException;
@@ -182,7 +182,7 @@ class ActorCommandsIT {
     }
 
     private static void checkDoctorIn(Path folder, String expected) {
-        try (ForkedJvm doctor = ForkedJvm.of(SwellCommand.class, "doctor")
+        try (ForkedJvm doctor = ForkedJvm.of(RootCommand.class, "doctor")
                 .jvmFlags("-Dswell.management.port=" + PORT)
                 .through("sh", "-c", "cd \"$0\" && exec \"$@\"", folder.toString())
                 .start("doctor")) {

@@ -48,8 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ArchitectureTest {
 
     private static final JavaClasses ALL = PurePackages.classesOf("io.swell")
-            .that(DescribedPredicate.not(
-                    JavaClass.Predicates.resideInAnyPackage("io.swell.testsupport..", "io.swell.node.cli")));
+            .that(DescribedPredicate.not(JavaClass.Predicates.resideInAPackage("io.swell.testsupport..")));
 
     private static final String CONTROLLER = "io.swell.controller";
 

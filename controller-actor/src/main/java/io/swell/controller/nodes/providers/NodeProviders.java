@@ -18,9 +18,6 @@ public final class NodeProviders {
 
     private static final String NAMES = "swell.node-providers";
 
-    /** Another name of {@link ExternalProvider}, which copies of the {@code reference.conf} of 0.11 hold. */
-    private static final String EXTERNAL_ALIAS = "io.swell.controller.pools.ExternalProvider";
-
     private NodeProviders() {}
 
     /**
@@ -31,8 +28,7 @@ public final class NodeProviders {
      */
     public static NodeProvider create(NodePoolConfig pool, Config root, ClassLoader loader) {
         try {
-            String name = className(pool, root);
-            Class<?> type = name.equals(EXTERNAL_ALIAS) ? ExternalProvider.class : Class.forName(name, true, loader);
+            Class<?> type = Class.forName(className(pool, root), true, loader);
             if (!NodeProvider.class.isAssignableFrom(type)) {
                 throw refused(pool, "must name a class that implements " + NodeProvider.class.getName());
             }

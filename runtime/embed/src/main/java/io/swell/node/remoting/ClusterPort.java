@@ -1,8 +1,5 @@
 package io.swell.node.remoting;
 
-import akka.actor.ActorSystem;
-import akka.event.EventStream;
-import akka.event.slf4j.Slf4jLoggingFilter;
 import akka.remote.RemoteTransportException;
 import com.typesafe.config.Config;
 import java.io.IOException;
@@ -14,16 +11,6 @@ import java.util.Optional;
 
 /** Checks the port for other nodes before Akka opens it. Akka reports a taken one in three stack traces, without the key. */
 public final class ClusterPort {
-
-    /** Akka's logging filter for SLF4J, which also runs the check. For settings that were copied from the {@code swell-node.conf} of 0.10. */
-    public static final class CheckingFilter extends Slf4jLoggingFilter {
-        public CheckingFilter(ActorSystem.Settings settings, EventStream events) {
-            super(settings, events);
-            if (settings.HasCluster()) {
-                require(settings.config());
-            }
-        }
-    }
 
     private static final String ARTERY = "akka.remote.artery.";
 

@@ -68,27 +68,6 @@ public record HostUse(
         this(processors, cpu, usedUp, heapMib, maxHeapMib, deployments, 0);
     }
 
-    /**
-     * The same as {@link #collectedHeap}.
-     *
-     * @deprecated use that
-     */
-    @Deprecated
-    public double heapFill() {
-        return collectedHeap;
-    }
-
-    /**
-     * The same as {@link #withCollectedHeap}.
-     *
-     * @deprecated use that
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public HostUse withHeapFill(double share) {
-        return withCollectedHeap(share);
-    }
-
     public HostUse withDeployments(List<Share> shares) {
         return new HostUse(
                 processors,

@@ -148,7 +148,7 @@ class LauncherTest {
         assertThat(said)
                 .startsWith("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", ALLOW_UNSAFE, "-cp")
                 .endsWith(
-                        "io.swell.node.cli.SwellCommand",
+                        "io.swell.cli.command.RootCommand",
                         "decide",
                         "--config",
                         "a file.conf",

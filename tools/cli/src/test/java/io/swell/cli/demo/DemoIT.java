@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.swell.node.cli.SwellCommand;
+import io.swell.cli.command.RootCommand;
 import io.swell.testsupport.ForkedJvm;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +16,7 @@ class DemoIT {
     @Test
     void bothRoutersAnswerTheWholeWaveWhileSwellsActorsComeAndGo(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("summary.json");
-        try (ForkedJvm demo = ForkedJvm.of(SwellCommand.class, "demo", "--json", file.toString())
+        try (ForkedJvm demo = ForkedJvm.of(RootCommand.class, "demo", "--json", file.toString())
                 .start("demo")) {
             assertThat(demo.awaitExit(Duration.ofMinutes(10))).as(demo::tail).isZero();
         }
