@@ -116,7 +116,7 @@ public final class Swell implements Extension, AutoCloseable {
         this.rejoining = Rejoining.get(system);
         Libraries.requireWorking(system);
         this.parts = startParts(system);
-        this.routers = new RouterGroups(node, deployment -> parts.spawnHandle(deployment));
+        this.routers = new RouterGroups(node, this::spawnHandle);
         ReplySerializer.onUnreadable(node, routers::countUnreadableReply);
         this.line = new ControllerLine(node, this::controller);
         this.orders = new ScalingOrders(line);
@@ -235,7 +235,7 @@ public final class Swell implements Extension, AutoCloseable {
         DeploymentId id = new DeploymentId(deployment);
         DeploymentHandle<Req, Res> handle = new DeploymentHandle<>(
                 id,
-                () -> parts.spawnHandle(id),
+                () -> spawnHandle(id),
                 node,
                 responseType.rawClass(),
                 settings.handle().requestTimeout());
@@ -365,13 +365,9 @@ public final class Swell implements Extension, AutoCloseable {
         return SpawnedHandle.create(() -> handle(checked.name(), requestType, responseType));
     }
 
-    /**
-     * The same without types, options or interceptors. It reports load like any other handle, until it stops.
-     *
-     * @hidden its messages are internal
-     */
-    public Behavior<HandleCommand> handleBehavior(String deployment) {
-        return parts.handleBehavior(new DeploymentId(deployment));
+    /** In the present actor system, which a rejoin replaces. */
+    ActorRef<HandleCommand> spawnHandle(DeploymentId deployment) {
+        return parts.spawnHandle(deployment);
     }
 
     /** Creates the handlers of the deployment's replicas in this process with this factory instead of the configured class. */
@@ -458,7 +454,7 @@ public final class Swell implements Extension, AutoCloseable {
     /**
      * Sends messages to the controller, on whichever node it runs.
      *
-     * @hidden its messages are internal
+     * @hidden for Swell's other modules; programs have {@link #status}, {@link #orders} and {@link #deployments}
      */
     public ActorRef<ControllerCommand> controller() {
         return parts.controller();

@@ -334,20 +334,10 @@ public final class ProcessParts implements HandleRegistry {
     }
 
     public ActorRef<HandleCommand> spawnHandle(DeploymentId deployment) {
-        HandleId id = nextHandle(deployment);
-        return spawn(handleBehavior(id), "swell-handle-" + deployment + "-" + id.number(), handleProps);
-    }
-
-    public Behavior<HandleCommand> handleBehavior(DeploymentId deployment) {
-        return handleBehavior(nextHandle(deployment));
-    }
-
-    private Behavior<HandleCommand> handleBehavior(HandleId id) {
-        return HandleActor.create(id, settings.handle(), directory, this, System::nanoTime, new SplittableRandom());
-    }
-
-    private HandleId nextHandle(DeploymentId deployment) {
-        return new HandleId(deployment, lastHandle.incrementAndGet());
+        HandleId id = new HandleId(deployment, lastHandle.incrementAndGet());
+        Behavior<HandleCommand> handle =
+                HandleActor.create(id, settings.handle(), directory, this, System::nanoTime, new SplittableRandom());
+        return spawn(handle, "swell-handle-" + deployment + "-" + id.number(), handleProps);
     }
 
     @Override

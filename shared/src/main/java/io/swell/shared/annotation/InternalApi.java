@@ -17,6 +17,6 @@ import java.lang.annotation.Target;
 @Target(ElementType.TYPE)
 public @interface InternalApi {
 
-    /** Nested types that are API nevertheless, such as the messages that programs may send. */
+    /** Nested types that are API nevertheless. */
     Class<?>[] except() default {};
 }

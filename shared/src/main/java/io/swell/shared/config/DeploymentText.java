@@ -43,7 +43,7 @@ import java.util.function.Function;
  * read it over the same defaults, independently of their files and system properties, and so get the same configuration. It is JSON
  * and not HOCON, because HOCON can include files of the reader.
  */
-@InternalApi(except = DeploymentText.Difference.class)
+@InternalApi
 public final class DeploymentText {
 
     /** Writes each component of a record under its name with hyphens, unless an annotation there says otherwise. */

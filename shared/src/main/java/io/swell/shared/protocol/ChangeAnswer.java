@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.DeploymentText.Difference;
 import io.swell.shared.id.DeploymentId;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
  * @param storage the room that the change takes; empty if it needs none
  * @param warning why the command is in force but not saved; otherwise empty
  */
+@InternalApi
 public record ChangeAnswer(
         DeploymentId deployment,
         Outcome outcome,

@@ -30,24 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/**
- * Everything a {@code ControllerActor} accepts, and the parts of these messages. The messages must stay nested here: other nodes and
- * users' programs know them by their class names.
- */
-@InternalApi(
-        except = {
-            ControllerCommand.ChangeDeployment.class,
-            ControllerCommand.ChangePool.class,
-            ControllerCommand.GetConfiguration.class,
-            ControllerCommand.GetDeployment.class,
-            ControllerCommand.GetHosts.class,
-            ControllerCommand.GetStatus.class,
-            ControllerCommand.OrderNodes.class,
-            ControllerCommand.PauseScaling.class,
-            ControllerCommand.ResumeScaling.class,
-            ControllerCommand.ScaleByHand.class,
-            ControllerCommand.SetReportInterval.class
-        })
+/** Everything a {@code ControllerActor} accepts, and the parts of these messages. */
+@InternalApi
 public sealed interface ControllerCommand {
 
     // From the pusher of each process

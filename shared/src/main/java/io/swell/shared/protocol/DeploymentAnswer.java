@@ -1,5 +1,6 @@
 package io.swell.shared.protocol;
 
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.Optional;
  *
  * @param found empty if there is no deployment of that name
  */
+@InternalApi
 public record DeploymentAnswer(List<DeploymentStatus> found) implements WireMessage {
 
     public static DeploymentAnswer of(Optional<DeploymentStatus> status) {

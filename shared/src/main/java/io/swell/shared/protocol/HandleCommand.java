@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Everything a {@code HandleActor} accepts. */
-@InternalApi(except = {HandleCommand.Call.class, HandleCommand.Cancel.class, HandleCommand.Ticket.class})
+@InternalApi
 public sealed interface HandleCommand {
 
     /**

@@ -1,5 +1,6 @@
 package io.swell.shared.protocol;
 
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param hosts in order of address
  * @param last whether there are no others; if there are, ask again for those after the last one
  */
+@InternalApi
 public record HostsAnswer(List<HostStatus> hosts, boolean last) implements WireMessage {
 
     /**

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.annotation.InternalApi;
 import java.time.Duration;
 
 /**
@@ -14,6 +15,7 @@ import java.time.Duration;
  * @param objection why it stays; empty if it does not
  * @param warning why the command is in force but not saved; otherwise empty
  */
+@InternalApi
 public record IntervalAnswer(
         Duration before,
         String objection,

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param readsBytes whether the answer may have {@link SplitJson}
  * @param upload takes the place of the request; null for none
  */
-@InternalApi(except = JsonCall.Reply.class)
+@InternalApi
 public record JsonCall(
         String request,
         @JsonInclude(Include.NON_DEFAULT) boolean isStrict,

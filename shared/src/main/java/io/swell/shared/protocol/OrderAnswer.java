@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 
 /**
@@ -15,6 +16,7 @@ import io.swell.shared.id.DeploymentId;
  * @param objection why it was refused; empty if it was accepted
  * @param warning why the command is in force but not saved; otherwise empty
  */
+@InternalApi
 public record OrderAnswer(
         DeploymentId deployment,
         Outcome outcome,

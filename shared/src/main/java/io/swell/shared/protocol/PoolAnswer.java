@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.DeploymentText.Difference;
 import java.util.List;
 
@@ -18,6 +19,7 @@ import java.util.List;
  * @param providerHash of the provider in the controller's file
  * @param warning why the command is in force but not saved; otherwise empty
  */
+@InternalApi
 public record PoolAnswer(
         Result result,
         String objection,

@@ -1,5 +1,7 @@
 package io.swell.shared.protocol;
 
+import io.swell.shared.annotation.InternalApi;
+
 /**
  * One page of the status, which fits a frame of Artery. Each page describes its own instant.
  *
@@ -7,6 +9,7 @@ package io.swell.shared.protocol;
  * @param next where the next page starts
  * @param last whether there is no other page
  */
+@InternalApi
 public record StatusPage(ClusterStatus status, Cursor next, boolean last) implements WireMessage {
 
     /**

@@ -1,25 +1,17 @@
 package io.swell.cli;
 
-import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaCodeUnit;
-import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.domain.JavaType;
 import io.swell.shared.annotation.InternalApi;
-import io.swell.shared.protocol.ControllerCommand;
-import io.swell.shared.protocol.HandleCommand;
 import io.swell.testsupport.PurePackages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference/api.md and the code agree on what is API. {@code .ci/api} compares the same types with the releases. */
+/** docs/reference/api.md and the code agree on what is API. {@code .ci/javadoc} checks that the API needs no further type. */
 class ApiListTest {
 
     private static final Path ROOT = Path.of("..", "..");
@@ -38,11 +30,6 @@ class ApiListTest {
     private static final Pattern INTERNAL = Pattern.compile("(?i)\\binternal\\b");
     private static final List<String> ALL = List.of("all");
     private static final Pattern MARK = Pattern.compile("(?m)^\\s*@InternalApi\\b");
-    private static final String MESSAGES = "## Messages";
-
-    /** Only their listed messages are for programs. */
-    private static final Set<String> PROTOCOLS =
-            Set.of(HandleCommand.class.getName(), ControllerCommand.class.getName());
 
     @Test
     void aPackageSaysThatItIsInternalUnlessAllOfItIsListed() throws IOException {
@@ -78,7 +65,7 @@ class ApiListTest {
     @Test
     void inAPackageWithApiEachPublicTypeIsEitherApiOrMarkedInternal() throws IOException {
         JavaClasses all = PurePackages.classesOf("io.swell");
-        Set<JavaClass> promised = promised(all);
+        Set<JavaClass> promised = listedIn(api(), all);
         Set<String> mixed = mixedPackages();
         List<JavaClass> types = all.stream()
                 .filter(type -> mixed.contains(type.getPackageName()) && isPublic(type))
@@ -91,7 +78,7 @@ class ApiListTest {
                 .isEmpty();
         assertThat(types.stream().filter(type -> promised.contains(type) && isMarkedInternal(type)))
                 .extracting(JavaClass::getName)
-                .as("types under @InternalApi that docs/reference/api.md lists, or that the API needs")
+                .as("types under @InternalApi that docs/reference/api.md lists")
                 .isEmpty();
     }
 
@@ -106,52 +93,16 @@ class ApiListTest {
         }
     }
 
-    /** As in {@code .ci/api}: the listed types, and all that a program needs to call a method of {@code io.swell} or to send a message. */
-    private static Set<JavaClass> promised(JavaClasses all) throws IOException {
-        Map<String, List<String>> roots = rows(page().substring(page().indexOf(MESSAGES)));
-        roots.put("io.swell", ALL);
-        Set<JavaClass> found = listedIn(roots, all);
-        Set<JavaClass> promised = listedIn(api(), all);
-        promised.addAll(found);
-        while (!found.isEmpty()) {
-            Set<JavaClass> named = found.stream()
-                    .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
-                    .flatMap(ApiListTest::inSignatures)
-                    .filter(type -> !PROTOCOLS.contains(type.getName()))
-                    .collect(toSet());
-            found = all.stream()
-                    .filter(type -> !promised.contains(type) && withOuter(type).anyMatch(named::contains))
-                    .collect(toSet());
-            promised.addAll(found);
-        }
-        return promised;
-    }
-
     private static Set<JavaClass> listedIn(Map<String, List<String>> rows, JavaClasses all) {
         return all.stream()
                 .filter(type -> rows.getOrDefault(type.getPackageName(), List.of()).stream()
                         .anyMatch(name -> ALL.contains(name)
                                 || withOuter(type).map(ApiListTest::inPackage).anyMatch(name::equals)))
-                .collect(toCollection(HashSet::new));
+                .collect(toSet());
     }
 
     private static String inPackage(JavaClass type) {
         return type.getName().substring(type.getPackageName().length() + 1).replace('$', '.');
-    }
-
-    private static Stream<JavaClass> inSignatures(JavaClass type) {
-        List<JavaType> declared = new ArrayList<>(type.getInterfaces());
-        declared.addAll(type.getTypeParameters());
-        type.getSuperclass().ifPresent(declared::add);
-        for (JavaMember member : type.getMembers()) {
-            if (!Collections.disjoint(member.getModifiers(), Set.of(JavaModifier.PUBLIC, JavaModifier.PROTECTED))) {
-                declared.addAll(member.getAllInvolvedRawTypes());
-                if (member instanceof JavaCodeUnit code) {
-                    declared.addAll(code.getExceptionTypes());
-                }
-            }
-        }
-        return declared.stream().flatMap(each -> each.getAllInvolvedRawTypes().stream());
     }
 
     private static boolean isMarkedInternal(JavaClass type) {
@@ -179,21 +130,13 @@ class ApiListTest {
 
     /** The listed types by package. */
     private static Map<String, List<String>> api() throws IOException {
-        return rows(page().substring(0, page().indexOf(MESSAGES)));
-    }
-
-    private static Map<String, List<String>> rows(String table) {
         Map<String, List<String>> types = new LinkedHashMap<>();
-        Matcher row = ROW.matcher(table);
+        Matcher row = ROW.matcher(Files.readString(ROOT.resolve("docs/reference/api.md")));
         while (row.find()) {
             types.computeIfAbsent(row.group(1), name -> new ArrayList<>())
                     .addAll(List.of(row.group(2).replace("`", "").split(", ")));
         }
         return types;
-    }
-
-    private static String page() throws IOException {
-        return Files.readString(ROOT.resolve("docs/reference/api.md"));
     }
 
     /** The main sources of all modules by package. */

@@ -13,6 +13,7 @@ import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.pattern.Patterns;
 import com.typesafe.config.ConfigFactory;
+import io.swell.HandleActors;
 import io.swell.Swell;
 import io.swell.node.NodeMain;
 import io.swell.node.faults.Line.Status;
@@ -63,8 +64,7 @@ final class FaultNode {
 
     private FaultNode(ActorSystem<Void> system) {
         this.system = system;
-        this.handle =
-                system.systemActorOf(Swell.get(system).handleBehavior(DEPLOYMENT), "handle-under-test", Props.empty());
+        this.handle = HandleActors.spawn(Swell.get(system), DEPLOYMENT);
     }
 
     /** Runs a node; the one argument is its configuration. */
