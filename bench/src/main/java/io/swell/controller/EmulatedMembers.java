@@ -2,6 +2,7 @@ package io.swell.controller;
 
 import akka.actor.typed.ActorRef;
 import io.swell.controller.cycle.cluster.ClusterWatch;
+import io.swell.controller.fleet.hosts.Host;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand;
 import java.util.HashSet;
@@ -30,7 +31,7 @@ public final class EmulatedMembers {
         if (hosts) {
             roles.add(ClusterWatch.REPLICA_ROLE);
         }
-        controller.tell(new ClusterWatch.ProcessJoined(process, Set.copyOf(roles), false));
+        controller.tell(new ClusterWatch.ProcessJoined(process, Set.copyOf(roles), false, Host.NOT_UP));
     }
 
     public static void unreachable(ActorRef<ControllerCommand> controller, ProcessId process) {

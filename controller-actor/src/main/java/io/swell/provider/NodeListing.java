@@ -53,41 +53,9 @@ public record NodeListing(
         exits = List.copyOf(exits);
     }
 
-    /** Of a pool that is not scaled to zero. */
-    public NodeListing(
-            int ordered,
-            List<Node> nodes,
-            String problem,
-            String managedBy,
-            int minimum,
-            int maximum,
-            String rollout,
-            Optional<Duration> gracePeriod,
-            List<Exit> exits) {
-        this(ordered, nodes, problem, managedBy, minimum, maximum, rollout, gracePeriod, exits, false);
-    }
-
-    /** Of a platform that does not know how processes have ended. */
-    public NodeListing(
-            int ordered,
-            List<Node> nodes,
-            String problem,
-            String managedBy,
-            int minimum,
-            int maximum,
-            String rollout,
-            Optional<Duration> gracePeriod) {
-        this(ordered, nodes, problem, managedBy, minimum, maximum, rollout, gracePeriod, List.of());
-    }
-
-    /** Of a platform that replaces no nodes by itself. */
-    public NodeListing(int ordered, List<Node> nodes, String problem, String managedBy, int minimum, int maximum) {
-        this(ordered, nodes, problem, managedBy, minimum, maximum, "", Optional.empty());
-    }
-
     /** Of a platform without limits of its own. */
     public NodeListing(int ordered, List<Node> nodes, String problem, String managedBy) {
-        this(ordered, nodes, problem, managedBy, 0, NO_MAXIMUM);
+        this(ordered, nodes, problem, managedBy, 0, NO_MAXIMUM, "", Optional.empty(), List.of(), false);
     }
 
     /** Of a pool without a problem. */

@@ -9,6 +9,7 @@ import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.swell.controller.cycle.cluster.ClusterWatch;
+import io.swell.controller.fleet.hosts.Host;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -21,6 +22,7 @@ import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.MetricsReport;
+import io.swell.shared.protocol.Readings;
 import io.swell.shared.protocol.Term;
 import io.swell.testsupport.FreePorts;
 import io.swell.testsupport.Messages;
@@ -122,7 +124,7 @@ class AgedControllerTest {
     private void liveThroughOneNode(ProcessId process, DeploymentId tenant) {
         TestProbe<HostCommand> host = fixture.kit.createTestProbe(HostCommand.class);
         ActorRef<Object> ignored = fixture.kit.system().ignoreRef();
-        controller.tell(new ClusterWatch.ProcessJoined(process, Set.of("handle", "replica"), false));
+        controller.tell(new ClusterWatch.ProcessJoined(process, Set.of("handle", "replica"), false, Host.NOT_UP));
         controller.tell(new ClusterWatch.HostsFound(Set.of(host.getRef())));
         report(process, host, 1, List.of());
 
@@ -147,7 +149,8 @@ class AgedControllerTest {
                         new String[] {tenant.name()},
                         fixture.queued(1, 0, 2).load()),
                 ignored.narrow(),
-                ignored.narrow()));
+                ignored.narrow(),
+                Readings.NONE));
         fixture.clock.advance(Duration.ofSeconds(2));
 
         if (nodes % 10 == 0) {

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.swell.controller.cycle.cluster.ClusterWatch;
 import io.swell.controller.cycle.cluster.ClusterWatch.ProcessGone;
 import io.swell.controller.cycle.cluster.ClusterWatch.ProcessJoined;
+import io.swell.controller.fleet.hosts.Host;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand;
 import java.time.Duration;
@@ -20,7 +21,8 @@ class ClusterWatchTest {
         try (ControllerFixture cluster = new ControllerFixture()) {
             ProcessId removed = new ProcessId("127.0.0.1:1", 1);
             List<ProcessJoined> present = List.of(
-                    new ProcessJoined(cluster.process, Set.of(), false), new ProcessJoined(removed, Set.of(), false));
+                    new ProcessJoined(cluster.process, Set.of(), false, Host.NOT_UP),
+                    new ProcessJoined(removed, Set.of(), false, Host.NOT_UP));
             TestProbe<ControllerCommand> received = cluster.kit.createTestProbe(ControllerCommand.class);
 
             cluster.kit.spawn(Behaviors.<ControllerCommand>setup(context -> {

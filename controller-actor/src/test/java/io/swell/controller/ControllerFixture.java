@@ -27,6 +27,7 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.PusherCommand;
+import io.swell.shared.protocol.Readings;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.StatusPage;
 import io.swell.shared.protocol.Term;
@@ -202,7 +203,7 @@ public final class ControllerFixture implements AutoCloseable {
     }
 
     public void push(ActorRef<ControllerCommand> controller, MetricsReport report) {
-        controller.tell(new PushMetrics(report, pusher.getRef(), directory.getRef()));
+        controller.tell(new PushMetrics(report, pusher.getRef(), directory.getRef(), Readings.NONE));
     }
 
     /** The first part of a report without load, from a process that has seen the term {@code heard}. */

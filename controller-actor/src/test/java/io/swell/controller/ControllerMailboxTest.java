@@ -22,6 +22,7 @@ import io.swell.shared.protocol.ControllerCommand.HostReport;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.HostCommand.IntroduceController;
 import io.swell.shared.protocol.Readings;
+import io.swell.testsupport.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +108,9 @@ class ControllerMailboxTest {
 
     @Test
     void readingsAreNeverDropped() {
-        Readings readings = new Readings(List.of(), List.of(), List.of(metrics(1)), List.of());
+        Readings readings = RecordBuilder.of(Readings.class)
+                .with("host", List.of(metrics(1)))
+                .build();
         PushMetrics first = new PushMetrics(by(A, 1).build(), SYSTEM.ignoreRef(), SYSTEM.ignoreRef(), readings);
         PushMetrics newest = push(by(A, 3));
 
@@ -141,12 +144,23 @@ class ControllerMailboxTest {
     }
 
     private static PushMetrics push(Reported report) {
-        return new PushMetrics(report.build(), SYSTEM.ignoreRef(), SYSTEM.ignoreRef());
+        return new PushMetrics(report.build(), SYSTEM.ignoreRef(), SYSTEM.ignoreRef(), Readings.NONE);
     }
 
     private static HostReport host(long base, long sequence) {
         return new HostReport(
-                A, base, sequence, 0, 1, Map.of(), false, List.of(), List.of(), SYSTEM.ignoreRef(), Optional.empty());
+                A,
+                base,
+                sequence,
+                0,
+                1,
+                Map.of(),
+                false,
+                List.of(),
+                List.of(),
+                SYSTEM.ignoreRef(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static HostMetrics metrics(long sequence) {

@@ -16,6 +16,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.MetricsReport;
+import io.swell.shared.protocol.Readings;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.report.ProcessReports;
 import java.time.Duration;
@@ -138,7 +139,7 @@ class FallingBehindTest {
     private void send(MetricsReport part) {
         lastSent[(int) part.process().uid()] = part.sequence();
         var message =
-                new PushMetrics(part, KIT.system().ignoreRef(), KIT.system().ignoreRef());
+                new PushMetrics(part, KIT.system().ignoreRef(), KIT.system().ignoreRef(), Readings.NONE);
         mailbox.enqueue(
                 ActorRef.noSender(),
                 Envelope.apply(message, ActorRef.noSender(), KIT.system().classicSystem()));

@@ -10,6 +10,7 @@ import io.swell.controller.cycle.cluster.ControllerState;
 import io.swell.controller.cycle.intake.HostIntake;
 import io.swell.controller.cycle.intake.Membership;
 import io.swell.controller.cycle.workers.BacklogOffers;
+import io.swell.controller.fleet.hosts.Host;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
@@ -48,7 +49,8 @@ class HostIntakeTest {
 
     @BeforeEach
     void oneHostIsExpected() {
-        membership.joined(new ClusterWatch.ProcessJoined(HOST, Set.of(ClusterWatch.REPLICA_ROLE), false), true);
+        membership.joined(
+                new ClusterWatch.ProcessJoined(HOST, Set.of(ClusterWatch.REPLICA_ROLE), false, Host.NOT_UP), true);
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.PusherCommand.ReportAcknowledged;
 import io.swell.shared.protocol.PusherCommand.SnapshotNeeded;
+import io.swell.shared.protocol.Readings;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -160,7 +161,8 @@ class ReportAnswersTest {
         TestInbox<PusherCommand> pusher =
                 report.process().equals(A) ? toA : report.process().equals(B) ? toB : toC;
         Receipt receipt = state.autoscaler().load().record(report, nowMicros).receipt();
-        return answers.add(new PushMetrics(report, pusher.getRef(), directory.getRef()), receipt, nowMicros);
+        return answers.add(
+                new PushMetrics(report, pusher.getRef(), directory.getRef(), Readings.NONE), receipt, nowMicros);
     }
 
     private static MetricsReport heartbeat(ProcessId process, long sequence) {

@@ -1,12 +1,12 @@
 package io.swell.controller;
 
+import static io.swell.controller.fleet.deployments.ReplicaTemplates.template;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import io.swell.controller.cycle.cluster.ShortageLog;
 import io.swell.controller.fleet.ReplicaFleet;
-import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.hosts.HostChanges;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
@@ -52,7 +52,7 @@ class ShortageLogTest {
                         Optional.empty(),
                         Optional.empty()),
                 SECOND);
-        fleet.deploy(ECHO, new ReplicaTemplate("1", cpu, Duration.ofSeconds(20)));
+        fleet.deploy(ECHO, template("1", cpu, Duration.ofSeconds(20)));
         fleet.setTarget(ECHO, replicas);
         fleet.plan(SECOND);
     }
@@ -81,7 +81,7 @@ class ShortageLogTest {
         scaleTo(1);
         for (int i = 0; i < 25; i++) {
             DeploymentId other = new DeploymentId("other-" + i);
-            fleet.deploy(other, new ReplicaTemplate("1", new ResourceAmounts(Map.of("cpu", 1.0)), Duration.ZERO));
+            fleet.deploy(other, template("1", new ResourceAmounts(Map.of("cpu", 1.0)), Duration.ZERO));
             fleet.setTarget(other, 1);
         }
         fleet.plan(SECOND);

@@ -40,16 +40,4 @@ public record AnsweredRequest(
             boolean isUnexplained) {
         this(deployment, isDeployed, context, outcome, waitedNanos, tookNanos, isLate, isUnexplained, 1);
     }
-
-    /** One whose time is explained. */
-    public AnsweredRequest(
-            DeploymentId deployment,
-            boolean isDeployed,
-            CallContext context,
-            RequestOutcome outcome,
-            long waitedNanos,
-            long tookNanos,
-            boolean isLate) {
-        this(deployment, isDeployed, context, outcome, waitedNanos, tookNanos, isLate, false);
-    }
 }

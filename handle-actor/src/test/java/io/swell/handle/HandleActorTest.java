@@ -279,9 +279,24 @@ class HandleActorTest {
         assertThat(bench.answered)
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("context")
                 .containsExactly(
-                        new AnsweredRequest(ECHO, true, CallContext.NONE, new Completed("one"), 0, 101_000_000, false),
                         new AnsweredRequest(
-                                ECHO, true, CallContext.NONE, new Completed("two"), 101_000_000, 121_000_000, true));
+                                ECHO,
+                                true,
+                                CallContext.NONE,
+                                new Completed("one"),
+                                0,
+                                101_000_000,
+                                false,
+                                /* isUnexplained= */ false),
+                        new AnsweredRequest(
+                                ECHO,
+                                true,
+                                CallContext.NONE,
+                                new Completed("two"),
+                                101_000_000,
+                                121_000_000,
+                                true,
+                                /* isUnexplained= */ false));
     }
 
     @Test
@@ -297,7 +312,14 @@ class HandleActorTest {
         assertThat(bench.answered)
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("context")
                 .containsExactly(new AnsweredRequest(
-                        ECHO, true, CallContext.NONE, new Completed("done"), 300_000_000, 300_000_000, true));
+                        ECHO,
+                        true,
+                        CallContext.NONE,
+                        new Completed("done"),
+                        300_000_000,
+                        300_000_000,
+                        true,
+                        /* isUnexplained= */ false));
     }
 
     @Test

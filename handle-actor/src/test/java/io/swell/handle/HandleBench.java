@@ -152,7 +152,16 @@ final class HandleBench implements AutoCloseable {
     void routeWithoutAddress(ActorRef<HandleCommand> handle, String name) {
         RoutingLimits limits = new RoutingLimits(1, -1, Optional.empty());
         handle.tell(new RoutesChanged(new Routes(
-                new RunningReplicas(1, Availability.DEPLOYED, "", limits, List.of(loadOf(name)), line), Map.of())));
+                new RunningReplicas(
+                        1,
+                        Availability.DEPLOYED,
+                        "",
+                        limits,
+                        List.of(loadOf(name)),
+                        line,
+                        new CallHistory(),
+                        /* tried= */ null),
+                Map.of())));
     }
 
     void call(ActorRef<HandleCommand> handle, Object request) {

@@ -15,6 +15,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
 import io.swell.handle.directory.Routes;
+import io.swell.handle.routing.CallHistory;
 import io.swell.handle.routing.ReplicaLoad;
 import io.swell.handle.routing.RunningReplicas;
 import io.swell.handle.routing.WaitingLine;
@@ -103,7 +104,15 @@ class RemoteReplicaTest {
         ActorRef<ReplicaCommand> far = ActorRefResolver.get(here.system()).resolveActorRef(address);
         RoutingLimits limits = new RoutingLimits(1, -1, Optional.empty());
         handle.tell(new RoutesChanged(new Routes(
-                new RunningReplicas(1, Availability.DEPLOYED, "", limits, List.of(load), new WaitingLine()),
+                new RunningReplicas(
+                        1,
+                        Availability.DEPLOYED,
+                        "",
+                        limits,
+                        List.of(load),
+                        new WaitingLine(),
+                        new CallHistory(),
+                        /* tried= */ null),
                 Map.of(id, far))));
     }
 

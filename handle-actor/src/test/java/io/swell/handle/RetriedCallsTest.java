@@ -10,6 +10,7 @@ import akka.actor.typed.ActorRef;
 import io.swell.handle.directory.DirectoryNotice;
 import io.swell.handle.statistics.CallCounts;
 import io.swell.handle.statistics.CallEvent;
+import io.swell.shared.config.BatchConfig;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.probes.NodeState;
 import io.swell.shared.protocol.HandleCommand;
@@ -31,7 +32,14 @@ import org.junit.jupiter.api.Test;
 
 class RetriedCallsTest {
 
-    private static final RoutingConfig IDEMPOTENT = new RoutingConfig(true, 0.2, OptionalInt.of(95), true);
+    private static final RoutingConfig IDEMPOTENT = new RoutingConfig(
+            true,
+            0.2,
+            OptionalInt.of(95),
+            true,
+            BatchConfig.DEFAULT,
+            /* http= */ false,
+            /* statelessBroadcasts= */ false);
 
     private final HandleBench bench = new HandleBench();
     private final ActorRef<HandleCommand> handle = bench.handle();

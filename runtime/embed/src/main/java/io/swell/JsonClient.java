@@ -74,13 +74,7 @@ public final class JsonClient implements AutoCloseable {
      * @param fields a JSON object with the fields of that class
      * @param status of HTTP, from 400 to 499
      */
-    public record Threw(String type, String message, String fields, int status) implements Reply {
-
-        /** With the status 422. */
-        public Threw(String type, String message, String fields) {
-            this(type, message, fields, JsonCall.Reply.DEFAULT_STATUS);
-        }
-    }
+    public record Threw(String type, String message, String fields, int status) implements Reply {}
 
     /** The JSON does not fit the declared types; the method has not run. The reason is one line that names the place. */
     public record Refused(String why) implements Reply {}

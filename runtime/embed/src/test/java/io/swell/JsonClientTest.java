@@ -189,7 +189,12 @@ class JsonClientTest {
     void aCallerThatReadsNoStreamsIsRefused() {
         for (String deployment : List.of("writer", "counter")) {
             assertThat(far.handle(deployment, JsonCall.class, JsonCall.Reply.class)
-                            .call(new JsonCall("{}"))
+                            .call(new JsonCall(
+                                    "{}",
+                                    /* isStrict= */ false,
+                                    /* readsStreams= */ false,
+                                    /* readsBytes= */ false,
+                                    /* upload= */ null))
                             .toCompletableFuture()
                             .join()
                             .refusal())
@@ -200,7 +205,8 @@ class JsonClientTest {
     @ParameterizedTest
     @MethodSource("writers")
     void whatPreventsAStreamIsTheReply(JsonClient writer) {
-        assertThat(call(writer, "", "[-1, \"\"]")).isEqualTo(new Threw("Censored", "not that", "{\"place\":-1}"));
+        assertThat(call(writer, "", "[-1, \"\"]"))
+                .isEqualTo(new Threw("Censored", "not that", "{\"place\":-1}", JsonCall.Reply.DEFAULT_STATUS));
         assertThat(call(writer, "", "{}"))
                 .isEqualTo(new Refused("request.count is missing and must be a whole number;"
                         + " request.end is missing and must be text in double quotes"));
@@ -221,7 +227,9 @@ class JsonClientTest {
                 .cause()
                 .isInstanceOfSatisfying(
                         JsonClient.ThrewInStream.class,
-                        it -> assertThat(it.threw()).isEqualTo(new Threw("Censored", "not that", "{\"place\":3}")));
+                        it -> assertThat(it.threw())
+                                .isEqualTo(new Threw(
+                                        "Censored", "not that", "{\"place\":3}", JsonCall.Reply.DEFAULT_STATUS)));
         assertThat(seen).hasSize(2);
         assertThatThrownBy(() -> read(call(writer, "", "[3, \"out of ink\"]")))
                 .hasCauseInstanceOf(RequestFailure.class)

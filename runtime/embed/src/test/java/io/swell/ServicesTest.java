@@ -16,6 +16,7 @@ import io.swell.replica.RequestHandler;
 import io.swell.service.Idempotent;
 import io.swell.service.ServiceDescription;
 import io.swell.service.ServiceMethod;
+import io.swell.shared.protocol.JsonCall;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -392,8 +393,11 @@ class ServicesTest {
                 .isEqualTo(new JsonClient.Returned("{\"@type\":\"Ok\",\"value\":{\"@type\":\"Square\",\"size\":2}}"));
         assertThat(json("search", "same", "")).isEqualTo(new JsonClient.Returned("null"));
         assertThat(json("search", "find", "[\"nobody\", 1]"))
-                .isEqualTo(
-                        new JsonClient.Threw("UnknownTenant", "[search] no tenant nobody", "{\"tenant\":\"nobody\"}"));
+                .isEqualTo(new JsonClient.Threw(
+                        "UnknownTenant",
+                        "[search] no tenant nobody",
+                        "{\"tenant\":\"nobody\"}",
+                        JsonCall.Reply.DEFAULT_STATUS));
         List<String> names = ServiceDescription.of(Search.class).method("exact").orElseThrow().parameters().stream()
                 .map(ServiceMethod.Parameter::name)
                 .toList();

@@ -20,6 +20,7 @@ import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.protocol.PusherCommand.ReportAcknowledged;
 import io.swell.shared.protocol.PusherCommand.SnapshotNeeded;
+import io.swell.shared.protocol.Readings;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
@@ -150,7 +151,7 @@ final class Drainage {
                     0,
                     names,
                     PackedLoad.of(columns));
-            controller.tell(new PushMetrics(report, self, directory));
+            controller.tell(new PushMetrics(report, self, directory, Readings.NONE));
             traffic.messages.increment();
             traffic.entries.add(columns.rows());
         }

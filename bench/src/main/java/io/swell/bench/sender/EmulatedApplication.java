@@ -109,7 +109,10 @@ final class EmulatedApplication {
                         callsPerSecond * FleetPlan.CALL_SECONDS,
                         0,
                         SERVER_UTILIZATION,
-                        new ServerUse.Progress(callsPerSecond, 0, "")),
+                        new ServerUse.Progress(callsPerSecond, 0, "", /* onPurpose= */ 0),
+                        /* startSeconds= */ 0,
+                        /* sizeUnknown= */ false,
+                        Optional.empty()),
                 nowNanos);
         for (int i = 1; i <= workers; i++) {
             DeploymentId worker = deployments[i];
@@ -120,7 +123,8 @@ final class EmulatedApplication {
                             false,
                             Optional.of(EMPTY_QUEUE).filter(any -> readBacklogs.contains(worker.name())),
                             new WorkerHealth(node.replicas(worker), 0, ""),
-                            Optional.of(new ListenerState(false, ""))),
+                            Optional.of(new ListenerState(false, "")),
+                            Optional.empty()),
                     nowNanos);
         }
     }

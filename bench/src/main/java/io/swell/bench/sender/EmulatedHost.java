@@ -214,7 +214,8 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
                 told.stream().flatMap(id -> Stream.ofNullable(replicas.get(id))).toList(),
                 told.stream().filter(id -> !replicas.containsKey(id)).toList(),
                 getContext().getSelf(),
-                node.map(EmulatedNode::toReport));
+                node.map(EmulatedNode::toReport),
+                Optional.empty());
         timers.startSingleTimer(
                 Due.AGAIN, REPEAT.multipliedBy(unheard.sent(report.replicas().size())));
         HostReportParts.split(report).forEach(controller::tell);

@@ -86,12 +86,12 @@ final class EmulatedNode {
                 plan.cpusPerNode(),
                 shares.stream().mapToDouble(HostUse.Share::cpu).sum());
         return new HostUse(
-                plan.cpusPerNode(),
-                cpu,
-                false,
-                HEAP.liveMib(),
-                HEAP.maxMib(),
-                shares.subList(0, Math.min(MOST_SHARES, shares.size())),
-                (double) HEAP.liveMib() / HEAP.maxMib());
+                        plan.cpusPerNode(),
+                        cpu,
+                        false,
+                        HEAP.liveMib(),
+                        HEAP.maxMib(),
+                        shares.subList(0, Math.min(MOST_SHARES, shares.size())))
+                .withCollectedHeap((double) HEAP.liveMib() / HEAP.maxMib());
     }
 }

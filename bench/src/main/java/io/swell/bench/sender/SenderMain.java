@@ -23,6 +23,7 @@ import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.PusherCommand;
+import io.swell.shared.protocol.Readings;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.WireMessage;
@@ -272,7 +273,7 @@ public final class SenderMain {
                 number,
                 new String[] {name},
                 PackedLoad.of(one));
-        controller.tell(new PushMetrics(report, ignored, ignoredDirectory));
+        controller.tell(new PushMetrics(report, ignored, ignoredDirectory, Readings.NONE));
         return Map.of("sentNanos", nowNanos);
     }
 

@@ -48,7 +48,18 @@ public final class Messages {
             List<ReplicaId> removed,
             ActorRef<HostCommand> host) {
         return new HostReport(
-                process, base, sequence, part, parts, resources, leaving, replicas, removed, host, Optional.empty());
+                process,
+                base,
+                sequence,
+                part,
+                parts,
+                resources,
+                leaving,
+                replicas,
+                removed,
+                host,
+                Optional.empty(),
+                Optional.empty());
     }
 
     public static HostedReplica hostedReplica(
@@ -61,7 +72,23 @@ public final class Messages {
             long blockedMillis,
             String cycle) {
         return new HostedReplica(
-                replica, version, phase, detail, ref, requestsAtRisk, blockedMillis, cycle, false, "", false);
+                replica,
+                version,
+                phase,
+                detail,
+                ref,
+                requestsAtRisk,
+                blockedMillis,
+                cycle,
+                false,
+                "",
+                false,
+                /* hasWindow= */ false,
+                Optional.empty(),
+                Optional.empty(),
+                /* ofRouters= */ false,
+                /* hasWindowForCalls= */ false,
+                Optional.empty());
     }
 
     public static Call call(Object request, Optional<Duration> timeout, ActorRef<RequestOutcome> replyTo) {
@@ -88,11 +115,12 @@ public final class Messages {
                 gracefulShutdownTimeout,
                 abandonedRequestMillis,
                 0,
-                Optional.empty());
+                Optional.empty(),
+                /* hasDefaultSlots= */ false);
     }
 
     public static StartReplica startReplica(Term term, ReplicaId replica, ReplicaSpec spec) {
-        return new StartReplica(term, replica, spec, 0, 0);
+        return new StartReplica(term, replica, spec, 0, 0, /* jobsPerCore= */ 0);
     }
 
     public static Abandon abandon(long requestId, ActorRef<HandleCommand> replyTo) {

@@ -23,23 +23,4 @@ public record Observation(
         int running,
         Coverage coverage,
         RequestCounts counts,
-        RecordedMetrics metrics) {
-
-    /** An observation without recorded metrics. */
-    public Observation(
-            long nowMicros,
-            double queued,
-            double ongoing,
-            long integralMicros,
-            int running,
-            Coverage coverage,
-            RequestCounts counts) {
-        this(nowMicros, queued, ongoing, integralMicros, running, coverage, counts, RecordedMetrics.NONE);
-    }
-
-    /** An observation without counted requests. */
-    public Observation(
-            long nowMicros, double queued, double ongoing, long integralMicros, int running, Coverage coverage) {
-        this(nowMicros, queued, ongoing, integralMicros, running, coverage, RequestCounts.NONE);
-    }
-}
+        RecordedMetrics metrics) {}

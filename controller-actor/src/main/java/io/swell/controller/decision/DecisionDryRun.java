@@ -6,6 +6,7 @@ import io.swell.controller.autoscaling.Observation;
 import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.autoscaling.PolicyLimit;
 import io.swell.controller.autoscaling.load.RequestCounts;
+import io.swell.controller.autoscaling.metric.RecordedMetrics;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.id.DeploymentId;
@@ -116,7 +117,8 @@ public final class DecisionDryRun {
                 Math.round(integral),
                 running,
                 ALL_REPORT,
-                needsRate ? new Counts(requests, requests, 0) : RequestCounts.NONE);
+                needsRate ? new Counts(requests, requests, 0) : RequestCounts.NONE,
+                RecordedMetrics.NONE);
         if (step.ongoing().isPresent()) {
             state.sample(now, Math.round(integral));
             state.decide(seen, load);

@@ -66,7 +66,7 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
         String sentence = loses
                 ? "look for the exception in the log of its nodes"
                 : "check what its callers send, and the data that they ask for";
-        return Optional.of(new Cure(Part.UNKNOWN.code(), true, false, Map.of(), 0, sentence));
+        return Optional.of(new Cure(Part.UNKNOWN.code(), true, false, Map.of(), 0, sentence, /* at= */ 0));
     }
 
     private Cure cure(Advice advice) {

@@ -1,5 +1,6 @@
 package io.swell.controller.cycle;
 
+import static io.swell.controller.fleet.deployments.ReplicaTemplates.template;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -8,7 +9,6 @@ import io.swell.controller.decision.ScalingOrder;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
-import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.hosts.HostChanges;
 import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
 import io.swell.controller.nodes.machines.NodeCommand;
@@ -78,8 +78,7 @@ class IdleActorsTest {
                     settings, new DeployedSpecs(settings.deployments(), List.of(), Map.of()), autoscaler, fleet, 0);
             for (DeploymentConfig config : settings.deployments()) {
                 autoscaler.deploy(config, 0);
-                fleet.deploy(
-                        config.id(), new ReplicaTemplate("1", config.resources(), config.gracefulShutdownTimeout()));
+                fleet.deploy(config.id(), template("1", config.resources(), config.gracefulShutdownTimeout()));
             }
             autoscaler.load().admit(CALLER, true, true);
             join(first);
@@ -263,7 +262,7 @@ class IdleActorsTest {
         assertThat(cluster.peak(5).play(600).hostsOf(TAX)).hasSize(5);
         assertThat(cluster.stops).hasSize(3).allMatch(why -> why.startsWith("an operator"));
 
-        cluster.fleet.deploy(TAX, new ReplicaTemplate("2", ResourceAmounts.NONE, Duration.ofSeconds(10)));
+        cluster.fleet.deploy(TAX, template("2", ResourceAmounts.NONE, Duration.ofSeconds(10)));
         assertThat(cluster.play(60).replicas)
                 .extracting(it -> it.template().version())
                 .containsExactly("2");
@@ -274,8 +273,7 @@ class IdleActorsTest {
     void onlyAsManyGiveWayAsANeighbourNeeds() {
         Cluster cluster =
                 new Cluster(README + ", resources.gpu = 0.125", A).peak(8).play(600);
-        cluster.fleet.deploy(
-                OTHER, new ReplicaTemplate("1", new ResourceAmounts(Map.of("gpu", 0.25)), Duration.ofSeconds(10)));
+        cluster.fleet.deploy(OTHER, template("1", new ResourceAmounts(Map.of("gpu", 0.25)), Duration.ofSeconds(10)));
         cluster.scale(OTHER, 1);
 
         assertThat(cluster.play(60).hostsOf(OTHER)).hasSize(1);
@@ -354,7 +352,7 @@ class IdleActorsTest {
     @Test
     void aBudgetGivesIdleActorsOnlyWhatNoNeighbourNeeds() {
         Cluster cluster = new Cluster(README, A).ofPool(4);
-        cluster.fleet.deploy(OTHER, new ReplicaTemplate("1", ResourceAmounts.NONE, Duration.ofSeconds(10)));
+        cluster.fleet.deploy(OTHER, template("1", ResourceAmounts.NONE, Duration.ofSeconds(10)));
         cluster.autoscaler.share(cluster.settings.budgets().get(0), any -> new double[] {1});
         assertThat(cluster.play(600).hostsOf(TAX)).hasSize(4);
 

@@ -1,11 +1,12 @@
 package io.swell.controller.cycle;
 
+import static io.swell.controller.fleet.deployments.ReplicaTemplates.template;
+
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
-import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.hosts.Code;
 import io.swell.controller.fleet.hosts.HostChanges;
 import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
@@ -40,6 +41,7 @@ import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.RouteeTraits;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.hosts.Sickness;
+import io.swell.testsupport.Shares;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -187,7 +189,7 @@ final class PlayedActors implements Effects {
     }
 
     void deploy(String version) {
-        fleet.deploy(ID, new ReplicaTemplate(version, config.resources(), config.gracefulShutdownTimeout()));
+        fleet.deploy(ID, template(version, config.resources(), config.gracefulShutdownTimeout()));
     }
 
     PlayedActors play(int seconds) {
@@ -285,7 +287,13 @@ final class PlayedActors implements Effects {
                 micros());
         fleet.hostUsed(
                 other,
-                new HostUse(processors, 0, false, 0, 0, List.of(new HostUse.Share(ID, 1, 0, false, 0).withGate(its))));
+                new HostUse(
+                        processors,
+                        0,
+                        false,
+                        0,
+                        0,
+                        List.of(Shares.withoutCalls(ID, 1, 0, false, 0).withGate(its))));
     }
 
     List<Actor> running() {

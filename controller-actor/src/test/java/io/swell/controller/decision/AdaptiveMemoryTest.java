@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.autoscaling.Coverage;
-import io.swell.controller.autoscaling.Observation;
+import io.swell.controller.autoscaling.Observations;
 import io.swell.controller.autoscaling.load.RequestCounts;
 import io.swell.testsupport.Seeds;
 import java.util.Arrays;
@@ -82,7 +82,7 @@ class AdaptiveMemoryTest {
         }
 
         Observer observe() {
-            state.decide(new Observation(
+            state.decide(Observations.counted(
                     simulated.nowMicros,
                     simulated.queued,
                     simulated.ongoing,

@@ -4,7 +4,7 @@ import static io.swell.controller.decision.Declared.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.Coverage;
-import io.swell.controller.autoscaling.Observation;
+import io.swell.controller.autoscaling.Observations;
 import io.swell.controller.autoscaling.load.RequestCounts;
 import io.swell.controller.load.slots.SlotConfig;
 import io.swell.controller.status.DecisionText;
@@ -87,7 +87,7 @@ class AdaptivePolicyTest {
         for (long second = 0; second < 2_500; second++) {
             long calls = Math.min(second, 1_800) / 90;
             if ((second <= 1_800 && second % 90 == 0) || state.dueMicros() <= second * 1_000_000) {
-                state.decide(new Observation(
+                state.decide(Observations.counted(
                         second * 1_000_000,
                         0,
                         0,
@@ -108,7 +108,7 @@ class AdaptivePolicyTest {
         DeploymentScaler state = of(deployment()).adopts(1).state();
         for (long second = 0; second < 8_000 && (second <= 60 || state.dueMicros() != Long.MAX_VALUE); second++) {
             long loaded = Math.min(second, 60);
-            state.decide(new Observation(
+            state.decide(Observations.counted(
                     second * 1_000_000,
                     0,
                     second < 60 ? 1 : 0,
@@ -155,7 +155,7 @@ class AdaptivePolicyTest {
         state.account().reconfigure(new SlotConfig(200, SlotConfig.Kind.AUTO, 0));
         for (long second = 0; second <= 40; second++) {
             state.observeNodeStart(60, second > 30);
-            state.decide(new Observation(
+            state.decide(Observations.counted(
                     second * 1_000_000,
                     0,
                     5,
@@ -177,7 +177,7 @@ class AdaptivePolicyTest {
         DeploymentScaler state = of(deployment().bounds(1, 50)).state();
         state.account().reconfigure(new SlotConfig(200, SlotConfig.Kind.AUTO, 0));
         for (long second = 0; second <= 30; second++) {
-            state.decide(new Observation(
+            state.decide(Observations.counted(
                     second * 1_000_000,
                     0,
                     5,
@@ -199,7 +199,7 @@ class AdaptivePolicyTest {
     void fromZeroItStartsAsManyReplicasAsTheNewRequestsNeed() {
         DeploymentScaler state = of(deployment().bounds(0, 50)).adopts(1).state();
         for (long second = 0; second <= 60; second++) {
-            state.decide(new Observation(
+            state.decide(Observations.counted(
                     second * 1_000_000,
                     0,
                     0,
@@ -210,8 +210,8 @@ class AdaptivePolicyTest {
         }
         state.adopt(0);
 
-        state.decide(
-                new Observation(900_000_000, 100, 100, 60_000_000, 0, Coverage.complete(1), new Counts(160, 60, 0)));
+        state.decide(Observations.counted(
+                900_000_000, 100, 100, 60_000_000, 0, Coverage.complete(1), new Counts(160, 60, 0)));
 
         assertThat(state.target()).isBetween(4, 10);
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.autoscaling.Coverage;
-import io.swell.controller.autoscaling.Observation;
+import io.swell.controller.autoscaling.Observations;
 import io.swell.controller.autoscaling.load.RequestCounts;
 import io.swell.controller.load.slots.SlotConfig;
 import io.swell.controller.load.throughput.Totals;
@@ -54,7 +54,7 @@ class BacklogPolicyTest {
                 for (; waiting > 0 && endTimes.size() < slots * scaler.target(); waiting--) {
                     endTimes.add(now + serviceSeconds);
                 }
-                scaler.decide(new Observation(
+                scaler.decide(Observations.counted(
                         now * 1_000_000L,
                         waiting,
                         waiting + endTimes.size(),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.autoscaling.Coverage;
-import io.swell.controller.autoscaling.Observation;
+import io.swell.controller.autoscaling.Observations;
 import io.swell.controller.status.DecisionText;
 import io.swell.shared.config.AggregationFunction;
 import io.swell.shared.config.AutoscalingConfig;
@@ -29,8 +29,8 @@ class DecisionPropertyTest {
             }
             int running = random.nextInt(4) == 0 ? random.nextInt(100) : state.target();
             int before = state.target();
-            Decision decision =
-                    state.decide(new Observation(now, load / 2.0, load, integral, running, randomCoverage(random)));
+            Decision decision = state.decide(
+                    Observations.uncounted(now, load / 2.0, load, integral, running, randomCoverage(random)));
             assertThat(state.target()).isBetween(config.minReplicas(), config.maxReplicas());
             assertThat(decision.target()).isEqualTo(state.target());
             assertThat(decision.desired()).isFinite().isNotNegative();
@@ -57,10 +57,10 @@ class DecisionPropertyTest {
             for (double ongoing = coverage.missingLoad(); ongoing < 200; ongoing += 0.5 + random.nextDouble()) {
                 DeploymentScaler state = state(config, 0);
                 state.adopt(target);
-                state.decide(new Observation(0, 0, ongoing, 0, running, coverage), ongoing);
+                state.decide(Observations.uncounted(0, 0, ongoing, 0, running, coverage), ongoing);
                 // after all delays are over
                 long later = 3_600_000_000L;
-                int granted = state.decide(new Observation(later, 0, ongoing, 0, running, coverage), ongoing)
+                int granted = state.decide(Observations.uncounted(later, 0, ongoing, 0, running, coverage), ongoing)
                         .target();
                 assertThat(granted)
                         .as("ongoing %s, running %s, target %s, %s, %s", ongoing, running, target, coverage, config)
@@ -93,8 +93,8 @@ class DecisionPropertyTest {
         DeploymentScaler state = state(config, 0);
         state.adopt(target);
         int running = Math.max(1, target);
-        state.decide(new Observation(0, 0, ongoing, 0, running, coverage), ongoing);
-        return state.decide(new Observation(3_600_000_000L, 0, ongoing, 0, running, coverage), ongoing)
+        state.decide(Observations.uncounted(0, 0, ongoing, 0, running, coverage), ongoing);
+        return state.decide(Observations.uncounted(3_600_000_000L, 0, ongoing, 0, running, coverage), ongoing)
                 .target();
     }
 

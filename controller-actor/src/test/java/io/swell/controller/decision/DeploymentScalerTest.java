@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.autoscaling.Coverage;
-import io.swell.controller.autoscaling.Observation;
+import io.swell.controller.autoscaling.Observations;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +36,7 @@ class DeploymentScalerTest {
         for (long second = 1; second < 200; second++) {
             long now = second * 1_000_000;
             long integral = 12 * (now + random.nextInt(-5_000, 5_000));
-            state.decide(new Observation(now, 0, 12, integral, 6, Coverage.complete(3)));
+            state.decide(Observations.uncounted(now, 0, 12, integral, 6, Coverage.complete(3)));
             assertThat(state.target()).as("after %d s", second).isEqualTo(6);
         }
     }
@@ -83,7 +83,7 @@ class DeploymentScalerTest {
     void forgetsTheOldestOfTooManyRecords() {
         DeploymentScaler state = rememberingThree(0);
         for (int i = 1; i <= 10; i++) {
-            state.decide(new Observation(i, 0, 0, 0, 1, Coverage.complete(1)), 2 * i);
+            state.decide(Observations.uncounted(i, 0, 0, 0, 1, Coverage.complete(1)), 2 * i);
         }
         assertThat(state.history()).extracting(Decision::target).containsExactly(8, 9, 10);
     }
@@ -102,7 +102,7 @@ class DeploymentScalerTest {
     void remembersAChangeLongerThanDecisionsThatChangedNothing() {
         DeploymentScaler state = rememberingThree(600);
         for (int i = 1; i <= 10; i++) {
-            state.decide(new Observation(i, 0, 0, 0, 1, Coverage.complete(1)), i % 2 == 0 ? 2 : 8);
+            state.decide(Observations.uncounted(i, 0, 0, 0, 1, Coverage.complete(1)), i % 2 == 0 ? 2 : 8);
         }
         assertThat(state.history()).extracting(Decision::changesTarget).containsExactly(true, false, false);
         assertThat(state.history()).extracting(Decision::atMicros).containsExactly(1L, 9L, 10L);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
+import io.swell.controller.autoscaling.Observations;
 import io.swell.controller.autoscaling.load.RequestCounts;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,7 +119,7 @@ class EveryPolicyTest {
             late += random.nextInt(5) == 0 ? came : 0;
             ongoing = load;
             int queued = Math.max(0, load - running * Declared.SLOTS);
-            return new Observation(nowMicros, queued, load, integralMicros, running, Coverage.complete(3), this);
+            return Observations.counted(nowMicros, queued, load, integralMicros, running, Coverage.complete(3), this);
         }
 
         @Override

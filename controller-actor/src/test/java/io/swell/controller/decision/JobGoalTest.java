@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.autoscaling.Coverage;
-import io.swell.controller.autoscaling.Observation;
+import io.swell.controller.autoscaling.Observations;
 import io.swell.controller.autoscaling.load.RequestCounts;
 import io.swell.controller.status.DecisionText;
 import io.swell.shared.config.AutoscalingConfig;
@@ -146,7 +146,7 @@ class JobGoalTest {
                     OptionalLong.of(0),
                     measuresAges ? Optional.of(ages) : Optional.empty(),
                     new WorkerTraits(kind, "", false, partitions)));
-            scaler.decide(new Observation(
+            scaler.decide(Observations.counted(
                     now * 1_000_000L, queued, ongoing, integralMicros, running, Coverage.complete(1), this));
             while (readyTimes.size() < scaler.target()) {
                 readyTimes.add(now + start);

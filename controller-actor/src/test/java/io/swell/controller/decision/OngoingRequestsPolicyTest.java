@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.swell.controller.autoscaling.AutoscalingContext;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.autoscaling.Coverage;
-import io.swell.controller.autoscaling.Observation;
+import io.swell.controller.autoscaling.Observations;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +28,7 @@ class OngoingRequestsPolicyTest {
         AutoscalingContext context = new AutoscalingContext(
                 Declared.deployment().targetOngoing(2).config(),
                 Declared.SLOTS,
-                new Observation(0, 0, ongoing, 0, running, Coverage.complete(1)),
+                Observations.uncounted(0, 0, ongoing, 0, running, Coverage.complete(1)),
                 ongoing,
                 ongoing,
                 target);

@@ -10,7 +10,7 @@ import static io.swell.controller.decision.DecisionReason.WAITS_FOR_UPSCALE_DELA
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.Coverage;
-import io.swell.controller.autoscaling.Observation;
+import io.swell.controller.autoscaling.Observations;
 import io.swell.controller.decision.ScalingOrder.Kind;
 import io.swell.shared.config.FallbackConfig;
 import io.swell.shared.config.OverlayConfig;
@@ -36,12 +36,19 @@ class OverlaysTest {
                     OptionalInt.of(4),
                     OptionalInt.of(6))),
             false,
-            Optional.empty());
+            Optional.empty(),
+            /* stopAtBottleneck= */ false,
+            /* shareWhenQuiet= */ true);
 
-    private static final OverlayConfig RECOMMEND_ONLY = new OverlayConfig(List.of(), true, Optional.empty());
+    private static final OverlayConfig RECOMMEND_ONLY = new OverlayConfig(
+            List.of(), true, Optional.empty(), /* stopAtBottleneck= */ false, /* shareWhenQuiet= */ true);
 
-    private static final OverlayConfig FALLBACK_TO_SIX =
-            new OverlayConfig(List.of(), false, Optional.of(new FallbackConfig(6, Duration.ofSeconds(60))));
+    private static final OverlayConfig FALLBACK_TO_SIX = new OverlayConfig(
+            List.of(),
+            false,
+            Optional.of(new FallbackConfig(6, Duration.ofSeconds(60))),
+            /* stopAtBottleneck= */ false,
+            /* shareWhenQuiet= */ true);
 
     private static final Coverage NONE_OF_THREE = new Coverage(3, 0, 0, 0, true, 5_000_000, false);
     private static final Coverage ONE_OF_THREE = new Coverage(3, 1, 0, 0, true, 5_000_000, false);
@@ -276,7 +283,7 @@ class OverlaysTest {
                 .demand(4)
                 .holds(2);
 
-        timeline.state().explain(new Observation(1_000_000, 0, 4, 0, 2, NONE_OF_THREE));
+        timeline.state().explain(Observations.uncounted(1_000_000, 0, 4, 0, 2, NONE_OF_THREE));
 
         timeline.heard(NONE_OF_THREE)
                 .at(60)

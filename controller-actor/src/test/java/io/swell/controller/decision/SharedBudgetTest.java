@@ -154,7 +154,15 @@ class SharedBudgetTest {
 
     @Test
     void aRecommendOnlyDeploymentClaimsItsPresentReplicas() {
-        share(10, config(1, 20).withOverlays(new OverlayConfig(List.of(), true, Optional.empty())));
+        share(
+                10,
+                config(1, 20)
+                        .withOverlays(new OverlayConfig(
+                                List.of(),
+                                true,
+                                Optional.empty(),
+                                /* stopAtBottleneck= */ false,
+                                /* shareWhenQuiet= */ true)));
         autoscaler.adopt(ONE, 3);
         load(ONE, 40);
         decide();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swell.controller.autoscaling.AutoscalingPolicy;
 import io.swell.controller.autoscaling.Coverage;
 import io.swell.controller.autoscaling.Observation;
+import io.swell.controller.autoscaling.Observations;
 import io.swell.controller.autoscaling.PolicyInUse;
 import io.swell.controller.autoscaling.PolicyLimit;
 import io.swell.controller.status.DecisionText;
@@ -157,7 +158,7 @@ final class Timeline {
         boolean told = !Double.isNaN(demand);
         double ongoing = told ? demand : load;
         int runs = running >= 0 ? running : state.target();
-        Observation seen = new Observation(nowMicros, 0, ongoing, integralMicros, runs, coverage);
+        Observation seen = Observations.uncounted(nowMicros, 0, ongoing, integralMicros, runs, coverage);
         return told ? state.decide(seen, demand) : state.decide(seen);
     }
 }

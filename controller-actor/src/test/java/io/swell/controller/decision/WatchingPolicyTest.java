@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.autoscaling.AutoscalingContext;
 import io.swell.controller.autoscaling.Coverage;
-import io.swell.controller.autoscaling.Observation;
+import io.swell.controller.autoscaling.Observations;
 import io.swell.controller.autoscaling.WatchingPolicy;
 import io.swell.controller.status.DecisionText;
 import org.junit.jupiter.api.Test;
@@ -135,7 +135,7 @@ class WatchingPolicyTest {
     void explainingDoesNotCallWatch() {
         Timeline timeline = told(deployment());
         timeline.at(0).load(3).running(1).holds(1);
-        timeline.state().explain(new Observation(1_000_000, 0, 3, 3_000_000, 1, Coverage.complete(1)));
+        timeline.state().explain(Observations.uncounted(1_000_000, 0, 3, 3_000_000, 1, Coverage.complete(1)));
         assertThat(policy.looks).isEqualTo(1);
     }
 

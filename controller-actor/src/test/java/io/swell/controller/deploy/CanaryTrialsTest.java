@@ -31,9 +31,11 @@ import io.swell.shared.protocol.HostCommand.IntroduceController;
 import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.Readings;
+import io.swell.testsupport.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -117,7 +119,13 @@ class CanaryTrialsTest {
                 "",
                 false,
                 "",
-                true);
+                true,
+                /* hasWindow= */ false,
+                Optional.empty(),
+                Optional.empty(),
+                /* ofRouters= */ false,
+                /* hasWindowForCalls= */ false,
+                Optional.empty());
         cluster.report(controller, List.of(cluster.hosted(first, ReplicaPhase.RUNNING), cold));
         TryReplicas order = expectTrial(1);
         assertThat(order.replicas().get(0).warming()).isTrue();
@@ -175,8 +183,9 @@ class CanaryTrialsTest {
                 cluster.queued(2, 1, 0),
                 cluster.kit.system().ignoreRef(),
                 cluster.directory.getRef(),
-                new Readings(
-                        List.of(), List.of(), List.of(), List.of(new CanaryReading(counts, order.fingerprint())))));
+                RecordBuilder.of(Readings.class)
+                        .with("canaries", List.of(new CanaryReading(counts, order.fingerprint())))
+                        .build()));
 
         assertThat(expectTrial(1)).isEqualTo(order);
         operator.awaitAssert(
@@ -295,7 +304,9 @@ class CanaryTrialsTest {
                 cluster.queued(++sequence, MetricsReport.SNAPSHOT, 0),
                 cluster.kit.system().ignoreRef(),
                 cluster.directory.getRef(),
-                new Readings(List.of(), List.of(), List.of(), List.of(new CanaryReading(counts, 0)))));
+                RecordBuilder.of(Readings.class)
+                        .with("canaries", List.of(new CanaryReading(counts, 0)))
+                        .build()));
     }
 
     private AppliedStatus applied() {

@@ -1,10 +1,10 @@
 package io.swell.controller.fleet;
 
+import static io.swell.controller.fleet.deployments.ReplicaTemplates.template;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.swell.controller.fleet.deployments.FleetTiming;
-import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.hosts.Micros;
 import io.swell.shared.config.ResourceAmounts;
 import java.time.Duration;
@@ -15,13 +15,13 @@ final class InputTest {
 
     @Test
     void aVersionMustNotBeBlank() {
-        assertThatThrownBy(() -> new ReplicaTemplate(" ", ResourceAmounts.NONE, Duration.ZERO))
+        assertThatThrownBy(() -> template(" ", ResourceAmounts.NONE, Duration.ZERO))
                 .hasMessage("version must not be blank, was: ' '");
     }
 
     @Test
     void aTimeoutMustNotBeNegative() {
-        assertThatThrownBy(() -> new ReplicaTemplate("v1", ResourceAmounts.NONE, Duration.ofSeconds(-1)))
+        assertThatThrownBy(() -> template("v1", ResourceAmounts.NONE, Duration.ofSeconds(-1)))
                 .hasMessage("graceful-shutdown-timeout must not be negative, was: PT-1S");
     }
 

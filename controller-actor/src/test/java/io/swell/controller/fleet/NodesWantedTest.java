@@ -2,10 +2,10 @@ package io.swell.controller.fleet;
 
 import static io.swell.controller.fleet.Scene.ID;
 import static io.swell.controller.fleet.Scene.cpu;
+import static io.swell.controller.fleet.deployments.ReplicaTemplates.template;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
-import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.nodes.planning.NodeDemand;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
@@ -68,7 +68,7 @@ class NodesWantedTest {
         Scene scene = new Scene();
         scene.report(scene.addHost("gpu", new ResourceAmounts(Map.of("gpu", 1.0))));
         scene.expectAll();
-        scene.fleet.deploy(ID, new ReplicaTemplate("1", new ResourceAmounts(Map.of("gpu", 1.0)), Duration.ZERO));
+        scene.fleet.deploy(ID, template("1", new ResourceAmounts(Map.of("gpu", 1.0)), Duration.ZERO));
         scene.fleet.setTarget(ID, 2);
         for (int plain = 0; plain < 4; plain++) {
             scene.settleAndProgress();
@@ -80,7 +80,7 @@ class NodesWantedTest {
     @Test
     void isNotZeroWhileAReplicaFitsNoNode() {
         Scene scene = Scene.with("a");
-        scene.fleet.deploy(ID, new ReplicaTemplate("1", cpu(8), Duration.ZERO));
+        scene.fleet.deploy(ID, template("1", cpu(8), Duration.ZERO));
         scene.fleet.setTarget(ID, 1);
         scene.settle();
 

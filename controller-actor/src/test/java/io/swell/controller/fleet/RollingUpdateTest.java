@@ -1,11 +1,11 @@
 package io.swell.controller.fleet;
 
 import static io.swell.controller.fleet.Scene.ID;
+import static io.swell.controller.fleet.deployments.ReplicaTemplates.template;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
-import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
 import io.swell.controller.fleet.planning.Census;
 import io.swell.controller.fleet.planning.RollingUpdate;
@@ -216,7 +216,7 @@ final class RollingUpdateTest {
     @Test
     void aVersionThatFitsOnNoHostDoesNotReplaceTheOlderOne() {
         runWith("v1", 2);
-        scene.fleet.deploy(ID, new ReplicaTemplate("v2", Scene.cpu(5), Duration.ZERO));
+        scene.fleet.deploy(ID, template("v2", Scene.cpu(5), Duration.ZERO));
         scene.settleAndProgress();
 
         assertThat(versions()).hasSize(2).containsOnly("v1");
@@ -230,7 +230,7 @@ final class RollingUpdateTest {
         small.deploy("v1", 4);
         small.settleAndProgress();
 
-        small.fleet.deploy(ID, new ReplicaTemplate("v2", Scene.cpu(2), Duration.ZERO));
+        small.fleet.deploy(ID, template("v2", Scene.cpu(2), Duration.ZERO));
         small.fleet.setTarget(ID, 2);
         small.settleAndProgress();
 

@@ -1,5 +1,7 @@
 package io.swell.controller.fleet;
 
+import static io.swell.controller.fleet.deployments.ReplicaTemplates.template;
+
 import io.swell.controller.fleet.deployments.Question;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
 import io.swell.controller.fleet.deployments.ReplicaOperation.Drain;
@@ -71,7 +73,7 @@ public final class Scene {
     }
 
     static ReplicaTemplate version(String version) {
-        return new ReplicaTemplate(version, cpu(1), Duration.ofSeconds(20));
+        return template(version, cpu(1), Duration.ofSeconds(20));
     }
 
     private ReplicaFleet newFleet() {

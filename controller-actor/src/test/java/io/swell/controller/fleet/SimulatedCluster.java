@@ -1,5 +1,7 @@
 package io.swell.controller.fleet;
 
+import static io.swell.controller.fleet.deployments.ReplicaTemplates.template;
+
 import io.swell.controller.fleet.deployments.Question;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
 import io.swell.controller.fleet.deployments.ReplicaTemplate;
@@ -257,8 +259,7 @@ final class SimulatedCluster {
 
     private void deploy(DeploymentId id) {
         double cpu = 0.5 * (1L << (IDS.size() - 1 - IDS.indexOf(id)));
-        ReplicaTemplate template =
-                new ReplicaTemplate("v" + ++versions, Scene.cpu(cpu), Duration.ofSeconds(random.nextInt(6)));
+        ReplicaTemplate template = template("v" + ++versions, Scene.cpu(cpu), Duration.ofSeconds(random.nextInt(6)));
         deployed.put(id, template);
         fleet.deploy(id, template);
         setTarget(id, targets.getOrDefault(id, 2));

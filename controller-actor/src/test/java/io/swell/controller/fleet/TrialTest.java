@@ -2,6 +2,7 @@ package io.swell.controller.fleet;
 
 import static io.swell.controller.fleet.Scene.ID;
 import static io.swell.controller.fleet.Scene.version;
+import static io.swell.controller.fleet.deployments.ReplicaTemplates.template;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.fleet.FleetView.DeploymentHealth;
@@ -92,7 +93,7 @@ class TrialTest {
 
     @Test
     void replicasOnTrialUseTheResourcesAndTimeoutOfTheirOwnVersion() {
-        ReplicaTemplate larger = new ReplicaTemplate("v2", Scene.cpu(3), Duration.ofMinutes(15));
+        ReplicaTemplate larger = template("v2", Scene.cpu(3), Duration.ofMinutes(15));
         scene.fleet.tryOut(ID, larger, 1);
         scene.plan();
 
@@ -106,7 +107,7 @@ class TrialTest {
 
     @Test
     void aReplicaOnTrialStartsOnceThereIsRoom() {
-        ReplicaTemplate larger = new ReplicaTemplate("v2", Scene.cpu(4), Duration.ofSeconds(20));
+        ReplicaTemplate larger = template("v2", Scene.cpu(4), Duration.ofSeconds(20));
         scene.fleet.tryOut(ID, larger, 1);
         scene.settleAndProgress();
         assertThat(scene.fleet.tried(ID)).isEmpty();

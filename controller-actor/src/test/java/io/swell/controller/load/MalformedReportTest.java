@@ -14,6 +14,7 @@ import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.PusherCommand;
+import io.swell.shared.protocol.Readings;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Random;
@@ -37,7 +38,8 @@ class MalformedReportTest {
     private final PushMetrics valid = new PushMetrics(
             report(),
             KIT.createTestProbe(PusherCommand.class).getRef(),
-            KIT.createTestProbe(DirectoryCommand.class).getRef());
+            KIT.createTestProbe(DirectoryCommand.class).getRef(),
+            Readings.NONE);
     private final byte[] bytes = SERIALIZATION.serialize(valid).get();
     private final Serializer serializer = SERIALIZATION.findSerializerFor(valid);
     private final String manifest = Serializers.manifestFor(serializer, valid);

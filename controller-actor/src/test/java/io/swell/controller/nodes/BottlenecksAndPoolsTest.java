@@ -7,6 +7,7 @@ import io.swell.controller.nodes.machines.Times;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.testsupport.Shares;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class BottlenecksAndPoolsTest {
 
     private static void uses(PooledCluster cluster, SimulatedHost host, double cpu) {
         boolean usedUp = cpu > 1.8;
-        HostUse.Share share = new HostUse.Share(WEB, host.running("web").size(), cpu, usedUp, 0);
+        HostUse.Share share = Shares.withoutCalls(WEB, host.running("web").size(), cpu, usedUp, 0);
         cluster.fleet.hostUsed(host.process, new HostUse(2, cpu, usedUp, 100, 400, List.of(share)));
     }
 

@@ -9,6 +9,7 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.testsupport.Seeds;
+import io.swell.testsupport.Shares;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -206,7 +207,7 @@ class CloudFaultsTest {
         SimulatedHost saturated = cluster.hosts().get(0);
         cluster.fleet.hostUsed(
                 saturated.process,
-                new HostUse(4, 4, true, 0, 0, List.of(new HostUse.Share(new DeploymentId("web"), 3, 4, false, 0))));
+                new HostUse(4, 4, true, 0, 0, List.of(Shares.withoutCalls(new DeploymentId("web"), 3, 4, false, 0))));
         cluster.orders.clear();
 
         assertThat(cluster.scale("filler", 0).run(40).hosts()).hasSize(2);

@@ -13,6 +13,7 @@ import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.testsupport.Shares;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -215,7 +216,7 @@ class CpuReservationsTest {
     void measuredProcessorsCountThoughNoSlotIsBusy() {
         start(2, POOL);
         play(60, deployment -> 0);
-        HostUse.Share computing = new HostUse.Share(new DeploymentId("d0"), 1, 0.9, false, 0);
+        HostUse.Share computing = Shares.withoutCalls(new DeploymentId("d0"), 1, 0.9, false, 0);
 
         cluster.fleet.hostUsed(cluster.hosts().get(0).process, new HostUse(2, 0.9, false, 0, 0, List.of(computing)));
         play(90, deployment -> 0);
@@ -228,7 +229,7 @@ class CpuReservationsTest {
         start(1, "");
         SimulatedHost host = cluster.addOutside("only", 1);
         play(60, deployment -> 0);
-        HostUse.Share computing = new HostUse.Share(new DeploymentId("d0"), 1, 0.22, false, 0);
+        HostUse.Share computing = Shares.withoutCalls(new DeploymentId("d0"), 1, 0.22, false, 0);
 
         cluster.fleet.hostUsed(host.process, new HostUse(0.25, 0.22, false, 0, 0, List.of(computing)));
         play(120, deployment -> 0);

@@ -326,7 +326,7 @@ class DrawnFleetTest {
             if (!host.isSilent) {
                 cluster.fleet.hostUsed(
                         host.process,
-                        new HostUse(processors, Math.min(cpu, processors), cpu >= processors, 0, 0, shares, 0));
+                        new HostUse(processors, Math.min(cpu, processors), cpu >= processors, 0, 0, shares));
             }
         }
 

@@ -219,7 +219,7 @@ class DrawnOperationsTest {
                     ? List.of()
                     : List.of(new HostUse.Share(SHOP, replicas, calls / 5, false, 0, calls, 0, 0));
             cluster.fleet.hostUsed(
-                    host.process, new HostUse(Packing.cpu(host.resources), calls / 5, false, 0, 0, shares, 0));
+                    host.process, new HostUse(Packing.cpu(host.resources), calls / 5, false, 0, 0, shares));
         }
 
         double startSeconds() {

@@ -1,5 +1,7 @@
 package io.swell.controller.nodes;
 
+import static io.swell.controller.fleet.deployments.ReplicaTemplates.template;
+
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.cycle.ControlCycle;
 import io.swell.controller.cycle.Effects;
@@ -8,7 +10,6 @@ import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
-import io.swell.controller.fleet.deployments.ReplicaTemplate;
 import io.swell.controller.fleet.hosts.HostChanges;
 import io.swell.controller.fleet.hosts.HostChanges.ObservedReplica;
 import io.swell.controller.load.Receipt;
@@ -369,7 +370,7 @@ final class PlayedRouters implements Effects {
             Router router = new Router(config.id());
             routers.add(router);
             autoscaler.deploy(config, 0);
-            fleet.deploy(router.id, new ReplicaTemplate("1", config.resources(), config.gracefulShutdownTimeout()));
+            fleet.deploy(router.id, template("1", config.resources(), config.gracefulShutdownTimeout()));
             reports.register(new HandleId(router.id, 1), router.meter);
         }
         for (int i = 0; i < nodeCount; i++) {

@@ -9,6 +9,7 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -137,7 +138,10 @@ class ServingNodesTest {
                                 5,
                                 0,
                                 1,
-                                new ServerUse.Progress(50, 0, "")),
+                                new ServerUse.Progress(50, 0, "", /* onPurpose= */ 0),
+                                /* startSeconds= */ 0,
+                                /* sizeUnknown= */ false,
+                                Optional.empty()),
                         cluster.now);
             }
             cluster.run(5);

@@ -8,6 +8,7 @@ import io.swell.controller.status.diagnosis.Seen;
 import io.swell.controller.status.diagnosis.Symptoms.Plateau;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.testsupport.Shares;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -46,14 +47,14 @@ class BottleneckTextTest {
 
     @Test
     void starvedThreadsNeedNoComparison() {
-        assertThat(diagnosis(Optional.empty(), on(2, new HostUse.Share(ORDERS, 2, 1.9, true, 8))))
+        assertThat(diagnosis(Optional.empty(), on(2, Shares.withoutCalls(ORDERS, 2, 1.9, true, 8))))
                 .isEqualTo(
                         "the CPU of its node is saturated (Swell gets 2 of 2 cores), so more replicas help only on other nodes; at most 8 requests run concurrently, to protect the node");
     }
 
     @Test
     void aBusyHostIsBlamedOnlyIfNoOtherDeploymentExplainsIt() {
-        ProcessorUse besideAHeavyOne = on(2, new HostUse.Share(new DeploymentId("search"), 1, 1.9, true, 0));
+        ProcessorUse besideAHeavyOne = on(2, Shares.withoutCalls(new DeploymentId("search"), 1, 1.9, true, 0));
 
         assertThat(diagnosis(FLAT, on(2))).contains("CPU of its node is saturated");
         assertThat(diagnosis(FLAT, besideAHeavyOne)).contains("behind the handler");
@@ -62,12 +63,12 @@ class BottleneckTextTest {
 
     @Test
     void saysWhatToDeclareOnlyIfReplicasUseFarMore() {
-        ProcessorUse use = on(1.5, new HostUse.Share(ORDERS, 2, 1.46, false, 0));
+        ProcessorUse use = on(1.5, Shares.withoutCalls(ORDERS, 2, 1.46, false, 0));
 
         assertThat(BottleneckText.cpuAdvice(use, 0.1))
                 .isEqualTo("each replica uses 0.73 cores and declares 0.1; declare resources.cpu = 0.8");
         assertThat(BottleneckText.cpuAdvice(use, 0.5)).isEmpty();
-        assertThat(BottleneckText.cpuAdvice(on(0.1, new HostUse.Share(ORDERS, 2, 0.06, false, 0)), 0.01))
+        assertThat(BottleneckText.cpuAdvice(on(0.1, Shares.withoutCalls(ORDERS, 2, 0.06, false, 0)), 0.01))
                 .isEmpty();
     }
 }

@@ -13,6 +13,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.Part;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -59,9 +60,22 @@ class ColdServerNodeTest {
         IntStream.range(0, 30).forEach(request -> meter.served(1_000 * now, false, queue > 0));
         String cpu = Part.CPU.words();
         double full = queue > 0 ? 1 : 0.5;
-        var progress = new ServerUse.Progress(30, 0, cpu);
+        var progress = new ServerUse.Progress(30, 0, cpu, /* onPurpose= */ 0);
         autoscaler.observeServer(
-                new ServerUse(SHOP, ProcessId.of("node-" + node, 1), true, full, cpu, 5, queue, full, progress), now);
+                new ServerUse(
+                        SHOP,
+                        ProcessId.of("node-" + node, 1),
+                        true,
+                        full,
+                        cpu,
+                        5,
+                        queue,
+                        full,
+                        progress,
+                        /* startSeconds= */ 0,
+                        /* sizeUnknown= */ false,
+                        Optional.empty()),
+                now);
     }
 
     private String advice() {

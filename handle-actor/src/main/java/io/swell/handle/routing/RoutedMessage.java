@@ -58,11 +58,7 @@ public final class RoutedMessage {
     }
 
     /** What a broadcast, or a traced or intercepted message, has for itself, so that it travels alone. */
-    public record Own(CallContext context, Consumer<RequestOutcome> ending, boolean isBroadcast) {
-        public Own(CallContext context, Consumer<RequestOutcome> ending) {
-            this(context, ending, false);
-        }
-    }
+    public record Own(CallContext context, Consumer<RequestOutcome> ending, boolean isBroadcast) {}
 
     /** The replica that sends it, and the place of the message in a chain of calls. */
     record Nesting(NestedCall call, CallChain chain) {}

@@ -35,17 +35,6 @@ public record RunningReplicas(
     /** Replicas with a configuration that is tried, and the share of the calls that they get. */
     public record Tried(List<ReplicaLoad> replicas, CallShare share) {}
 
-    /** Replicas without earlier calls, while no configuration is tried. */
-    public RunningReplicas(
-            long version,
-            Availability availability,
-            String detail,
-            RoutingLimits limits,
-            List<ReplicaLoad> replicas,
-            WaitingLine line) {
-        this(version, availability, detail, limits, replicas, line, new CallHistory(), null);
-    }
-
     /** Most waiting requests before a handle knows its deployment's limit. Generous, since that time is short. */
     public static final int MAX_QUEUED_BEFORE_LIMITS_ARE_KNOWN = 10_000;
 
@@ -56,7 +45,9 @@ public record RunningReplicas(
             "this process has heard nothing of the deployment from a controller yet",
             new RoutingLimits(1, MAX_QUEUED_BEFORE_LIMITS_ARE_KNOWN, Optional.empty()),
             List.of(),
-            new WaitingLine());
+            new WaitingLine(),
+            new CallHistory(),
+            null);
 
     public RunningReplicas {
         replicas = List.copyOf(replicas);

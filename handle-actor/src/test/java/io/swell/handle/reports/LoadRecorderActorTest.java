@@ -18,6 +18,7 @@ import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.PusherCommand;
 import io.swell.shared.recording.DamagedRecording;
 import io.swell.shared.recording.LoadRow;
+import io.swell.shared.recording.LoadRow.Hosted;
 import io.swell.shared.recording.LoadSample;
 import io.swell.shared.recording.RecordingHeader;
 import io.swell.shared.recording.RecordingReader;
@@ -176,7 +177,7 @@ class LoadRecorderActorTest {
 
         List<Entry> entries = read(file);
         assertThat(entries.stream().flatMap(entry -> entry.sample().stream()).flatMap(sample -> sample.rows().stream()))
-                .containsExactly(new LoadRow(echo, 0, 0, 0, 0, 0, 0, 0, 3, List.of(0, 1)));
+                .containsExactly(new LoadRow(echo, 0, 0, 0, 0, 0, 0, 0, 3, List.of(0, 1), Hosted.NONE));
         assertThat(entries.get(entries.size() - 1).endMillis()).hasValue(200);
     }
 }

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /** What the pusher sends beside the load. */
 class PushedReadingsTest {
-    private static final BacklogOffer OFFER =
-            new BacklogOffer(PusherFixture.ECHO, false, false, Optional.empty(), WorkerHealth.NONE, Optional.empty());
+    private static final BacklogOffer OFFER = new BacklogOffer(
+            PusherFixture.ECHO, false, false, Optional.empty(), WorkerHealth.NONE, Optional.empty(), Optional.empty());
 
     private final PusherFixture fixture = new PusherFixture();
     private final TestProbe<BacklogCommand> reader = fixture.kit.createTestProbe();

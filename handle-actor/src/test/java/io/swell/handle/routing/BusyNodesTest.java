@@ -11,6 +11,7 @@ import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.payload.Payload;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -143,7 +144,7 @@ class BusyNodesTest {
     private void answer(Attempt attempt, int nodeLoad, int afterMillis) {
         now += afterMillis * MILLI;
         handle.replies.completed(
-                new RequestCompleted(attempt.id(), Payload.of("done"), false, false, 0, nodeLoad),
+                new RequestCompleted(attempt.id(), Payload.of("done"), false, false, 0, nodeLoad, Optional.empty()),
                 () -> new RequestOutcome.Completed("done"),
                 now);
     }

@@ -51,8 +51,23 @@ class FillingBatchTest {
     }
 
     private RunningReplicas table(Optional<Integer> size) {
-        RoutingConfig routing = new RoutingConfig(false, 0.2, OptionalInt.empty(), true, new BatchConfig(size, WAIT));
+        RoutingConfig routing = new RoutingConfig(
+                false,
+                0.2,
+                OptionalInt.empty(),
+                true,
+                new BatchConfig(size, WAIT),
+                /* http= */ false,
+                /* statelessBroadcasts= */ false);
         RoutingLimits limits = new RoutingLimits(8, -1, Optional.empty(), routing);
-        return new RunningReplicas(1, Availability.DEPLOYED, "", limits, replicas, new WaitingLine());
+        return new RunningReplicas(
+                1,
+                Availability.DEPLOYED,
+                "",
+                limits,
+                replicas,
+                new WaitingLine(),
+                new CallHistory(),
+                /* tried= */ null);
     }
 }

@@ -34,7 +34,8 @@ final class Loads {
 
     static RunningReplicas table(Availability availability, String detail, int maxOngoing, List<ReplicaLoad> replicas) {
         RoutingLimits limits = new RoutingLimits(maxOngoing, -1, Optional.empty());
-        return new RunningReplicas(1, availability, detail, limits, replicas, new WaitingLine());
+        return new RunningReplicas(
+                1, availability, detail, limits, replicas, new WaitingLine(), new CallHistory(), /* tried= */ null);
     }
 
     static void fill(ReplicaLoad replica, int slots) {

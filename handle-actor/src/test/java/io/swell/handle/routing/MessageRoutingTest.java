@@ -25,7 +25,8 @@ class MessageRoutingTest {
     private static final long MILLI = DrivenHandle.MILLI;
     private static final long SECOND = DrivenHandle.SECOND;
 
-    private static final ReplicaPace STUCK_IN_STASH = new ReplicaPace(ServingState.STUCK, SECOND, 1, true, true);
+    private static final ReplicaPace STUCK_IN_STASH =
+            new ReplicaPace(ServingState.STUCK, SECOND, 1, true, true, /* cap= */ 0, /* occupied= */ false);
 
     private static ReplicaPace serving(long turnNanos) {
         return new ReplicaPace(ServingState.SERVING, turnNanos, 1, true);
@@ -95,7 +96,8 @@ class MessageRoutingTest {
     @Test
     void aMessageWithItsOwnContextTravelsAlone() {
         Story story = new Story(serving(1_000));
-        RoutedMessage.Own own = new RoutedMessage.Own(new CallContext("own", "", ""), outcome -> {});
+        RoutedMessage.Own own =
+                new RoutedMessage.Own(new CallContext("own", "", ""), outcome -> {}, /* isBroadcast= */ false);
         story.routing.route(
                 IntStream.range(0, 5)
                         .mapToObj(number -> new RoutedMessage(number, null, story.router, number == 2 ? own : null))

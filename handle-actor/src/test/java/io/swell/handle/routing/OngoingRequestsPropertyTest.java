@@ -7,6 +7,7 @@ import static io.swell.shared.load.LoadCounters.REJECTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.handle.statistics.CallEvent;
+import io.swell.shared.config.BatchConfig;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.load.LoadSnapshot;
@@ -90,7 +91,14 @@ class OngoingRequestsPropertyTest {
                             MAX_ONGOING,
                             MAX_QUEUED,
                             Optional.empty(),
-                            new RoutingConfig(false, 0.2, OptionalInt.of(50), true)),
+                            new RoutingConfig(
+                                    false,
+                                    0.2,
+                                    OptionalInt.of(50),
+                                    true,
+                                    BatchConfig.DEFAULT,
+                                    /* http= */ false,
+                                    /* statelessBroadcasts= */ false)),
                     replicas,
                     table.line(),
                     history,

@@ -53,7 +53,17 @@ class OngoingRequestsTest {
     @BeforeEach
     void route() {
         RoutingLimits limits = new RoutingLimits(1, 2, Optional.of(Duration.ofNanos(SLO)));
-        handle.route(new RunningReplicas(1, Availability.DEPLOYED, "", limits, List.of(replica), new WaitingLine()), 0);
+        handle.route(
+                new RunningReplicas(
+                        1,
+                        Availability.DEPLOYED,
+                        "",
+                        limits,
+                        List.of(replica),
+                        new WaitingLine(),
+                        new CallHistory(),
+                        /* tried= */ null),
+                0);
     }
 
     @Test
@@ -261,7 +271,7 @@ class OngoingRequestsTest {
 
     private void completeAfterWaiting(long id, long waitedNanos, long now) {
         handle.replies.completed(
-                new RequestCompleted(id, Payload.of("yes"), false, false, waitedNanos / 1_000, 0),
+                new RequestCompleted(id, Payload.of("yes"), false, false, waitedNanos / 1_000, 0, Optional.empty()),
                 () -> new Completed("yes"),
                 now);
     }

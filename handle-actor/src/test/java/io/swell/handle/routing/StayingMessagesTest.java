@@ -111,7 +111,9 @@ class StayingMessagesTest {
                         "",
                         new RoutingLimits(3, 2, Optional.empty()),
                         old.replicas(),
-                        old.line()),
+                        old.line(),
+                        new CallHistory(),
+                        /* tried= */ null),
                 0);
         story.isUnsendable = number -> true;
 

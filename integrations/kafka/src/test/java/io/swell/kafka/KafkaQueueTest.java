@@ -549,7 +549,10 @@ public class KafkaQueueTest {
     }
 
     private static Backlog backlog(long waiting, int usefulReplicas) {
-        return new Backlog(waiting, usefulReplicas, Duration.ofSeconds(90)).traits(Set.of(Backlog.Trait.KEEPS_JOBS));
+        return Backlog.of(waiting)
+                .usefulReplicas(usefulReplicas)
+                .minTimeBetweenChanges(Duration.ofSeconds(90))
+                .traits(Set.of(Backlog.Trait.KEEPS_JOBS));
     }
 
     private KafkaQueue<String, String> opened(KafkaQueue<String, String> queue) {

@@ -59,11 +59,6 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
      */
     public record Job(String key, int attempt, Map<String, @Nullable Object> columns) {
 
-        /** A job without columns. */
-        public Job(long id, int attempt) {
-            this(Long.toString(id), attempt, Map.of());
-        }
-
         /** The row's {@code id}, if it is a number. */
         public long id() {
             try {

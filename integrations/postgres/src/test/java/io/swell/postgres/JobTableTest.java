@@ -1,5 +1,6 @@
 package io.swell.postgres;
 
+import static io.swell.postgres.Jobs.job;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -62,7 +63,7 @@ class JobTableTest extends WithPostgres {
                 .hasMessage("table \"jobs\" cannot be a queue: run_at must be timestamptz, was: date;"
                         + " it has no column error; it has no column body");
         sql("ALTER TABLE jobs ADD error text, ADD body text, ALTER run_at TYPE timestamptz");
-        assertThat(queue.take(1)).containsExactly(new Job(1, 1));
+        assertThat(queue.take(1)).containsExactly(job(1, 1));
     }
 
     @Test
@@ -91,7 +92,7 @@ class JobTableTest extends WithPostgres {
         sql("UPDATE jobs SET attempts = 2, error = 'given up by 0.2' WHERE id = 1");
         PostgresQueue queue = queue(database);
 
-        assertThat(queue.take(1)).containsExactly(new Job(2, 1));
+        assertThat(queue.take(1)).containsExactly(job(2, 1));
         assertThat(queue.backlog().dead()).isEqualTo(1);
         assertThat(sql("SELECT error FROM jobs WHERE id = 1")).containsExactly("given up by 0.2");
 

@@ -1,9 +1,9 @@
 package io.swell.postgres;
 
+import static io.swell.postgres.Jobs.job;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.swell.postgres.PostgresQueue.Job;
 import io.swell.testsupport.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,11 +39,11 @@ class LookaheadTest {
 
     @Test
     void givesBackWhatHasNotBegunSoon() {
-        lookahead.addAll(List.of(new Job(1, 1), new Job(2, 1)), 0);
+        lookahead.addAll(List.of(job(1, 1), job(2, 1)), 0);
 
-        assertThat(lookahead.remove(1)).containsExactly(new Job(1, 1));
+        assertThat(lookahead.remove(1)).containsExactly(job(1, 1));
         assertThat(lookahead.removeStale(MILLISECONDS.toNanos(400))).isEmpty();
-        assertThat(lookahead.removeStale(MILLISECONDS.toNanos(600))).containsExactly(new Job(2, 1));
+        assertThat(lookahead.removeStale(MILLISECONDS.toNanos(600))).containsExactly(job(2, 1));
         assertThat(lookahead.remove(1)).isEmpty();
     }
 }

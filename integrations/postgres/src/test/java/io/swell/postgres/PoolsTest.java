@@ -1,5 +1,6 @@
 package io.swell.postgres;
 
+import static io.swell.postgres.Jobs.job;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -86,7 +87,7 @@ class PoolsTest extends WithPostgres {
             Connection job = connect();
             sql(job, "BEGIN; SELECT FROM jobs WHERE id = 2 FOR UPDATE");
             queue.renewLeases(jobs);
-            queue.done(new Job(1, 1));
+            queue.done(job(1, 1));
             queue.backlog();
         }
 
@@ -123,7 +124,7 @@ class PoolsTest extends WithPostgres {
         endLeases();
 
         for (int i = 0; i < 3; i++) {
-            assertThat(replicas.get(i).renewLeases(List.of(new Job(i + 1, 1)))).isEmpty();
+            assertThat(replicas.get(i).renewLeases(List.of(job(i + 1, 1)))).isEmpty();
         }
         assertThat(sql("SELECT id FROM jobs WHERE run_at < now()")).isEmpty();
     }

@@ -1,5 +1,6 @@
 package io.swell.postgres;
 
+import static io.swell.postgres.Jobs.job;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -63,8 +64,8 @@ class PostgresQueueTest extends WithPostgres {
         Connection locker = connect();
         sql(locker, "BEGIN; SELECT * FROM jobs WHERE id = 1 FOR UPDATE");
 
-        assertThat(queue.take(1)).containsExactly(new Job(2, 1));
-        assertThat(queue.take(5)).containsExactly(new Job(3, 1));
+        assertThat(queue.take(1)).containsExactly(job(2, 1));
+        assertThat(queue.take(5)).containsExactly(job(3, 1));
         sql(locker, "COMMIT");
         assertThat(queue.backlog().waiting()).isEqualTo(1);
     }
@@ -72,12 +73,12 @@ class PostgresQueueTest extends WithPostgres {
     @Test
     void offersAJobAgainThatIsNeitherDoneNorRenewed() throws SQLException {
         queue.take(3);
-        queue.done(new Job(1, 1));
+        queue.done(job(1, 1));
         endLeases();
 
-        assertThat(queue.renewLeases(List.of(new Job(2, 1)))).isEmpty();
+        assertThat(queue.renewLeases(List.of(job(2, 1)))).isEmpty();
         assertThat(queue.backlog().waiting()).isEqualTo(1);
-        assertThat(queue.take(3)).containsExactly(new Job(3, 2));
+        assertThat(queue.take(3)).containsExactly(job(3, 2));
     }
 
     @Test
@@ -88,11 +89,11 @@ class PostgresQueueTest extends WithPostgres {
         other.take(4);
         List<String> before = sql("SELECT jobs::text FROM jobs WHERE id < 5 ORDER BY id");
 
-        queue.done(new Job(1, 1));
-        queue.failed(new Job(2, 1), failure);
-        queue.release(new Job(3, 1));
+        queue.done(job(1, 1));
+        queue.failed(job(2, 1), failure);
+        queue.release(job(3, 1));
 
-        assertThat(queue.renewLeases(List.of(new Job(4, 1), new Job(5, 1)))).containsExactly(new Job(4, 1));
+        assertThat(queue.renewLeases(List.of(job(4, 1), job(5, 1)))).containsExactly(job(4, 1));
         assertThat(sql("SELECT jobs::text FROM jobs WHERE id < 5 ORDER BY id")).isEqualTo(before);
     }
 
@@ -107,17 +108,17 @@ class PostgresQueueTest extends WithPostgres {
     @Test
     void aReleasedJobLosesNoAttemptAndIsNotRenewed() throws SQLException {
         List<Job> jobs = queue.take(3);
-        queue.release(new Job(2, 1));
+        queue.release(job(2, 1));
         queue.renewLeases(jobs);
 
-        assertThat(other.take(3)).containsExactly(new Job(2, 1));
+        assertThat(other.take(3)).containsExactly(job(2, 1));
     }
 
     @Test
     void aReleasedJobGoesBackToTheFront() throws SQLException {
         queue.release(queue.take(1).get(0));
 
-        assertThat(other.take(1)).containsExactly(new Job(1, 1));
+        assertThat(other.take(1)).containsExactly(job(1, 1));
     }
 
     @Test
@@ -171,7 +172,7 @@ class PostgresQueueTest extends WithPostgres {
         assertThat(other.take(3)).isEmpty();
         assertThat(other.backlog().waiting()).isZero();
 
-        queue.done(new Job(2, 1));
+        queue.done(job(2, 1));
         assertThat(sql("SELECT objid FROM pg_locks WHERE locktype = 'advisory'"))
                 .isEmpty();
     }
@@ -209,10 +210,10 @@ class PostgresQueueTest extends WithPostgres {
     void aFailedJobRunsAgainAtTheTimeThatItSet(String delay) throws SQLException {
         queue.take(2);
         List<String> wanted = sql("UPDATE jobs SET run_at = now() + '" + delay + "' WHERE id < 3 RETURNING run_at");
-        queue.renewLeases(List.of(new Job(2, 1)));
-        queue.renewLeases(List.of(new Job(2, 1)));
-        queue.failed(new Job(1, 1), failure);
-        queue.failed(new Job(2, 1), failure);
+        queue.renewLeases(List.of(job(2, 1)));
+        queue.renewLeases(List.of(job(2, 1)));
+        queue.failed(job(1, 1), failure);
+        queue.failed(job(2, 1), failure);
 
         assertThat(sql("SELECT run_at FROM jobs WHERE id < 3")).isEqualTo(wanted);
     }
@@ -224,9 +225,9 @@ class PostgresQueueTest extends WithPostgres {
         }
         endLeases();
         queue.take(3);
-        queue.failed(new Job(1, 2), failure);
+        queue.failed(job(1, 2), failure);
         endLeases();
-        queue.renewLeases(List.of(new Job(3, 2)));
+        queue.renewLeases(List.of(job(3, 2)));
 
         assertThat(other.backlog())
                 .extracting(backlog -> backlog.waiting(), backlog -> backlog.dead())
@@ -236,10 +237,10 @@ class PostgresQueueTest extends WithPostgres {
                         "java.io.IOException: it's no image",
                         "attempt 2 ended without a result: its node died or lost the lease",
                         null);
-        assertThat(queue.renewLeases(List.of(new Job(2, 2)))).containsExactly(new Job(2, 2));
+        assertThat(queue.renewLeases(List.of(job(2, 2)))).containsExactly(job(2, 2));
 
         sql(documented("UPDATE"));
-        assertThat(other.take(3)).containsExactlyInAnyOrder(new Job(1, 1), new Job(2, 1));
+        assertThat(other.take(3)).containsExactlyInAnyOrder(job(1, 1), job(2, 1));
     }
 
     @Test

@@ -93,7 +93,7 @@ public final class HostFixture implements AutoCloseable {
     }
 
     public void drain(ReplicaId replica) {
-        host.tell(new DrainReplica(TERM, replica, false, false));
+        host.tell(new DrainReplica(TERM, replica, false, false, /* reason= */ ""));
     }
 
     public void stop(ReplicaId replica) {

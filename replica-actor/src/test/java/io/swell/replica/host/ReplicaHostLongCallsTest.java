@@ -139,7 +139,7 @@ final class ReplicaHostLongCallsTest {
                 .tell(new ReplicaCommand.Execute(
                         1, Payload.of("text"), timeout, handle.getRef(), 0, 0, CallContext.NONE, CallChain.NONE));
         PromisedHandler.Begun call = handler.nextBegun();
-        fixture.host.tell(new HostCommand.DrainReplica(HostFixture.TERM, A, false, awaitsCalls));
+        fixture.host.tell(new HostCommand.DrainReplica(HostFixture.TERM, A, false, awaitsCalls, /* reason= */ ""));
         HostReport report = fixture.awaitPhases(Map.of(A, DRAINING));
         fixture.acknowledge(report);
         assertThat(report.node().orElseThrow().drainsWithoutDeadline())

@@ -51,7 +51,7 @@ final class ReplicaHostPoolTest {
     }
 
     private HostReport seal() {
-        fixture.host.tell(new HostCommand.SealHost(HostFixture.TERM, false));
+        fixture.host.tell(new HostCommand.SealHost(HostFixture.TERM, false, /* reopens= */ false));
         return fixture.nextReport();
     }
 
@@ -70,7 +70,7 @@ final class ReplicaHostPoolTest {
                         CallContext.NONE,
                         CallChain.NONE));
         PromisedHandler.Begun job = handler.nextBegun();
-        fixture.host.tell(new HostCommand.DrainReplica(HostFixture.TERM, A, true, false));
+        fixture.host.tell(new HostCommand.DrainReplica(HostFixture.TERM, A, true, false, /* reason= */ ""));
         HostReport report = fixture.awaitPhases(Map.of(A, DRAINING));
         fixture.acknowledge(report);
         assertThat(report.node()).contains(new HostNode("general", "pod-1", false, true, 1));
@@ -138,7 +138,7 @@ final class ReplicaHostPoolTest {
                 () -> steps.ref().tell("finish"),
                 () -> steps.ref().tell("resume")));
         for (int renewal = 0; renewal < 3; renewal++) {
-            fixture.host.tell(new HostCommand.SealHost(HostFixture.TERM, false));
+            fixture.host.tell(new HostCommand.SealHost(HostFixture.TERM, false, /* reopens= */ false));
             fixture.letHostCatchUp();
             fixture.time.timePasses(HostCommand.SealHost.LEASE.minusSeconds(5));
             fixture.letHostCatchUp();
@@ -148,7 +148,7 @@ final class ReplicaHostPoolTest {
 
         fixture.time.timePasses(Duration.ofSeconds(6));
         steps.expectMessage(Duration.ofMinutes(1), "resume");
-        fixture.host.tell(new HostCommand.SealHost(HostFixture.TERM, false));
+        fixture.host.tell(new HostCommand.SealHost(HostFixture.TERM, false, /* reopens= */ false));
         steps.expectMessage(Duration.ofMinutes(1), "finish");
         assertThat(work.lacksPart()).isFalse();
     }

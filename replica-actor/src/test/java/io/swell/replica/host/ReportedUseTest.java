@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.testsupport.Shares;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ class ReportedUseTest {
 
     @Test
     void theTimeOfAnActorWithAWindowIsToldEveryThreeSeconds() {
-        HostUse.Share share = new HostUse.Share(new DeploymentId("tax"), 1, 0.1, false, 0)
+        HostUse.Share share = Shares.withoutCalls(new DeploymentId("tax"), 1, 0.1, false, 0)
                 .withActor(new ActorUse(ActorUse.Kind.UNKNOWN, 0, 0, true));
 
         assertThat(messagesInTenMinutes(second -> new HostUse(2, 1, false, 1, 900, List.of(share))))

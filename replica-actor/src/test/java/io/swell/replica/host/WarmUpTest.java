@@ -94,7 +94,8 @@ final class WarmUpTest {
         ReplicaId first = TestSystems.replica("a");
         ReplicaId second = TestSystems.replica("b");
         try (HostFixture fixture = new HostFixture(settings).introduced()) {
-            fixture.host.tell(new StartReplica(HostFixture.TERM, first, TestSystems.spec(2), 0, 10_000));
+            fixture.host.tell(
+                    new StartReplica(HostFixture.TERM, first, TestSystems.spec(2), 0, 10_000, /* jobsPerCore= */ 0));
             assertThat(fixture.awaitPhase(first, ReplicaPhase.RUNNING).warming())
                     .isTrue();
             boolean isWarming = true;
@@ -106,7 +107,8 @@ final class WarmUpTest {
             assertThat(isWarming).isFalse();
 
             fixture.stop(first);
-            fixture.host.tell(new StartReplica(HostFixture.TERM, second, TestSystems.spec(3), 0, 10_000));
+            fixture.host.tell(
+                    new StartReplica(HostFixture.TERM, second, TestSystems.spec(3), 0, 10_000, /* jobsPerCore= */ 0));
             assertThat(fixture.awaitPhase(second, ReplicaPhase.RUNNING).warming())
                     .isFalse();
         }

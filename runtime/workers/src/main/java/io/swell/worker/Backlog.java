@@ -76,64 +76,19 @@ public record Backlog(
         traits = Set.copyOf(traits);
     }
 
-    /** A backlog without traits. */
-    public Backlog(
-            long waiting,
-            int usefulReplicas,
-            Duration minTimeBetweenChanges,
-            long dead,
-            String problem,
-            String needsReplica,
-            int partitions,
-            Optional<Duration> oldest,
-            List<Partition> byPartition) {
-        this(
-                waiting,
-                usefulReplicas,
-                minTimeBetweenChanges,
-                dead,
-                problem,
-                needsReplica,
-                partitions,
-                oldest,
-                byPartition,
-                Set.of());
-    }
-
-    /** A backlog that tells nothing of the age of its jobs. */
-    public Backlog(
-            long waiting,
-            int usefulReplicas,
-            Duration minTimeBetweenChanges,
-            long dead,
-            String problem,
-            String needsReplica,
-            int partitions) {
-        this(
-                waiting,
-                usefulReplicas,
-                minTimeBetweenChanges,
-                dead,
-                problem,
-                needsReplica,
-                partitions,
-                Optional.empty(),
-                List.of());
-    }
-
-    /** A backlog without partitions, whose last replica may stop. */
-    public Backlog(long waiting, int usefulReplicas, Duration minTimeBetweenChanges, long dead, String problem) {
-        this(waiting, usefulReplicas, minTimeBetweenChanges, dead, problem, "", 0);
-    }
-
-    /** A backlog without dead jobs and without a problem. */
-    public Backlog(long waiting, int usefulReplicas, Duration minTimeBetweenChanges) {
-        this(waiting, usefulReplicas, minTimeBetweenChanges, 0, "");
-    }
-
     /** A backlog that any number of replicas can share. */
     public static Backlog of(long waiting) {
-        return new Backlog(waiting, Integer.MAX_VALUE, Duration.ZERO);
+        return new Backlog(
+                waiting,
+                Integer.MAX_VALUE,
+                Duration.ZERO,
+                /* dead= */ 0,
+                /* problem= */ "",
+                /* needsReplica= */ "",
+                /* partitions= */ 0,
+                Optional.empty(),
+                List.of(),
+                Set.of());
     }
 
     /** The same with a limit on replicas. */

@@ -26,24 +26,10 @@ public record OverlayConfig(
         boolean shareWhenQuiet) {
 
     /** Overrides nothing. */
-    public static final OverlayConfig NONE = new OverlayConfig(List.of(), false, Optional.empty());
+    public static final OverlayConfig NONE = new OverlayConfig(List.of(), false, Optional.empty(), false, true);
 
     public OverlayConfig {
         schedule = List.copyOf(schedule);
-    }
-
-    /** With the default of {@code share-when-quiet}. */
-    public OverlayConfig(
-            List<ScheduleWindow> schedule,
-            boolean recommendOnly,
-            Optional<FallbackConfig> fallback,
-            boolean stopAtBottleneck) {
-        this(schedule, recommendOnly, fallback, stopAtBottleneck, true);
-    }
-
-    /** Without {@code stop-at-bottleneck}. */
-    public OverlayConfig(List<ScheduleWindow> schedule, boolean recommendOnly, Optional<FallbackConfig> fallback) {
-        this(schedule, recommendOnly, fallback, false);
     }
 
     /** The schedule as configurations write it. */

@@ -31,25 +31,11 @@ public record RoutingConfig(
         boolean statelessBroadcasts) {
 
     /** As in {@code reference.conf}. */
-    public static final RoutingConfig DEFAULT = new RoutingConfig(false, 0.2, OptionalInt.empty(), true);
+    public static final RoutingConfig DEFAULT =
+            new RoutingConfig(false, 0.2, OptionalInt.empty(), true, BatchConfig.DEFAULT, false, false);
 
     private static final ValueType<Integer> PERCENTILE =
             new ValueType<>("must be a percentile from p50 to p99", 95, RoutingConfig::percentile);
-
-    /** Routing without HTTP. */
-    public RoutingConfig(
-            boolean idempotent,
-            double retryBudget,
-            OptionalInt hedgePercentile,
-            boolean avoidOutliers,
-            BatchConfig batch) {
-        this(idempotent, retryBudget, hedgePercentile, avoidOutliers, batch, false, false);
-    }
-
-    /** Routing without batches and HTTP. */
-    public RoutingConfig(boolean idempotent, double retryBudget, OptionalInt hedgePercentile, boolean avoidOutliers) {
-        this(idempotent, retryBudget, hedgePercentile, avoidOutliers, BatchConfig.DEFAULT);
-    }
 
     /** The section as configurations write it. */
     @JsonProperty

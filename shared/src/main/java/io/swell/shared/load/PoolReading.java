@@ -59,22 +59,6 @@ public record PoolReading(
             List<Holds> routes,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Maximum> maximum) {
 
-        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-        public OfPool {}
-
-        /** Without a maximum. */
-        public OfPool(
-                String key,
-                String part,
-                boolean ofDatabase,
-                int size,
-                double busy,
-                double waiting,
-                double explained,
-                List<Holds> routes) {
-            this(key, part, ofDatabase, size, busy, waiting, explained, routes, Optional.empty());
-        }
-
         /** All settings that must change together to give it this size, by their keys. */
         public Map<String, String> settingsFor(int larger) {
             Map<String, String> settings = new LinkedHashMap<>();

@@ -1,6 +1,5 @@
 package io.swell.shared.protocol;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.ControllerCommand.BacklogReading;
@@ -28,22 +27,9 @@ public record BacklogOffer(
         Optional<ListenerState> listener,
         Optional<JobTally> jobs) {
 
-    @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-    public BacklogOffer {}
-
-    /** Without a tally. */
-    public BacklogOffer(
-            DeploymentId deployment,
-            boolean scaleTarget,
-            boolean leaving,
-            Optional<BacklogReading> reading,
-            WorkerHealth replicas,
-            Optional<ListenerState> listener) {
-        this(deployment, scaleTarget, leaving, reading, replicas, listener, Optional.empty());
-    }
-
     /** The process no longer knows anything of this deployment. */
     public BacklogOffer withdrawn() {
-        return new BacklogOffer(deployment, scaleTarget, true, Optional.empty(), WorkerHealth.NONE, Optional.empty());
+        return new BacklogOffer(
+                deployment, scaleTarget, true, Optional.empty(), WorkerHealth.NONE, Optional.empty(), Optional.empty());
     }
 }

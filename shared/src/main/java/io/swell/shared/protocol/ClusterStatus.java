@@ -38,29 +38,6 @@ public record ClusterStatus(
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
     public ClusterStatus {}
 
-    /** Without unknown deployments. */
-    public ClusterStatus(
-            Term term,
-            long grantedIntervalMillis,
-            long lagMillis,
-            List<DeploymentStatus> deployments,
-            List<ProcessStatus> processes,
-            MessageCounts messages,
-            Optional<NodesStatus> nodes) {
-        this(term, grantedIntervalMillis, lagMillis, deployments, processes, messages, nodes, List.of());
-    }
-
-    /** Without node pools. */
-    public ClusterStatus(
-            Term term,
-            long grantedIntervalMillis,
-            long lagMillis,
-            List<DeploymentStatus> deployments,
-            List<ProcessStatus> processes,
-            MessageCounts messages) {
-        this(term, grantedIntervalMillis, lagMillis, deployments, processes, messages, Optional.empty());
-    }
-
     /**
      * One deployment: its load, its target and its replicas.
      *
@@ -110,235 +87,6 @@ public record ClusterStatus(
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
         public DeploymentStatus {}
-
-        /** Without further fields. */
-        public DeploymentStatus(
-                DeploymentId deployment,
-                int queued,
-                int ongoing,
-                double desired,
-                int target,
-                int starting,
-                int running,
-                int draining,
-                int pending,
-                List<String> hosts,
-                DirectoryCommand.Availability health,
-                String detail,
-                String policy,
-                Optional<OrderStatus> order,
-                String reason,
-                List<DecisionStatus> decisions,
-                boolean degraded,
-                Optional<AppliedStatus> applied,
-                Optional<Explanation> explanation,
-                long deadJobs,
-                Optional<Performance> performance,
-                boolean fixed,
-                int warming) {
-            this(
-                    deployment,
-                    queued,
-                    ongoing,
-                    desired,
-                    target,
-                    starting,
-                    running,
-                    draining,
-                    pending,
-                    hosts,
-                    health,
-                    detail,
-                    policy,
-                    order,
-                    reason,
-                    decisions,
-                    degraded,
-                    applied,
-                    explanation,
-                    deadJobs,
-                    performance,
-                    fixed,
-                    warming,
-                    MoreStatus.NONE);
-        }
-
-        /** Without replicas that warm up. */
-        public DeploymentStatus(
-                DeploymentId deployment,
-                int queued,
-                int ongoing,
-                double desired,
-                int target,
-                int starting,
-                int running,
-                int draining,
-                int pending,
-                List<String> hosts,
-                DirectoryCommand.Availability health,
-                String detail,
-                String policy,
-                Optional<OrderStatus> order,
-                String reason,
-                List<DecisionStatus> decisions,
-                boolean degraded,
-                Optional<AppliedStatus> applied,
-                Optional<Explanation> explanation,
-                long deadJobs,
-                Optional<Performance> performance,
-                boolean fixed) {
-            this(
-                    deployment,
-                    queued,
-                    ongoing,
-                    desired,
-                    target,
-                    starting,
-                    running,
-                    draining,
-                    pending,
-                    hosts,
-                    health,
-                    detail,
-                    policy,
-                    order,
-                    reason,
-                    decisions,
-                    degraded,
-                    applied,
-                    explanation,
-                    deadJobs,
-                    performance,
-                    fixed,
-                    0);
-        }
-
-        /** Without dead jobs and performance. */
-        public DeploymentStatus(
-                DeploymentId deployment,
-                int queued,
-                int ongoing,
-                double desired,
-                int target,
-                int starting,
-                int running,
-                int draining,
-                int pending,
-                List<String> hosts,
-                DirectoryCommand.Availability health,
-                String detail,
-                String policy,
-                Optional<OrderStatus> order,
-                String reason,
-                List<DecisionStatus> decisions,
-                boolean degraded,
-                Optional<AppliedStatus> applied,
-                Optional<Explanation> explanation) {
-            this(
-                    deployment,
-                    queued,
-                    ongoing,
-                    desired,
-                    target,
-                    starting,
-                    running,
-                    draining,
-                    pending,
-                    hosts,
-                    health,
-                    detail,
-                    policy,
-                    order,
-                    reason,
-                    decisions,
-                    degraded,
-                    applied,
-                    explanation,
-                    0,
-                    Optional.empty(),
-                    false);
-        }
-
-        /** Without an explanation. */
-        public DeploymentStatus(
-                DeploymentId deployment,
-                int queued,
-                int ongoing,
-                double desired,
-                int target,
-                int starting,
-                int running,
-                int draining,
-                int pending,
-                List<String> hosts,
-                DirectoryCommand.Availability health,
-                String detail,
-                String policy,
-                Optional<OrderStatus> order,
-                String reason,
-                List<DecisionStatus> decisions,
-                boolean degraded,
-                Optional<AppliedStatus> applied) {
-            this(
-                    deployment,
-                    queued,
-                    ongoing,
-                    desired,
-                    target,
-                    starting,
-                    running,
-                    draining,
-                    pending,
-                    hosts,
-                    health,
-                    detail,
-                    policy,
-                    order,
-                    reason,
-                    decisions,
-                    degraded,
-                    applied,
-                    Optional.empty());
-        }
-
-        /** A deployment from a file that is not degraded, without an explanation. */
-        public DeploymentStatus(
-                DeploymentId deployment,
-                int queued,
-                int ongoing,
-                double desired,
-                int target,
-                int starting,
-                int running,
-                int draining,
-                int pending,
-                List<String> hosts,
-                DirectoryCommand.Availability health,
-                String detail,
-                String policy,
-                Optional<OrderStatus> order,
-                String reason,
-                List<DecisionStatus> decisions) {
-            this(
-                    deployment,
-                    queued,
-                    ongoing,
-                    desired,
-                    target,
-                    starting,
-                    running,
-                    draining,
-                    pending,
-                    hosts,
-                    health,
-                    detail,
-                    policy,
-                    order,
-                    reason,
-                    decisions,
-                    false,
-                    Optional.empty());
-        }
 
         /** The same with other decisions. */
         public DeploymentStatus with(List<DecisionStatus> others) {
@@ -644,22 +392,7 @@ public record ClusterStatus(
             Map<String, String> settings,
             int nodes,
             String sentence,
-            long at) {
-
-        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-        public Cure {}
-
-        /** Without a time. */
-        public Cure(
-                String cause,
-                boolean current,
-                boolean nodesHelp,
-                Map<String, String> settings,
-                int nodes,
-                String sentence) {
-            this(cause, current, nodesHelp, settings, nodes, sentence, 0);
-        }
-    }
+            long at) {}
 
     /**
      * How a deployment has answered in the last 20 s or so, and what limits it. Times are means over answered and failed requests.
@@ -679,31 +412,7 @@ public record ClusterStatus(
             String bottleneck,
             String diagnosis,
             String cpuAdvice,
-            Optional<ReplicaSizing> sizing) {
-
-        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-        public Performance {}
-
-        /** Without sizing. */
-        public Performance(
-                double answersPerSecond,
-                double atOnce,
-                double waitSeconds,
-                double workSeconds,
-                String bottleneck,
-                String diagnosis,
-                String cpuAdvice) {
-            this(
-                    answersPerSecond,
-                    atOnce,
-                    waitSeconds,
-                    workSeconds,
-                    bottleneck,
-                    diagnosis,
-                    cpuAdvice,
-                    Optional.empty());
-        }
-    }
+            Optional<ReplicaSizing> sizing) {}
 
     /**
      * How many calls a replica takes, and why.
@@ -764,13 +473,7 @@ public record ClusterStatus(
      * @param explanation the parts of {@code sentence}
      */
     public record DecisionStatus(
-            long at, double desired, int before, int after, String sentence, Optional<Explanation> explanation) {
-
-        /** Without an explanation. */
-        public DecisionStatus(long at, double desired, int before, int after, String sentence) {
-            this(at, desired, before, after, sentence, Optional.empty());
-        }
-    }
+            long at, double desired, int before, int after, String sentence, Optional<Explanation> explanation) {}
 
     /**
      * A decision in parts. Only the code is meant for programs; the words may change.

@@ -42,13 +42,7 @@ public sealed interface ControllerCommand {
             ActorRef<PusherCommand> pusher,
             ActorRef<DirectoryCommand> directory,
             Readings readings)
-            implements ControllerCommand, WireMessage {
-
-        /** With load only. */
-        public PushMetrics(MetricsReport report, ActorRef<PusherCommand> pusher, ActorRef<DirectoryCommand> directory) {
-            this(report, pusher, directory, Readings.NONE);
-        }
-    }
+            implements ControllerCommand, WireMessage {}
 
     /** The process leaves the cluster: its handles and their load have ended. */
     record SayGoodbye(ProcessId process, long sequence) implements ControllerCommand, WireMessage {}
@@ -105,34 +99,6 @@ public sealed interface ControllerCommand {
                 throw new IllegalArgumentException(
                         "part must be below parts, which may be " + MOST_PARTS + ", was: " + part + " of " + parts);
             }
-        }
-
-        /** Says nothing of handlers. */
-        public HostReport(
-                ProcessId process,
-                long base,
-                long sequence,
-                int part,
-                int parts,
-                Map<String, Double> resources,
-                boolean leaving,
-                List<HostedReplica> replicas,
-                List<ReplicaId> removed,
-                ActorRef<HostCommand> host,
-                Optional<HostNode> node) {
-            this(
-                    process,
-                    base,
-                    sequence,
-                    part,
-                    parts,
-                    resources,
-                    leaving,
-                    replicas,
-                    removed,
-                    host,
-                    node,
-                    Optional.empty());
         }
 
         /** The same message with other replicas. */
@@ -198,39 +164,6 @@ public sealed interface ControllerCommand {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
         public HostedReplica {}
-
-        /** Of a handler that is no actor. */
-        public HostedReplica(
-                ReplicaId replica,
-                String version,
-                ReplicaPhase phase,
-                String detail,
-                ActorRef<ReplicaCommand> ref,
-                OptionalInt requestsAtRisk,
-                long blockedMillis,
-                String cycle,
-                boolean reconfigurable,
-                String onlyLocal,
-                boolean warming) {
-            this(
-                    replica,
-                    version,
-                    phase,
-                    detail,
-                    ref,
-                    requestsAtRisk,
-                    blockedMillis,
-                    cycle,
-                    reconfigurable,
-                    onlyLocal,
-                    warming,
-                    false,
-                    Optional.empty(),
-                    Optional.empty(),
-                    false,
-                    false,
-                    Optional.empty());
-        }
     }
 
     /** The phase of a replica. */
@@ -510,35 +443,6 @@ public sealed interface ControllerCommand {
             boolean sizeUnknown,
             Optional<EarlyRequests> early) {
 
-        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-        public ServerUse {}
-
-        /** Of a node whose start time is unknown. */
-        public ServerUse(
-                DeploymentId deployment,
-                ProcessId process,
-                boolean hasReplica,
-                double utilization,
-                String fullest,
-                double running,
-                double queued,
-                double cpu,
-                Progress progress) {
-            this(
-                    deployment,
-                    process,
-                    hasReplica,
-                    utilization,
-                    fullest,
-                    running,
-                    queued,
-                    cpu,
-                    progress,
-                    0,
-                    false,
-                    Optional.empty());
-        }
-
         /**
          * Whether a node's requests move.
          *
@@ -547,16 +451,7 @@ public sealed interface ControllerCommand {
          * @param awaited the words of the {@link Part} that most requests inside the application wait for
          * @param onPurpose of the running requests, those that are meant to wait, such as long polls
          */
-        public record Progress(double answeredPerSecond, double incurable, String awaited, double onPurpose) {
-
-            @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-            public Progress {}
-
-            /** Without requests that are meant to wait. */
-            public Progress(double answeredPerSecond, double incurable, String awaited) {
-                this(answeredPerSecond, incurable, awaited, 0);
-            }
-        }
+        public record Progress(double answeredPerSecond, double incurable, String awaited, double onPurpose) {}
 
         public static ServerUse of(
                 DeploymentId deployment, ProcessId process, boolean hasReplica, ServerGauge.Reading now) {
@@ -573,7 +468,10 @@ public sealed interface ControllerCommand {
                             now.answeredPerSecond(),
                             now.incurable(),
                             now.awaited().words(),
-                            now.onPurpose()));
+                            now.onPurpose()),
+                    0,
+                    false,
+                    Optional.empty());
         }
 
         public ServerUse startedIn(double seconds) {

@@ -51,26 +51,6 @@ public sealed interface HandleCommand {
                 boolean idempotent) {
             this(request, timeout, replyTo, ticket, context, chain, idempotent, null);
         }
-
-        /** A call of normal priority that is not part of a chain. */
-        public Call(
-                Object request,
-                Optional<Duration> timeout,
-                ActorRef<RequestOutcome> replyTo,
-                Ticket ticket,
-                CallContext context) {
-            this(request, timeout, replyTo, ticket, context, CallChain.NONE, false);
-        }
-
-        /** A call with the context of the thread that makes it. */
-        public Call(Object request, Optional<Duration> timeout, ActorRef<RequestOutcome> replyTo, Ticket ticket) {
-            this(request, timeout, replyTo, ticket, CallContext.ofCall());
-        }
-
-        /** A call that is not cancelled. */
-        public Call(Object request, Optional<Duration> timeout, ActorRef<RequestOutcome> replyTo) {
-            this(request, timeout, replyTo, new Ticket());
-        }
     }
 
     /**
@@ -115,15 +95,9 @@ public sealed interface HandleCommand {
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public RequestCompleted {}
 
-        /** Of a call. */
-        public RequestCompleted(
-                long requestId, Payload response, boolean inLine, boolean streaming, long waitedMicros, int nodeLoad) {
-            this(requestId, response, inLine, streaming, waitedMicros, nodeLoad, Optional.empty());
-        }
-
         /** Of a request that has not waited, without a report of the load. */
         public RequestCompleted(long requestId, Payload response, boolean inLine, boolean streaming) {
-            this(requestId, response, inLine, streaming, 0, 0);
+            this(requestId, response, inLine, streaming, 0, 0, Optional.empty());
         }
     }
 

@@ -39,16 +39,7 @@ public sealed interface HostCommand {
             int measuredSlots,
             long usualCallMicros,
             @JsonInclude(Include.NON_DEFAULT) int jobsPerCore)
-            implements HostCommand, WireMessage {
-
-        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-        public StartReplica {}
-
-        /** Any number of long jobs may share a core. */
-        public StartReplica(Term term, ReplicaId replica, ReplicaSpec spec, int measuredSlots, long usualCallMicros) {
-            this(term, replica, spec, measuredSlots, usualCallMicros, 0);
-        }
-    }
+            implements HostCommand, WireMessage {}
 
     /**
      * The deployment's replicas with {@code max-ongoing-requests = auto} take so many requests from now on. Only for a host that reports
@@ -81,11 +72,6 @@ public sealed interface HostCommand {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public DrainReplica {}
-
-        /** Without a reason. */
-        public DrainReplica(Term term, ReplicaId replica, boolean withoutDeadline, boolean awaitsCalls) {
-            this(term, replica, withoutDeadline, awaitsCalls, "");
-        }
     }
 
     /**
@@ -99,13 +85,6 @@ public sealed interface HostCommand {
 
         /** Outlasts a usual fail-over of the controller. */
         public static final Duration LEASE = Duration.ofSeconds(30);
-
-        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-        public SealHost {}
-
-        public SealHost(Term term, boolean staysReady) {
-            this(term, staysReady, false);
-        }
     }
 
     /** Take another {@code handler-config}, and report its version. Only for a replica that is reported as reconfigurable. */
@@ -163,33 +142,7 @@ public sealed interface HostCommand {
             long abandonedRequestMillis,
             double cpu,
             @JsonInclude(Include.NON_ABSENT) Optional<BatchConfig> batch,
-            @JsonInclude(Include.NON_DEFAULT) boolean hasDefaultSlots) {
-
-        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-        public ReplicaSpec {}
-
-        /** With a written {@code max-ongoing-requests}. */
-        public ReplicaSpec(
-                String version,
-                String handler,
-                String handlerConfig,
-                int maxOngoingRequests,
-                Duration gracefulShutdownTimeout,
-                long abandonedRequestMillis,
-                double cpu,
-                Optional<BatchConfig> batch) {
-            this(
-                    version,
-                    handler,
-                    handlerConfig,
-                    maxOngoingRequests,
-                    gracefulShutdownTimeout,
-                    abandonedRequestMillis,
-                    cpu,
-                    batch,
-                    false);
-        }
-    }
+            @JsonInclude(Include.NON_DEFAULT) boolean hasDefaultSlots) {}
 
     /** Messages of replicas and of the host itself. They never leave the JVM. */
     non-sealed interface Local extends HostCommand {}

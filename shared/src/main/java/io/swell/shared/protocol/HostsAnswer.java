@@ -28,11 +28,5 @@ public record HostsAnswer(List<HostStatus> hosts, boolean last) implements WireM
             int replicas,
             Map<String, Double> resources,
             Map<String, Double> free,
-            Optional<HostUse> use) {
-
-        /** Without a measured use. */
-        public HostStatus(String address, int replicas, Map<String, Double> resources, Map<String, Double> free) {
-            this(address, replicas, resources, free, Optional.empty());
-        }
-    }
+            Optional<HostUse> use) {}
 }

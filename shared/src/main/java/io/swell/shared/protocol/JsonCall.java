@@ -36,13 +36,6 @@ public record JsonCall(
     /** The request beside an upload; an empty one would ask for examples. */
     private static final String NO_JSON = "?";
 
-    @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-    public JsonCall {}
-
-    public JsonCall(String request) {
-        this(request, false, false, false, null);
-    }
-
     /** A strict call that reads all kinds of answers. A blank text stands for no arguments. */
     public static JsonCall of(String json) {
         return new JsonCall(json.isBlank() ? "null" : json, true, true, true, null);
@@ -62,7 +55,7 @@ public record JsonCall(
         return response instanceof Reply reply && reply.isUnknownMethod();
     }
 
-    public static final JsonCall EXAMPLES = new JsonCall("");
+    public static final JsonCall EXAMPLES = new JsonCall("", false, false, false, null);
 
     /** Asks for a {@link JsonDescription}. */
     public static final JsonCall DESCRIPTION = new JsonCall("", true, true, false, null);

@@ -46,16 +46,11 @@ public record Readings(
         List<HoldUp> holdUps)
         implements WireMessage {
 
-    public static final Readings NONE = new Readings(List.of(), List.of(), List.of(), List.of());
+    public static final Readings NONE = new Readings(
+            List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public Readings {}
-
-    /** Without unexplained requests, pools, edges, errors and hold-ups. */
-    public Readings(
-            List<BacklogOffer> offers, List<ServerUse> servers, List<HostMetrics> host, List<CanaryReading> canaries) {
-        this(offers, servers, host, canaries, List.of(), List.of(), List.of(), List.of(), List.of());
-    }
 
     /** With nothing but hold-ups. */
     public static Readings of(List<HoldUp> holdUps) {

@@ -43,31 +43,7 @@ public record ServerStatus(int nodes, int wanted, boolean advises, Optional<Verd
             long late,
             long swellLate,
             double hpaNodeSeconds,
-            long hpaLate) {
-
-        /** Without the figures of an HPA. */
-        public VerdictTotals(
-                double seconds,
-                double gapSeconds,
-                double guessedSeconds,
-                double ranNodeSeconds,
-                double swellNodeSeconds,
-                long requests,
-                long late,
-                long swellLate) {
-            this(
-                    seconds,
-                    gapSeconds,
-                    guessedSeconds,
-                    ranNodeSeconds,
-                    swellNodeSeconds,
-                    requests,
-                    late,
-                    swellLate,
-                    0,
-                    0);
-        }
-    }
+            long hpaLate) {}
 
     /**
      * The means of one step of a verdict. A step in which nothing was measured is left out.

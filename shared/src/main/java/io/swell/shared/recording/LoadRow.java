@@ -76,32 +76,6 @@ public record LoadRow(
         }
     }
 
-    /** A row with the values of format 2. */
-    public LoadRow(
-            DeploymentId deployment,
-            long arrivals,
-            long completions,
-            long failures,
-            long rejections,
-            long runningMicros,
-            long queuedMicros,
-            long lateWaits,
-            int replicas,
-            List<Integer> serviceCounts) {
-        this(
-                deployment,
-                arrivals,
-                completions,
-                failures,
-                rejections,
-                runningMicros,
-                queuedMicros,
-                lateWaits,
-                replicas,
-                serviceCounts,
-                Hosted.NONE);
-    }
-
     /** A row with the values of format 1. */
     public LoadRow(
             DeploymentId deployment,
@@ -121,7 +95,8 @@ public record LoadRow(
                 queuedMicros,
                 0,
                 UNKNOWN,
-                List.of());
+                List.of(),
+                Hosted.NONE);
     }
 
     /** The same with the values that meters do not have. */
@@ -153,7 +128,8 @@ public record LoadRow(
                 after.get(QUEUED_MICROS) - before.get(QUEUED_MICROS),
                 after.get(LATE_WAITS) - before.get(LATE_WAITS),
                 UNKNOWN,
-                List.of());
+                List.of(),
+                Hosted.NONE);
     }
 
     /** Whether nothing happened. */

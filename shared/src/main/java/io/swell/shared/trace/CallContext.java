@@ -39,26 +39,7 @@ public record CallContext(
     private static final ThreadLocal<@Nullable CallContext> CURRENT = new ThreadLocal<>();
 
     public CallContext(String requestId, String traceparent, String tracestate) {
-        this(requestId, traceparent, tracestate, "");
-    }
-
-    public CallContext(String requestId, String traceparent, String tracestate, String method) {
-        this(requestId, traceparent, tracestate, method, Map.of());
-    }
-
-    public CallContext(
-            String requestId, String traceparent, String tracestate, String method, Map<String, String> baggage) {
-        this(requestId, traceparent, tracestate, method, baggage, OutsideCaller.NONE);
-    }
-
-    public CallContext(
-            String requestId,
-            String traceparent,
-            String tracestate,
-            String method,
-            Map<String, String> baggage,
-            OutsideCaller caller) {
-        this(requestId, traceparent, tracestate, method, baggage, caller, ThreadContext.NONE);
+        this(requestId, traceparent, tracestate, "", Map.of(), OutsideCaller.NONE, ThreadContext.NONE);
     }
 
     /** For a call that this thread makes. */

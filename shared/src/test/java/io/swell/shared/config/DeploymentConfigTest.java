@@ -30,7 +30,11 @@ final class DeploymentConfigTest {
                         Optional.of(Duration.ofMinutes(1)),
                         RoutingConfig.DEFAULT,
                         config.autoscaling(),
-                        true));
+                        true,
+                        /* drainAwaitsCalls= */ true,
+                        /* measuresSlots= */ false,
+                        /* dedicatedNodes= */ false,
+                        /* hasDefaultSlots= */ true));
     }
 
     @Test
@@ -56,7 +60,11 @@ final class DeploymentConfigTest {
                         Optional.of(Duration.ofSeconds(10)),
                         RoutingConfig.DEFAULT,
                         config.autoscaling(),
-                        true));
+                        true,
+                        /* drainAwaitsCalls= */ false,
+                        /* measuresSlots= */ false,
+                        /* dedicatedNodes= */ false,
+                        /* hasDefaultSlots= */ false));
         assertThat(config.autoscaling().maxReplicas()).isEqualTo(10);
     }
 

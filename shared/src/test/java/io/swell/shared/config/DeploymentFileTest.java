@@ -29,22 +29,4 @@ class DeploymentFileTest {
                 .extracting(DeploymentConfig::maxOngoingRequests)
                 .containsExactly(2, 9);
     }
-
-    @Test
-    void aShortConstructorTakesTheDefaultsOfTheOtherSettings() throws IOException {
-        DeploymentConfig read = DeploymentFile.read(Files.writeString(folder.resolve("shop.conf"), "a.replicas = 3"))
-                .get(0);
-
-        assertThat(new DeploymentConfig(
-                        read.id(),
-                        read.handler(),
-                        read.handlerConfig(),
-                        read.maxOngoingRequests(),
-                        read.maxQueuedRequests(),
-                        read.resources(),
-                        read.gracefulShutdownTimeout(),
-                        read.abandonedRequestTimeout(),
-                        read.autoscaling()))
-                .isEqualTo(read);
-    }
 }

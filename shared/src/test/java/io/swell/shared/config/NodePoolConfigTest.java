@@ -80,7 +80,8 @@ final class NodePoolConfigTest {
                         Duration.ofSeconds(7),
                         "1.10",
                         false,
-                        8));
+                        8,
+                        /* guessesStartTime= */ false));
     }
 
     @ParameterizedTest

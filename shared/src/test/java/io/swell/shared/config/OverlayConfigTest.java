@@ -46,7 +46,9 @@ final class OverlayConfigTest {
                                         OptionalInt.of(4),
                                         OptionalInt.of(9))),
                         true,
-                        Optional.of(new FallbackConfig(6, Duration.ofSeconds(90)))));
+                        Optional.of(new FallbackConfig(6, Duration.ofSeconds(90))),
+                        /* stopAtBottleneck= */ false,
+                        /* shareWhenQuiet= */ true));
     }
 
     @Test

@@ -26,7 +26,15 @@ class RoutingConfigTest {
         DeploymentConfig config =
                 read("idempotent = true, avoid-outliers = false, retries { budget = 5%, hedge-after = p90 }");
 
-        assertThat(config.routing()).isEqualTo(new RoutingConfig(true, 0.05, OptionalInt.of(90), false));
+        assertThat(config.routing())
+                .isEqualTo(new RoutingConfig(
+                        true,
+                        0.05,
+                        OptionalInt.of(90),
+                        false,
+                        BatchConfig.DEFAULT,
+                        /* http= */ false,
+                        /* statelessBroadcasts= */ false));
         assertThat(DeploymentText.read(config.id(), DeploymentText.of(config))).isEqualTo(config);
     }
 

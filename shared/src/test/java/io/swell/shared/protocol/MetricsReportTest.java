@@ -105,7 +105,8 @@ class MetricsReportTest {
             var push = new ControllerCommand.PushMetrics(
                     report,
                     kit.createTestProbe(PusherCommand.class).getRef(),
-                    kit.createTestProbe(DirectoryCommand.class).getRef());
+                    kit.createTestProbe(DirectoryCommand.class).getRef(),
+                    Readings.NONE);
             return SerializationExtension.get(kit.system()).serialize(push).get().length;
         } finally {
             kit.shutdownTestKit();

@@ -18,6 +18,7 @@ import io.swell.shared.protocol.service.ServiceCall;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import io.swell.shared.trace.OutsideCaller;
+import io.swell.shared.trace.ThreadContext;
 import java.io.NotSerializableException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -64,14 +65,21 @@ class PackedCallSerializerTest {
                 HANDLE,
                 2,
                 3,
-                new CallContext("id", "p", "s", "find", Map.of("b", baggage), new OutsideCaller("n", Map.of("h", "v"))),
+                new CallContext(
+                        "id",
+                        "p",
+                        "s",
+                        "find",
+                        Map.of("b", baggage),
+                        new OutsideCaller("n", Map.of("h", "v")),
+                        ThreadContext.NONE),
                 CallChain.NONE.through("a").withCycle("a → a").again().withPriority(-1),
                 Optional.of(new Routed(4, false, Optional.of(HANDLE.unsafeUpcast()), 1)));
     }
 
     private static RequestCompleted response() throws NotSerializableException {
         return new RequestCompleted(
-                Long.MAX_VALUE, packed(new ServiceCall.Returned(TEXT.of("tea"))), true, false, 5, 6);
+                Long.MAX_VALUE, packed(new ServiceCall.Returned(TEXT.of("tea"))), true, false, 5, 6, Optional.empty());
     }
 
     @Test

@@ -226,7 +226,8 @@ class PushMetricsSerializerTest {
         return new PushMetrics(
                 report,
                 KIT.createTestProbe(PusherCommand.class).getRef(),
-                KIT.createTestProbe(DirectoryCommand.class).getRef());
+                KIT.createTestProbe(DirectoryCommand.class).getRef(),
+                Readings.NONE);
     }
 
     /** Cells of any size and sign; the receiver must check them. */

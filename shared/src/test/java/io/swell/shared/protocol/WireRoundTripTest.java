@@ -441,7 +441,8 @@ class WireRoundTripTest {
         var push = (ControllerCommand.PushMetrics) roundTrip(new ControllerCommand.PushMetrics(
                 WireSamples.report(),
                 probe.getRef(),
-                KIT.createTestProbe(DirectoryCommand.class).getRef()));
+                KIT.createTestProbe(DirectoryCommand.class).getRef(),
+                Readings.NONE));
 
         var answer = new PusherCommand.SnapshotNeeded(Term.NONE, 1, java.time.Duration.ofSeconds(1));
         push.pusher().tell(answer);

@@ -21,6 +21,7 @@ import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.ClusterStatus.MessageCounts;
+import io.swell.shared.protocol.ClusterStatus.MoreStatus;
 import io.swell.shared.protocol.ClusterStatus.OrderStatus;
 import io.swell.shared.protocol.ClusterStatus.ProcessStatus;
 import io.swell.shared.protocol.ControllerCommand.Calls;
@@ -33,6 +34,7 @@ import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.HostCommand.NeededHandler;
 import io.swell.shared.protocol.NodesStatus.NodeStatus;
 import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import io.swell.shared.protocol.NodesStatus.Timeline;
 import io.swell.shared.protocol.NodesStatus.Usage;
 import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
@@ -154,7 +156,11 @@ final class WireSamples {
                                                 1.5,
                                                 3,
                                                 1.4,
-                                                new ControllerCommand.ServerUse.Progress(40, 2, "its CPU"))
+                                                new ControllerCommand.ServerUse.Progress(
+                                                        40, 2, "its CPU", /* onPurpose= */ 0),
+                                                /* startSeconds= */ 0,
+                                                /* sizeUnknown= */ false,
+                                                Optional.empty())
                                         .withEarly(Optional.of(new EarlyRequests(9, 4)))),
                                 List.of(new ControllerCommand.HostMetrics(
                                         PROCESS, 1, 0, 1, List.of(), Optional.empty())),
@@ -220,15 +226,15 @@ final class WireSamples {
                         3,
                         List.of(new MetricSum(ECHO, "queue-length", Integer.MAX_VALUE, -Double.MAX_VALUE)),
                         Optional.of(new HostUse(
-                                1.5,
-                                1.4,
-                                true,
-                                100,
-                                400,
-                                List.of(new HostUse.Share(ECHO, 2, 1.3, true, 8, 7.5, 4, 20)
-                                        .withActor(new ActorUse(ActorUse.Kind.INNER_QUEUE, 1, 0.2))
-                                        .withGate(new GateState(1, 2, 5, 6))),
-                                0.25))),
+                                        1.5,
+                                        1.4,
+                                        true,
+                                        100,
+                                        400,
+                                        List.of(new HostUse.Share(ECHO, 2, 1.3, true, 8, 7.5, 4, 20)
+                                                .withActor(new ActorUse(ActorUse.Kind.INNER_QUEUE, 1, 0.2))
+                                                .withGate(new GateState(1, 2, 5, 6))))
+                                .withCollectedHeap(0.25))),
                 new ControllerCommand.GetStatus(asker, new StatusPage.Cursor("echo", 3), 5),
                 new ControllerCommand.GetDeployment(ECHO, questioner),
                 new ControllerCommand.GetConfiguration(ECHO, reader),
@@ -278,11 +284,12 @@ final class WireSamples {
                         1_500,
                         65,
                         Optional.of(new RunReceipt(
-                                new ReplicaPace(ServingState.SUSPECT, 900, 2, true, false, 5),
+                                new ReplicaPace(ServingState.SUSPECT, 900, 2, true, false, 5, /* occupied= */ false),
                                 7_000,
                                 3,
                                 List.of(new RunReceipt.FailedMessage(1, "type", "error"))))),
-                new HandleCommand.PaceChanged(REPLICA, new ReplicaPace(ServingState.STUCK, 900, 2, true, true, 5)),
+                new HandleCommand.PaceChanged(
+                        REPLICA, new ReplicaPace(ServingState.STUCK, 900, 2, true, true, 5, /* occupied= */ false)),
                 new HandleCommand.RequestFailed(
                         2,
                         "java.lang.IllegalStateException",
@@ -305,7 +312,7 @@ final class WireSamples {
                 new HostCommand.IntroduceController(TERM, controller),
                 new HostCommand.StartReplica(TERM, REPLICA, spec(), 0, 0, 1),
                 new HostCommand.DrainReplica(TERM, REPLICA, true, false, "its node leaves"),
-                new HostCommand.SealHost(TERM, false),
+                new HostCommand.SealHost(TERM, false, /* reopens= */ false),
                 new HostCommand.StopReplica(TERM, REPLICA),
                 new HostCommand.ReconfigureReplica(TERM, REPLICA, "v2", "{}"),
                 new HostCommand.CountRequests(TERM, ECHO),
@@ -517,7 +524,15 @@ final class WireSamples {
 
     private static HostCommand.ReplicaSpec spec() {
         return new HostCommand.ReplicaSpec(
-                "v1", "com.acme.Echo", "greeting = hello", 5, Duration.ofSeconds(20), 0, 0, Optional.empty());
+                "v1",
+                "com.acme.Echo",
+                "greeting = hello",
+                5,
+                Duration.ofSeconds(20),
+                0,
+                0,
+                Optional.empty(),
+                /* hasDefaultSlots= */ false);
     }
 
     static ClusterStatus status() {
@@ -537,9 +552,15 @@ final class WireSamples {
                 "ongoing-requests",
                 Optional.of(new OrderStatus(OrderStatus.Kind.PAUSED, 2, OptionalLong.of(1_900_000_000_000L))),
                 "holds 2",
-                List.of(new DecisionStatus(1_900_000_000_000L, 1.5, 1, 2, "because")),
+                List.of(new DecisionStatus(1_900_000_000_000L, 1.5, 1, 2, "because", Optional.empty())),
                 true,
-                Optional.of(new AppliedStatus(4, 1_900_000_000_000L, AppliedStatus.Trial.RUNS, "5 % of the calls")));
+                Optional.of(new AppliedStatus(4, 1_900_000_000_000L, AppliedStatus.Trial.RUNS, "5 % of the calls")),
+                Optional.empty(),
+                /* deadJobs= */ 0,
+                Optional.empty(),
+                /* fixed= */ false,
+                /* warming= */ 0,
+                MoreStatus.NONE);
         return new ClusterStatus(
                 TERM,
                 1_000,
@@ -547,20 +568,54 @@ final class WireSamples {
                 List.of(deployment),
                 List.of(new ProcessStatus("10.0.0.1:25520", "reporting", -1, 4)),
                 new MessageCounts(1, 2, 3, 4, 5, 6),
-                Optional.of(nodes()));
+                Optional.of(nodes()),
+                List.of());
     }
 
     private static NodesStatus nodes() {
         List<NodeStatus> nodes = List.of(new NodeStatus("pod-1", "10.0.0.2:25520", "open", 2, 0.5, "min-nodes is 1"));
         Usage usage = Usage.of(60, 2, 0.17, Map.of("echo", 30.0), 1, 2, 3, 4);
         PoolStatus pool = new PoolStatus(
-                        "general", "kubernetes", 1, 10, 1, 2, 0.5, 60_000, "", List.of("quota"), nodes, usage)
+                        "general",
+                        "kubernetes",
+                        1,
+                        10,
+                        1,
+                        2,
+                        0.5,
+                        60_000,
+                        "",
+                        List.of("quota"),
+                        nodes,
+                        usage,
+                        Timeline.EMPTY,
+                        Optional.empty(),
+                        Optional.empty(),
+                        /* reason= */ "")
                 .with(
                         List.of(nodes.get(0).retiringFor("outdated")),
                         new NodesStatus.PoolSettings("1.4", 2),
                         Optional.of(new NodesStatus.RollStatus(3, 2, true, "no node joined")));
         return new NodesStatus(
-                List.of(pool, new PoolStatus("empty", "external", 0, 0, 0, 0, 0, 0, "", List.of(), List.of(), usage)),
+                List.of(
+                        pool,
+                        new PoolStatus(
+                                "empty",
+                                "external",
+                                0,
+                                0,
+                                0,
+                                0,
+                                0,
+                                0,
+                                "",
+                                List.of(),
+                                List.of(),
+                                usage,
+                                Timeline.EMPTY,
+                                Optional.empty(),
+                                Optional.empty(),
+                                /* reason= */ "")),
                 nodes,
                 List.of("no pool has nodes with gpu 1"));
     }

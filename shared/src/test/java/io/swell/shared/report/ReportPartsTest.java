@@ -16,6 +16,7 @@ import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.PusherCommand;
+import io.swell.shared.protocol.Readings;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.columns.LoadColumns;
 import java.util.ArrayList;
@@ -167,6 +168,9 @@ class ReportPartsTest {
     }
 
     private static int bytes(MetricsReport part) {
-        return SERIALIZATION.serialize(new PushMetrics(part, PUSHER, DIRECTORY)).get().length;
+        return SERIALIZATION
+                .serialize(new PushMetrics(part, PUSHER, DIRECTORY, Readings.NONE))
+                .get()
+                .length;
     }
 }

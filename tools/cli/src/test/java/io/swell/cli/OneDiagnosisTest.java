@@ -55,6 +55,7 @@ import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.RouteeTraits;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.hosts.Sickness;
+import io.swell.testsupport.Shares;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -127,7 +128,8 @@ class OneDiagnosisTest {
                                     false,
                                     0,
                                     0,
-                                    List.of(new HostUse.Share(SHOP, 1, 0.1, false, 0).lackingThreads())))),
+                                    List.of(Shares.withoutCalls(SHOP, 1, 0.1, false, 0)
+                                            .lackingThreads())))),
             new Row(Cause.CPU, "cpu", Nodes.HELP, "processors", "more CPU", seen -> seen.slowdown = Slowdown.CPU),
             new Row(
                     Cause.NETWORK,
@@ -277,8 +279,9 @@ class OneDiagnosisTest {
     private static void pageAndDoctorAgree(DeploymentView shop, Row expected) {
         String cure = shop.cures().get(0).sentence();
         RowView row = RowView.of(shop, 77, 0.2);
-        List<String> findings =
-                RunningCluster.findings(new DeploymentsView(List.of(shop), List.of(), null, List.of()), List.of());
+        List<String> findings = RunningCluster.findings(
+                new DeploymentsView(List.of(shop), List.of(), null, List.of(), List.of(), /* onlyController= */ null),
+                List.of());
 
         assertThat(row.needsAttention()).isTrue();
         assertThat(row.why()).startsWith(shop.detail());

@@ -57,16 +57,8 @@ public record Conditions(
         require(warmReplicas >= 0, "warm replicas must be at least 0", warmReplicas);
     }
 
-    /** Without a bottleneck. */
-    public Conditions(
-            int slots,
-            Duration coldStart,
-            Duration slo,
-            int minReplicas,
-            int maxReplicas,
-            int warmReplicas,
-            MeasuredStarts measuredStarts,
-            int handles) {
+    /** Every start takes the same time, and there is one handle. */
+    public Conditions(int slots, Duration coldStart, Duration slo, int minReplicas, int maxReplicas, int warmReplicas) {
         this(
                 slots,
                 coldStart,
@@ -74,18 +66,13 @@ public record Conditions(
                 minReplicas,
                 maxReplicas,
                 warmReplicas,
-                measuredStarts,
-                handles,
+                MeasuredStarts.NONE,
+                1,
                 Backend.UNLIMITED,
                 1,
                 Duration.ZERO,
                 Heap.UNKNOWN,
                 Callers.PATIENT);
-    }
-
-    /** Every start takes the same time, and there is one handle. */
-    public Conditions(int slots, Duration coldStart, Duration slo, int minReplicas, int maxReplicas, int warmReplicas) {
-        this(slots, coldStart, slo, minReplicas, maxReplicas, warmReplicas, MeasuredStarts.NONE, 1);
     }
 
     /** As the deployment is configured, with warm replicas for the beginning of the load. */

@@ -21,18 +21,8 @@ public record Facts(
         boolean hasCheapReplicas,
         ActorHosts hosts) {
 
-    /** Of replicas that are no router's actors. */
-    public Facts(
-            LoadAccount account,
-            double replicaStartSeconds,
-            double nodeStartSeconds,
-            boolean awaitsNode,
-            boolean hasCheapReplicas) {
-        this(account, replicaStartSeconds, nodeStartSeconds, awaitsNode, hasCheapReplicas, ActorHosts.UNLIMITED);
-    }
-
     /** Outside of a controller, only the slots of a replica are known. */
     public static Facts ofSlots(int slots) {
-        return new Facts(new LoadAccount(SlotConfig.fixed(slots)), 0, 0, false, false);
+        return new Facts(new LoadAccount(SlotConfig.fixed(slots)), 0, 0, false, false, ActorHosts.UNLIMITED);
     }
 }

@@ -39,12 +39,7 @@ public final class ClusterWatch {
      * @param upNumber see {@link Host#upNumber}
      */
     public record ProcessJoined(ProcessId process, Set<String> roles, boolean leaving, int upNumber)
-            implements ControllerCommand.Local {
-
-        public ProcessJoined(ProcessId process, Set<String> roles, boolean leaving) {
-            this(process, roles, leaving, Host.NOT_UP);
-        }
-    }
+            implements ControllerCommand.Local {}
 
     public record ProcessGone(ProcessId process) implements ControllerCommand.Local {}
 

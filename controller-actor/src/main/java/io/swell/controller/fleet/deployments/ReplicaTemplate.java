@@ -47,9 +47,4 @@ public record ReplicaTemplate(
     public Code codeOf(DeploymentId deployment) {
         return new Code(version, namesClass ? null : deployment);
     }
-
-    /** A template that shares its code with no other version. */
-    public ReplicaTemplate(String version, ResourceAmounts resources, Duration gracefulShutdownTimeout) {
-        this(version, resources, gracefulShutdownTimeout, version, false);
-    }
 }

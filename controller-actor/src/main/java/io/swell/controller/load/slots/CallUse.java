@@ -45,21 +45,19 @@ public record CallUse(
     /** A pool limits the calls if this share of them waits for it, and at least one. */
     private static final double CROWDED_POOL = 0.1;
 
-    /** Of hosts that hold no calls back. */
-    public CallUse(
-            double cpu,
-            double calls,
-            double waitingForCpu,
-            CallHeap.Reading heap,
-            int measuredSlots,
-            int poolSlots,
-            ActorUse actor) {
-        this(cpu, calls, waitingForCpu, heap, measuredSlots, poolSlots, actor, 0, 0, 0);
-    }
-
     /** Of one host with one replica, whose calls wait for no pool. */
     public CallUse(double cpu, double calls, double waitingForCpu, double heapFill, int measuredSlots) {
-        this(cpu, calls, waitingForCpu, new CallHeap.Reading(heapFill, calls, 1), measuredSlots, 0, ActorUse.NONE);
+        this(
+                cpu,
+                calls,
+                waitingForCpu,
+                new CallHeap.Reading(heapFill, calls, 1),
+                measuredSlots,
+                0,
+                ActorUse.NONE,
+                0,
+                0,
+                0);
     }
 
     /** For replicas that each have a heap of their own. */

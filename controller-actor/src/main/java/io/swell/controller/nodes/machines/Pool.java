@@ -103,7 +103,11 @@ public final class Pool {
                 unused,
                 unused,
                 unused,
-                unused));
+                unused,
+                /* version= */ "",
+                /* moveReplicas= */ true,
+                /* maxRetiring= */ 1,
+                /* guessesStartTime= */ false));
         pool.managedBy = "another autoscaler";
         pool.observe(members, now);
         return pool;

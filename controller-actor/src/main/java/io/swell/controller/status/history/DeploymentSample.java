@@ -40,11 +40,6 @@ public record DeploymentSample(DeploymentId deployment, Requests requests, doubl
     public record Levels(
             int ongoing, int queued, int target, int running, int starting, int draining, int slots, CallUse use) {
 
-        public static final Levels NONE = new Levels(0, 0, 0, 0, 0, 0);
-
-        /** Without slots and CPU use. */
-        public Levels(int ongoing, int queued, int target, int running, int starting, int draining) {
-            this(ongoing, queued, target, running, starting, draining, 0, CallUse.NONE);
-        }
+        public static final Levels NONE = new Levels(0, 0, 0, 0, 0, 0, 0, CallUse.NONE);
     }
 }

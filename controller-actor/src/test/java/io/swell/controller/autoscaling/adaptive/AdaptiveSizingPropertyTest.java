@@ -42,7 +42,7 @@ class AdaptiveSizingPropertyTest {
                             (int) any(random),
                             random.nextBoolean(),
                             List.of(Interval.Pace.values()).get(random.nextInt(4))),
-                    new Facts(
+                    SampleFacts.ofReplicas(
                             account, any(random), 100 * random.nextInt(2), random.nextBoolean(), random.nextBoolean()));
             assertThat(target).as("interval %d", i).isBetween(1, MOST);
         }

@@ -41,7 +41,7 @@ class ColdStartTest {
 
     private static ColdStart after(double replicaSeconds, double nodeSeconds) {
         ColdStart start = new ColdStart();
-        start.observe(new Facts(Facts.ofSlots(1).account(), replicaSeconds, nodeSeconds, false, false));
+        start.observe(SampleFacts.ofReplicas(Facts.ofSlots(1).account(), replicaSeconds, nodeSeconds, false, false));
         return start;
     }
 }

@@ -48,7 +48,7 @@ final class Played {
 
     /** Each replica is a node. */
     Played onWholeNodes() {
-        facts = new Facts(facts.account(), 0, coldStart, false, false);
+        facts = SampleFacts.ofReplicas(facts.account(), 0, coldStart, false, false);
         return this;
     }
 
@@ -73,7 +73,9 @@ final class Played {
         while (!readyAt.isEmpty() && readyAt.peekFirst() <= now) {
             readyAt.pollFirst();
             running++;
-            facts = facts.nodeStartSeconds() > 0 ? facts : new Facts(facts.account(), coldStart, 0, false, false);
+            facts = facts.nodeStartSeconds() > 0
+                    ? facts
+                    : SampleFacts.ofReplicas(facts.account(), coldStart, 0, false, false);
         }
         for (double left = rate * STEP - random.nextExponential(); left > 0; left -= random.nextExponential()) {
             waiting.add(now);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class RuleTest {
 
     private AdaptiveSizing sizing = new AdaptiveSizing(0.5, 0.01, 10, 1_000, 1);
-    private Facts facts = new Facts(Facts.ofSlots(10).account(), 60, 0, false, false);
+    private Facts facts = SampleFacts.ofReplicas(Facts.ofSlots(10).account(), 60, 0, false, false);
     private int target = 1;
     private double lateShare;
     private Pace pace = Pace.USUAL;
@@ -130,7 +130,7 @@ class RuleTest {
 
     @Test
     void aNodeStaysAtALoadThatWouldNotStartIt() {
-        facts = new Facts(facts.account(), 0, 60, false, false);
+        facts = SampleFacts.ofReplicas(facts.account(), 0, 60, false, false);
         load(6 * 3_600, 4.4);
         load(600, 4.7);
         assertThat(target).isEqualTo(5);
@@ -176,13 +176,13 @@ class RuleTest {
 
     @Test
     void theWarmUpOutlastsAFailOver() {
-        facts = new Facts(facts.account(), 0, 60, false, false);
+        facts = SampleFacts.ofReplicas(facts.account(), 0, 60, false, false);
         facts.account().cold().warmedUp(Duration.ofSeconds(25));
         load(1, 1);
         byte[] saved = sizing.save(1);
         sizing = new AdaptiveSizing(0.5, 0.01, 10, 1_000, 1);
         sizing.restore(saved);
-        facts = new Facts(Facts.ofSlots(10).account(), 0, 60, false, false);
+        facts = SampleFacts.ofReplicas(Facts.ofSlots(10).account(), 0, 60, false, false);
 
         load(1, 1);
 
@@ -318,7 +318,7 @@ class RuleTest {
         lateShare = 0.01;
         assertThat(load(4_000, 0.3)).isOne();
 
-        facts = new Facts(facts.account(), 60, 0, false, true);
+        facts = SampleFacts.ofReplicas(facts.account(), 60, 0, false, true);
         assertThat(load(10, 0.3)).isEqualTo(3);
 
         lateShare = 0;

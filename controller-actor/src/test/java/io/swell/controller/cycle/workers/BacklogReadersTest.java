@@ -130,7 +130,14 @@ class BacklogReadersTest {
     private Optional<ReadBacklog> offer(ProcessId process, long seconds, BacklogReading reading) {
         return readers.take(
                 process,
-                new BacklogOffer(CARTS, true, false, Optional.of(reading), WorkerHealth.NONE, Optional.empty()),
+                new BacklogOffer(
+                        CARTS,
+                        true,
+                        false,
+                        Optional.of(reading),
+                        WorkerHealth.NONE,
+                        Optional.empty(),
+                        Optional.empty()),
                 seconds * 1_000_000);
     }
 }

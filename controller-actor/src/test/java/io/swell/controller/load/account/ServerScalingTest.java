@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,7 +100,10 @@ class ServerScalingTest {
                                     running,
                                     queued,
                                     answers * cpuSeconds,
-                                    progress)
+                                    progress,
+                                    /* startSeconds= */ 0,
+                                    /* sizeUnknown= */ false,
+                                    Optional.empty())
                             .withUnknownSize(isSizeUnknown),
                     second * 1_000_000);
         }

@@ -41,7 +41,17 @@ class ActorSlotsTest {
                     0,
                     (int) running,
                     REPLICAS);
-            account.take(new CallUse(0.01, 5, 0, new CallHeap.Reading(0.1, 5, REPLICAS), 0, 0, actor));
+            account.take(new CallUse(
+                    0.01,
+                    5,
+                    0,
+                    new CallHeap.Reading(0.1, 5, REPLICAS),
+                    0,
+                    0,
+                    actor,
+                    /* longJobs= */ 0,
+                    /* heapLimit= */ 0,
+                    /* heapRoom= */ 0));
             account.take(new ActorStates(actor.hasWindow(), 0, 0, false, ActorCounts.NONE), REPLICAS);
             account.watch(totals, 0, null);
             each.add(account.capacity().present());

@@ -11,6 +11,7 @@ import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,9 +137,22 @@ class AutoSlotsTest {
     void callsThatHostsSeeWaitingForAConnectionSetTheLimitThoughSlotsAreFree(
             int replicas, int calls, double waiting, int limit) {
         DeploymentId id = new DeploymentId("orders");
-        HostUse.Share share = new HostUse.Share(id, replicas, 0.01, false, 0, calls, 0, 5, waiting);
-        account.take(Objects.requireNonNull(CallUse.of(List.of(new HostUse(4, 0.01, false, 0, 0, List.of(share), 0.1)))
-                .get(id)));
+        HostUse.Share share = new HostUse.Share(
+                id,
+                replicas,
+                0.01,
+                false,
+                0,
+                calls,
+                0,
+                5,
+                waiting,
+                Optional.empty(),
+                Optional.empty(),
+                /* lacksThreads= */ false);
+        account.take(Objects.requireNonNull(
+                CallUse.of(List.of(new HostUse(4, 0.01, false, 0, 0, List.of(share)).withCollectedHeap(0.1)))
+                        .get(id)));
         account.watch(new Totals(0, 0, 0, 0, 0, 0, 0, calls, replicas), 0, null);
         account.watch(new Totals(1_000_000, 10, 10, 0, 0, calls * 1_000_000L, 0, calls, replicas), 0, null);
 
@@ -154,9 +168,21 @@ class AutoSlotsTest {
         long workedMicros = 0;
         for (int second = 0; second < 30; second++) {
             int calls = Math.min(30, slots().present());
-            HostUse.Share share = new HostUse.Share(id, 1, 0.01, false, 0, calls, 0, 50, Math.max(0, calls - 10));
-            account.take(
-                    Objects.requireNonNull(CallUse.of(List.of(new HostUse(4, 0.01, false, 0, 0, List.of(share), 0.1)))
+            HostUse.Share share = new HostUse.Share(
+                    id,
+                    1,
+                    0.01,
+                    false,
+                    0,
+                    calls,
+                    0,
+                    50,
+                    Math.max(0, calls - 10),
+                    Optional.empty(),
+                    Optional.empty(),
+                    /* lacksThreads= */ false);
+            account.take(Objects.requireNonNull(
+                    CallUse.of(List.of(new HostUse(4, 0.01, false, 0, 0, List.of(share)).withCollectedHeap(0.1)))
                             .get(id)));
             workedMicros += calls * 1_000_000L;
             account.watch(

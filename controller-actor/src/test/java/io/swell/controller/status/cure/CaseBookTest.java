@@ -75,7 +75,8 @@ class CaseBookTest {
                                     busy + leaked + open,
                                     queued,
                                     busy,
-                                    routes),
+                                    routes,
+                                    Optional.empty()),
                             new OfPool(
                                     "threads",
                                     Part.THREADS.words(),
@@ -263,10 +264,18 @@ class CaseBookTest {
 
     @Test
     void aHeapGetsThreeTimesItsLiveData() {
-        step(Part.HEAP, true, Optional.of(new HostUse(1, 1, true, 290, 300, List.of(), 0.9, 0.5)));
+        step(
+                Part.HEAP,
+                true,
+                Optional.of(new HostUse(
+                        1, 1, true, 290, 300, List.of(), 0.9, 0.5, /* longestPauseMillis= */ 0, /* memoryMib= */ 0)));
         assertThat(advice().settings()).isEqualTo(Map.of("-Xmx", "832m"));
 
-        step(Part.CPU, false, Optional.of(new HostUse(1, 0.1, false, 290, 832, List.of(), 0.5, 0)));
+        step(
+                Part.CPU,
+                false,
+                Optional.of(new HostUse(
+                        1, 0.1, false, 290, 832, List.of(), 0.5, 0, /* longestPauseMillis= */ 0, /* memoryMib= */ 0)));
         assertThat(book.ofLastDay()).isEmpty();
     }
 
@@ -339,7 +348,8 @@ class CaseBookTest {
 
     @Test
     void aHeapBeyondItsContainerKeepsTheRoomBesideIt() {
-        HostUse host = new HostUse(1, 1, true, 290, 300, List.of(), 0.9, 0.5);
+        HostUse host =
+                new HostUse(1, 1, true, 290, 300, List.of(), 0.9, 0.5, /* longestPauseMillis= */ 0, /* memoryMib= */ 0);
         step(Part.HEAP, true, Optional.of(host.withMemory(512)));
         assertThat(present().settings())
                 .isEqualTo(Map.of("-Xmx", "832m", "the memory limit of its container", "1044Mi"));

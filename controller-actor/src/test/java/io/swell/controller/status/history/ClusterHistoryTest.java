@@ -3,6 +3,7 @@ package io.swell.controller.status.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.swell.controller.load.slots.CallUse;
 import io.swell.controller.status.history.DeploymentSample.Levels;
 import io.swell.controller.status.history.DeploymentSample.Requests;
 import io.swell.shared.id.DeploymentId;
@@ -31,7 +32,7 @@ class ClusterHistoryTest {
                 ECHO,
                 new Requests(arrivals, 0, 0, 0),
                 ongoing,
-                new Levels((int) ongoing, 0, running, running, 0, 0),
+                new Levels((int) ongoing, 0, running, running, 0, 0, /* slots= */ 0, CallUse.NONE),
                 new DeploymentSample.Work(0, 0));
     }
 
@@ -98,7 +99,7 @@ class ClusterHistoryTest {
                             ECHO,
                             new Requests(43, 43, 43, 43),
                             0,
-                            new Levels(0, 0, 1, 1, 0, 0),
+                            new Levels(0, 0, 1, 1, 0, 0, /* slots= */ 0, CallUse.NONE),
                             new DeploymentSample.Work(0, 0)));
         }
 
@@ -119,7 +120,7 @@ class ClusterHistoryTest {
                         ECHO,
                         new Requests(80, 0, 0, 0),
                         10,
-                        new Levels(56, 50, 1, 1, 0, 0),
+                        new Levels(56, 50, 1, 1, 0, 0, /* slots= */ 0, CallUse.NONE),
                         new DeploymentSample.Work(0, 0)));
 
         DeploymentHistory step = history.steps(ECHO, 2_000, START + 2_000, 1);
@@ -185,7 +186,7 @@ class ClusterHistoryTest {
                         deployment,
                         new Requests(1, 0, 0, 0),
                         1,
-                        new Levels(1, 0, 1, 1, 0, 0),
+                        new Levels(1, 0, 1, 1, 0, 0, /* slots= */ 0, CallUse.NONE),
                         new DeploymentSample.Work(0, 0))),
                 List.of(),
                 Map.of()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import io.swell.controller.load.slots.CallUse;
 import io.swell.controller.status.history.DeploymentSample.Levels;
 import io.swell.controller.status.history.DeploymentSample.Requests;
 import io.swell.shared.id.DeploymentId;
@@ -35,7 +36,7 @@ class HistoryCopiesTest {
                     new DeploymentId("d" + i),
                     new Requests(1, 0, 0, 0),
                     0.5,
-                    new Levels(1, 0, 1, 1, 0, 0),
+                    new Levels(1, 0, 1, 1, 0, 0, /* slots= */ 0, CallUse.NONE),
                     new DeploymentSample.Work(0, 0)));
         }
         return samples;

@@ -7,9 +7,11 @@ import io.swell.shared.protocol.EntityTypes;
 import io.swell.shared.protocol.EntityTypes.Coordinator;
 import io.swell.shared.protocol.NodesStatus.NodeStatus;
 import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import io.swell.shared.protocol.NodesStatus.Timeline;
 import io.swell.shared.protocol.NodesStatus.Usage;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -77,8 +79,23 @@ class EntityFindingsTest {
     private static EntityFindings inPool(Surveyed node, int minNodes, String managedBy) {
         List<NodeStatus> nodes = List.of(new NodeStatus("1", node.address(), "open", 0, 0, ""));
         Usage usage = Usage.of(0, 0, 0, Map.of(), 0, 0, 0, 0);
-        PoolStatus pool =
-                new PoolStatus("general", "command", minNodes, 4, 1, 1, 0, 0, managedBy, List.of(), nodes, usage);
+        PoolStatus pool = new PoolStatus(
+                "general",
+                "command",
+                minNodes,
+                4,
+                1,
+                1,
+                0,
+                0,
+                managedBy,
+                List.of(),
+                nodes,
+                usage,
+                Timeline.EMPTY,
+                Optional.empty(),
+                Optional.empty(),
+                /* reason= */ "");
         return EntityFindings.of(List.of(member("fixed", "carts", CARTS), node), List.of(pool));
     }
 

@@ -65,14 +65,18 @@ class HealthPartTest {
 
             Adapter.toClassic(node.system())
                     .actorSelection("/system/swell-replica-host")
-                    .tell(new HostCommand.SealHost(new Term(1, 1), false), akka.actor.ActorRef.noSender());
+                    .tell(
+                            new HostCommand.SealHost(new Term(1, 1), false, /* reopens= */ false),
+                            akka.actor.ActorRef.noSender());
 
             await(node, "ready", "503 this node is empty, and its pool removes it");
             assertThat(ask(node, "alive")).isEqualTo("200 this node works");
 
             Adapter.toClassic(node.system())
                     .actorSelection("/system/swell-replica-host")
-                    .tell(new HostCommand.SealHost(new Term(1, 1), true), akka.actor.ActorRef.noSender());
+                    .tell(
+                            new HostCommand.SealHost(new Term(1, 1), true, /* reopens= */ false),
+                            akka.actor.ActorRef.noSender());
             await(node, "ready", "200 this node is ready");
         }
     }

@@ -15,6 +15,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import io.swell.shared.protocol.NodesStatus.Timeline;
 import io.swell.shared.protocol.NodesStatus.Usage;
 import io.swell.shared.protocol.Term;
 import java.util.List;
@@ -128,7 +129,23 @@ class ClusterMetersTest {
         meters.hide();
 
         Usage none = Usage.of(0, 0, 0, Map.of(), 0, 0, 0, 0);
-        PoolStatus gpu = new PoolStatus("gpu", "external", 0, 9, 1, 7, 0, 0, "", List.of(), List.of(), none);
+        PoolStatus gpu = new PoolStatus(
+                "gpu",
+                "external",
+                0,
+                9,
+                1,
+                7,
+                0,
+                0,
+                "",
+                List.of(),
+                List.of(),
+                none,
+                Timeline.EMPTY,
+                Optional.empty(),
+                Optional.empty(),
+                /* reason= */ "");
         meters.show(new ClusterMetrics(
                 plain.term(),
                 0,

@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.swell.shared.protocol.NodesStatus.PoolSettings;
 import io.swell.shared.protocol.NodesStatus.PoolStatus;
 import io.swell.shared.protocol.NodesStatus.RollStatus;
+import io.swell.shared.protocol.NodesStatus.Timeline;
 import io.swell.shared.protocol.NodesStatus.Usage;
 import io.swell.shared.protocol.Term;
 import java.util.List;
@@ -56,7 +57,23 @@ class PoolMetersTest {
                 .billed(0, 2);
         meters.show(
                 new Term(term, 1),
-                List.of(new PoolStatus("general", "external", 0, 9, 3, 4, 0, 0, "", List.of("quota"), List.of(), usage)
+                List.of(new PoolStatus(
+                                "general",
+                                "external",
+                                0,
+                                9,
+                                3,
+                                4,
+                                0,
+                                0,
+                                "",
+                                List.of("quota"),
+                                List.of(),
+                                usage,
+                                Timeline.EMPTY,
+                                Optional.empty(),
+                                Optional.empty(),
+                                /* reason= */ "")
                         .with(List.of(), new PoolSettings("", 0), Optional.of(new RollStatus(3, 2, true, "quota")))));
     }
 

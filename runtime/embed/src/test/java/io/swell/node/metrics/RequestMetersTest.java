@@ -87,7 +87,14 @@ class RequestMetersTest {
 
     static AnsweredRequest completed(String deployment) {
         return new AnsweredRequest(
-                new DeploymentId(deployment), true, CallContext.NONE, new Completed("x"), 1_000, 2_000, false);
+                new DeploymentId(deployment),
+                true,
+                CallContext.NONE,
+                new Completed("x"),
+                1_000,
+                2_000,
+                false,
+                /* isUnexplained= */ false);
     }
 
     private Set<String> deployments() {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -164,7 +165,18 @@ class CommandProviderTest {
 
         List<Node> nodes =
                 List.of(new Node("i-1", State.RUNNING), new Node("i-2", State.STARTING), new Node("i-3", State.ENDING));
-        assertThat(listing).isEqualTo(new NodeListing(4, nodes, "No more vCPUs.; No such image.", "", 0, 9));
+        assertThat(listing)
+                .isEqualTo(new NodeListing(
+                        4,
+                        nodes,
+                        "No more vCPUs.; No such image.",
+                        "",
+                        0,
+                        9,
+                        /* rollout= */ "",
+                        Optional.empty(),
+                        List.of(),
+                        /* isScaledToZero= */ false));
         assertThat(Files.readAllLines(folder.resolve("calls")))
                 .containsExactly(
                         "workers --desired-capacity 5",

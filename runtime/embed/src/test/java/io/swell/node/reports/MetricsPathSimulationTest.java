@@ -10,6 +10,7 @@ import io.swell.shared.protocol.ControllerCommand.PushMetrics;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.MetricsReport;
 import io.swell.shared.protocol.PusherCommand;
+import io.swell.shared.protocol.Readings;
 import io.swell.testsupport.Seeds;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -69,7 +70,7 @@ class MetricsPathSimulationTest {
     }
 
     private static void staysBelowTheFrame(MetricsReport report) {
-        PushMetrics message = new PushMetrics(report, PUSHER.ref(), DIRECTORY.ref());
+        PushMetrics message = new PushMetrics(report, PUSHER.ref(), DIRECTORY.ref(), Readings.NONE);
         int bytes = SERIALIZATION.serialize(message).get().length;
         assertThat(bytes)
                 .as("bytes of a part with %d rows", report.load().rows())

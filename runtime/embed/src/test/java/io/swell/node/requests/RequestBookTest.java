@@ -84,7 +84,8 @@ class RequestBookTest {
     void countsTheWaitsOfAnHourInStepsThatGrowLongerWithAge() {
         book.answered(waited(0));
         book.answered(waited(0));
-        book.answered(new AnsweredRequest(ECHO, true, CallContext.NONE, TIMEOUT, 0, 0, false)); // refused at once
+        book.answered(new AnsweredRequest(
+                ECHO, true, CallContext.NONE, TIMEOUT, 0, 0, false, /* isUnexplained= */ false)); // refused at once
         pass(Duration.ofSeconds(20));
         assertThat(waits()).containsExactly("0 s for 20 s: [2]");
 
@@ -118,7 +119,14 @@ class RequestBookTest {
 
     private AnsweredRequest waited(long millis) {
         return new AnsweredRequest(
-                ECHO, true, CallContext.NONE, new Completed("x"), millis * 1_000_000, millis * 1_000_000 + 1, false);
+                ECHO,
+                true,
+                CallContext.NONE,
+                new Completed("x"),
+                millis * 1_000_000,
+                millis * 1_000_000 + 1,
+                false,
+                /* isUnexplained= */ false);
     }
 
     private void pass(Duration time) {
@@ -135,7 +143,8 @@ class RequestBookTest {
 
     @Test
     void requestsToUnknownDeploymentsAreNotRecorded() {
-        book.answered(new AnsweredRequest(ECHO, false, CallContext.NONE, TIMEOUT, 0, 1, false));
+        book.answered(
+                new AnsweredRequest(ECHO, false, CallContext.NONE, TIMEOUT, 0, 1, false, /* isUnexplained= */ false));
 
         assertThat(book.of(ECHO).failed()).isEmpty();
     }
@@ -154,6 +163,7 @@ class RequestBookTest {
     }
 
     private void answer(long tookMillis, RequestOutcome outcome) {
-        book.answered(new AnsweredRequest(ECHO, true, CallContext.NONE, outcome, 0, tookMillis * 1_000_000, false));
+        book.answered(new AnsweredRequest(
+                ECHO, true, CallContext.NONE, outcome, 0, tookMillis * 1_000_000, false, /* isUnexplained= */ false));
     }
 }

@@ -37,35 +37,10 @@ public record HostUse(
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public HostUse {}
 
-    /** Without the length of its pauses, and its memory. */
-    public HostUse(
-            double processors,
-            double cpu,
-            boolean usedUp,
-            int heapMib,
-            int maxHeapMib,
-            List<Share> deployments,
-            double collectedHeap,
-            double paused) {
-        this(processors, cpu, usedUp, heapMib, maxHeapMib, deployments, collectedHeap, paused, 0, 0);
-    }
-
-    /** Of a host without pauses. */
-    public HostUse(
-            double processors,
-            double cpu,
-            boolean usedUp,
-            int heapMib,
-            int maxHeapMib,
-            List<Share> deployments,
-            double collectedHeap) {
-        this(processors, cpu, usedUp, heapMib, maxHeapMib, deployments, collectedHeap, 0);
-    }
-
     /** Of a host whose heap is not measured. */
     public HostUse(
             double processors, double cpu, boolean usedUp, int heapMib, int maxHeapMib, List<Share> deployments) {
-        this(processors, cpu, usedUp, heapMib, maxHeapMib, deployments, 0);
+        this(processors, cpu, usedUp, heapMib, maxHeapMib, deployments, 0, 0, 0, 0);
     }
 
     public HostUse withDeployments(List<Share> shares) {
@@ -174,85 +149,7 @@ public record HostUse(
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Share {}
 
-        /** With free threads. */
-        public Share(
-                DeploymentId deployment,
-                int replicas,
-                double cpu,
-                boolean starved,
-                int slotLimit,
-                double calls,
-                double waitingForCpu,
-                int measuredSlots,
-                double waitingForPool,
-                Optional<ActorUse> actor,
-                Optional<GateState> gate) {
-            this(
-                    deployment,
-                    replicas,
-                    cpu,
-                    starved,
-                    slotLimit,
-                    calls,
-                    waitingForCpu,
-                    measuredSlots,
-                    waitingForPool,
-                    actor,
-                    gate,
-                    false);
-        }
-
-        /** Without its gate. */
-        public Share(
-                DeploymentId deployment,
-                int replicas,
-                double cpu,
-                boolean starved,
-                int slotLimit,
-                double calls,
-                double waitingForCpu,
-                int measuredSlots,
-                double waitingForPool,
-                Optional<ActorUse> actor) {
-            this(
-                    deployment,
-                    replicas,
-                    cpu,
-                    starved,
-                    slotLimit,
-                    calls,
-                    waitingForCpu,
-                    measuredSlots,
-                    waitingForPool,
-                    actor,
-                    Optional.empty());
-        }
-
-        /** Of a handler that is no actor. */
-        public Share(
-                DeploymentId deployment,
-                int replicas,
-                double cpu,
-                boolean starved,
-                int slotLimit,
-                double calls,
-                double waitingForCpu,
-                int measuredSlots,
-                double waitingForPool) {
-            this(
-                    deployment,
-                    replicas,
-                    cpu,
-                    starved,
-                    slotLimit,
-                    calls,
-                    waitingForCpu,
-                    measuredSlots,
-                    waitingForPool,
-                    Optional.empty());
-        }
-
-        /** Before waits for a pool are counted. */
+        /** Without waits for a pool, an actor or a gate, which the methods below add. */
         public Share(
                 DeploymentId deployment,
                 int replicas,
@@ -262,7 +159,19 @@ public record HostUse(
                 double calls,
                 double waitingForCpu,
                 int measuredSlots) {
-            this(deployment, replicas, cpu, starved, slotLimit, calls, waitingForCpu, measuredSlots, 0);
+            this(
+                    deployment,
+                    replicas,
+                    cpu,
+                    starved,
+                    slotLimit,
+                    calls,
+                    waitingForCpu,
+                    measuredSlots,
+                    0,
+                    Optional.empty(),
+                    Optional.empty(),
+                    false);
         }
 
         public Share withWaitingForPool(double waiting) {
@@ -327,11 +236,6 @@ public record HostUse(
                     actor,
                     gate,
                     true);
-        }
-
-        /** Without calls. */
-        public Share(DeploymentId deployment, int replicas, double cpu, boolean starved, int slotLimit) {
-            this(deployment, replicas, cpu, starved, slotLimit, 0, 0, 0);
         }
     }
 }

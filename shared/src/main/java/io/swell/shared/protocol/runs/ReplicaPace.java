@@ -32,18 +32,8 @@ public record ReplicaPace(
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public ReplicaPace {}
 
-    /** Of an actor that is not occupied. */
-    public ReplicaPace(ServingState state, long turnNanos, int lanes, boolean replies, boolean stuckInStash, int cap) {
-        this(state, turnNanos, lanes, replies, stuckInStash, cap, false);
-    }
-
-    /** Without a cap. */
-    public ReplicaPace(ServingState state, long turnNanos, int lanes, boolean replies, boolean stuckInStash) {
-        this(state, turnNanos, lanes, replies, stuckInStash, 0);
-    }
-
     /** Of an actor that is not stuck in its stash. */
     public ReplicaPace(ServingState state, long turnNanos, int lanes, boolean replies) {
-        this(state, turnNanos, lanes, replies, false);
+        this(state, turnNanos, lanes, replies, false, 0, false);
     }
 }

@@ -174,10 +174,17 @@ final class HostReportPartsTest {
                                 "",
                                 false,
                                 "",
-                                false))
+                                false,
+                                /* hasWindow= */ false,
+                                Optional.empty(),
+                                Optional.empty(),
+                                /* ofRouters= */ false,
+                                /* hasWindowForCalls= */ false,
+                                Optional.empty()))
                         .toList(),
                 IntStream.range(0, removed).mapToObj(i -> id("gone" + i)).toList(),
                 HOST,
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -2,6 +2,7 @@ package io.swell.shared.protocol.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.shared.config.BatchConfig;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
@@ -15,7 +16,14 @@ import org.junit.jupiter.api.Test;
 
 class RoutesPieceTest {
 
-    private static final RoutingConfig ROUTING = new RoutingConfig(true, 0.1, OptionalInt.of(90), false);
+    private static final RoutingConfig ROUTING = new RoutingConfig(
+            true,
+            0.1,
+            OptionalInt.of(90),
+            false,
+            BatchConfig.DEFAULT,
+            /* http= */ false,
+            /* statelessBroadcasts= */ false);
 
     private static RoutesPiece piece(RoutingConfig routing) {
         return RoutesPiece.of(

@@ -27,11 +27,14 @@ final class Statuses {
                 0,
                 List.of(deployments),
                 List.of(process("127.0.0.1:25521"), process("127.0.0.1:25522")),
-                messages(0, 0, 0));
+                messages(0, 0, 0),
+                Optional.empty(),
+                List.of());
     }
 
     static ClusterStatus of(Term term, MessageCounts messages, DeploymentStatus... deployments) {
-        return new ClusterStatus(term, 1_000, 0, List.of(deployments), List.of(), messages);
+        return new ClusterStatus(
+                term, 1_000, 0, List.of(deployments), List.of(), messages, Optional.empty(), List.of());
     }
 
     static MessageCounts messages(long reports, long heartbeats, long urgent) {

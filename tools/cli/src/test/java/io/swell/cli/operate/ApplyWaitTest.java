@@ -119,7 +119,8 @@ class ApplyWaitTest {
                 .with("applied", new Applied(version, "2026-12-01T12:00:00Z", "none", ""))
                 .build();
         try {
-            return NodeAnswers.write(new DeploymentsView(List.of(healthy), List.of(), null, List.of()));
+            return NodeAnswers.write(new DeploymentsView(
+                    List.of(healthy), List.of(), null, List.of(), List.of(), /* onlyController= */ null));
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }

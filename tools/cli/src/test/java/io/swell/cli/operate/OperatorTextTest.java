@@ -167,7 +167,15 @@ class OperatorTextTest {
                 .with("observed", new Observed(20, 0, 0, 0, 0))
                 .with(
                         "performance",
-                        new Performance(77, 100, 0.25, 1.3, "behind-handler", "throughput stayed", "declare more"))
+                        new Performance(
+                                77,
+                                100,
+                                0.25,
+                                1.3,
+                                "behind-handler",
+                                "throughput stayed",
+                                "declare more",
+                                Optional.empty()))
                 .build();
 
         List<String> lines = StatusText.ofOne(orders, BERLIN);
@@ -185,7 +193,12 @@ class OperatorTextTest {
         assertThat(text(
                         OperatorRequest.showAll(),
                         new DeploymentsView(
-                                List.of(BROKEN, PAUSED, LARGE), List.of("10.0.0.2:25520"), null, List.of())))
+                                List.of(BROKEN, PAUSED, LARGE),
+                                List.of("10.0.0.2:25520"),
+                                null,
+                                List.of(),
+                                List.of(),
+                                /* onlyController= */ null)))
                 .isEqualTo("""
                         deployment  health     ongoing  queued  desired  target  running  starting  draining  pending  policy            override                          configuration
                         broken      unhealthy        0       0        -       1        0         0         0        1  adaptive          -                                 file
@@ -195,7 +208,10 @@ class OperatorTextTest {
                         large is degraded: 2 replicas fit on no node: no node takes replicas now
                         10.0.0.2:25520 declares other deployments than the controller's node; its log names the keys
                         """);
-        assertThat(text(OperatorRequest.showAll(), new DeploymentsView(List.of(), List.of(), null, List.of())))
+        assertThat(text(
+                        OperatorRequest.showAll(),
+                        new DeploymentsView(
+                                List.of(), List.of(), null, List.of(), List.of(), /* onlyController= */ null)))
                 .isEqualTo("nothing is deployed\n");
     }
 
@@ -205,7 +221,13 @@ class OperatorTextTest {
 
         assertThat(text(
                         OperatorRequest.showAll(),
-                        new DeploymentsView(List.of(with(applied)), List.of(), null, List.of())))
+                        new DeploymentsView(
+                                List.of(with(applied)),
+                                List.of(),
+                                null,
+                                List.of(),
+                                List.of(),
+                                /* onlyController= */ null)))
                 .isEqualTo("""
                         deployment  health   ongoing  queued  desired  target  running  policy    configuration
                         echo        healthy        0       0        -       1        1  adaptive  applied, version 4
@@ -324,7 +346,10 @@ class OperatorTextTest {
 
         assertThat(StatusText.ofOne(orders, BERLIN))
                 .containsSequence("orders is degraded: 8 replicas fit on no node", "orders: set auto");
-        assertThat(RunningCluster.findings(new DeploymentsView(List.of(orders), List.of(), null, List.of()), List.of()))
+        assertThat(RunningCluster.findings(
+                        new DeploymentsView(
+                                List.of(orders), List.of(), null, List.of(), List.of(), /* onlyController= */ null),
+                        List.of()))
                 .hasSize(2)
                 .startsWith("orders: set auto");
     }

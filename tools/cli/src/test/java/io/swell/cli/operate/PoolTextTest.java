@@ -94,6 +94,9 @@ class PoolTextTest {
                 "1.0 CPUs are in use");
         NodesStatus status = new NodesStatus(List.of(pool), List.of(), List.of("no node is requested for llm"));
         return request.text()
-                .of(NodeAnswers.write(new DeploymentsView(List.of(), List.of(), status, List.of())), ZoneOffset.UTC);
+                .of(
+                        NodeAnswers.write(new DeploymentsView(
+                                List.of(), List.of(), status, List.of(), List.of(), /* onlyController= */ null)),
+                        ZoneOffset.UTC);
     }
 }

@@ -12,6 +12,7 @@ import io.swell.shared.input.BadInput;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.recording.LoadRow;
+import io.swell.shared.recording.LoadRow.Hosted;
 import io.swell.shared.recording.LoadSample;
 import io.swell.shared.recording.LoadSampler;
 import io.swell.shared.recording.RecordingWriter;
@@ -372,8 +373,12 @@ class RecordingFilesTest {
         Path file = record(
                 "load.rec",
                 START,
-                new LoadSample(0, 1_000, List.of(new LoadRow(ECHO, 100, 100, 0, 0, 112_500, 0, 5, 2, List.of(0, 100)))),
-                new LoadSample(3_000, 4_000, List.of(new LoadRow(ECHO, 0, 0, 0, 0, 0, 0, 0, 5, List.of()))),
+                new LoadSample(
+                        0,
+                        1_000,
+                        List.of(new LoadRow(ECHO, 100, 100, 0, 0, 112_500, 0, 5, 2, List.of(0, 100), Hosted.NONE))),
+                new LoadSample(
+                        3_000, 4_000, List.of(new LoadRow(ECHO, 0, 0, 0, 0, 0, 0, 0, 5, List.of(), Hosted.NONE))),
                 new LoadSample(9_000, 10_000, List.of()));
 
         LoadedTrace loaded = TraceFiles.read(

@@ -111,6 +111,6 @@ final class PlayedProcessors {
         }
         latestShare = cpu / forRequests(count);
         isUsedUp |= count < 1 && latestShare >= BUSY; // one thread fills it, and no other waits
-        return new HostUse(count, cpu, isUsedUp, 0, 0, shares, Math.min(1, taken + held));
+        return new HostUse(count, cpu, isUsedUp, 0, 0, shares).withCollectedHeap(Math.min(1, taken + held));
     }
 }

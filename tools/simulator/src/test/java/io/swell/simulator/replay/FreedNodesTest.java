@@ -7,6 +7,7 @@ import io.swell.shared.config.SwellSettings;
 import io.swell.shared.protocol.NodesStatus;
 import io.swell.shared.protocol.NodesStatus.NodeStatus;
 import io.swell.shared.protocol.NodesStatus.PoolStatus;
+import io.swell.shared.protocol.NodesStatus.Timeline;
 import io.swell.shared.protocol.NodesStatus.Usage;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,22 @@ class FreedNodesTest {
     void inARunningClusterTheOthersCountAsTheyAre() {
         List<NodeStatus> nodes = List.of(new NodeStatus("x", "x:1", "open", 3, 0.75, ""));
         PoolStatus pool = new PoolStatus(
-                "general", "", 0, 9, 1, 1, 0, 0, "", List.of(), nodes, Usage.of(0, 0, 0, Map.of(), 0, 0, 0, 0));
+                "general",
+                "",
+                0,
+                9,
+                1,
+                1,
+                0,
+                0,
+                "",
+                List.of(),
+                nodes,
+                Usage.of(0, 0, 0, Map.of(), 0, 0, 0, 0),
+                Timeline.EMPTY,
+                Optional.empty(),
+                Optional.empty(),
+                /* reason= */ "");
         FreedNodes alone =
                 of(POOL + DEPLOYMENTS).orElseThrow().now(new NodesStatus(List.of(pool), List.of(), List.of()), 3);
 

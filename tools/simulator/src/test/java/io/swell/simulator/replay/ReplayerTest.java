@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.typesafe.config.ConfigFactory;
+import io.swell.controller.load.slots.CallUse;
 import io.swell.controller.status.history.ClusterHistory;
 import io.swell.controller.status.history.ClusterSample;
 import io.swell.controller.status.history.DeploymentSample;
@@ -108,7 +109,7 @@ class ReplayerTest {
                     new DeploymentSample.Requests(
                             next - first, 0, 0, Math.round(next * late) - Math.round(first * late)),
                     BURSTS.busySlots(second, second + 1),
-                    new DeploymentSample.Levels(0, 0, running, running, 0, 0),
+                    new DeploymentSample.Levels(0, 0, running, running, 0, 0, /* slots= */ 0, CallUse.NONE),
                     new DeploymentSample.Work(0, 0));
             history.add(new ClusterSample(
                     from,

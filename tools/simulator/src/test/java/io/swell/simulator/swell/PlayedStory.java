@@ -192,14 +192,8 @@ final class PlayedStory {
                             .sum();
             waitingForPool += story.waitsUnseen() ? 0 : HostUse.READING_WEIGHT * (waiting - waitingForPool);
             double garbage = 0.03 * noise.nextDouble();
-            return new HostUse(
-                    CPUS,
-                    share.cpu(),
-                    false,
-                    0,
-                    0,
-                    List.of(share.withWaitingForPool(waitingForPool)),
-                    Math.min(1, heap() + garbage));
+            return new HostUse(CPUS, share.cpu(), false, 0, 0, List.of(share.withWaitingForPool(waitingForPool)))
+                    .withCollectedHeap(Math.min(1, heap() + garbage));
         }
     }
 

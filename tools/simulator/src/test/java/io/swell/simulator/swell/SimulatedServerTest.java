@@ -88,7 +88,8 @@ class SimulatedServerTest {
                 .withWarmReplicas(warm);
         ClusterSimulation simulation =
                 new ClusterSimulation(settings, List.of(new ClusterSimulation.Load(shop, trace, conditions)), 0.3);
-        var pool = new PoolReading.OfPool("size", Part.CONNECTIONS.words(), true, 10, 0, 0, 0, List.of());
+        var pool = new PoolReading.OfPool(
+                "size", Part.CONNECTIONS.words(), true, 10, 0, 0, 0, List.of(), Optional.empty());
         simulation
                 .controller
                 .cycle

@@ -33,15 +33,6 @@ public record DeploymentsView(
         unknownDeployments = Objects.requireNonNullElse(unknownDeployments, List.of());
     }
 
-    /** Without unknown deployments, and without a lone controller. */
-    public DeploymentsView(
-            List<DeploymentView> deployments,
-            List<String> differingNodes,
-            @Nullable NodesStatus nodes,
-            List<String> indispensableNodes) {
-        this(deployments, differingNodes, nodes, indispensableNodes, List.of(), null);
-    }
-
     /** For each unknown deployment, the trouble and what to do. */
     public List<String> unknownSentences() {
         List<String> known = deployments.stream().map(DeploymentView::name).toList();
