@@ -154,7 +154,7 @@ final class IncidentRun implements Work, AutoCloseable {
                 waits.values().stream().filter(wait -> wait > incident.goalSeconds()).count(),
                 IntStream.range(0, incident.jobs()).filter(job -> !waits.containsKey(job)).boxed().toList(),
                 status().isPresent() ? meters.get("swell.jobs.late").functionCounter().count() : 0,
-                status().flatMap(it -> it.more().unmeasured()).orElse(""),
+                status().flatMap(it -> it.unmeasured()).orElse(""),
                 peak);
     }
 

@@ -189,7 +189,7 @@ class ClassicPoolTest {
 
         for (String deployment : List.of("near", "far")) {
             awaitStatus(deployment, status -> {
-                assertThat(status.more().failed()).isEqualTo(1);
+                assertThat(status.failed()).isEqualTo(1);
                 assertThat(status.toString())
                         .contains("the reply " + Handle.class.getName() + " cannot go to another node");
             });
@@ -199,7 +199,7 @@ class ClassicPoolTest {
     @Test
     void aReplyThatTheCallerCannotReadIsCounted() {
         new TestKit(far).send(router(nodes.far, "secret", "a"), "secret");
-        awaitStatus("secret", status -> assertThat(status.more().failed()).isEqualTo(1));
+        awaitStatus("secret", status -> assertThat(status.failed()).isEqualTo(1));
     }
 
     @Test
@@ -271,7 +271,7 @@ class ClassicPoolTest {
         assertThat(dead.receiveN(refused.size(), PATIENCE))
                 .map(letter -> ((DeadLetter) letter).message())
                 .isEqualTo(refused);
-        awaitStatus("commands", status -> assertThat(status.more().failed()).isEqualTo(refused.size()));
+        awaitStatus("commands", status -> assertThat(status.failed()).isEqualTo(refused.size()));
     }
 
     @Test

@@ -74,7 +74,7 @@ class MessageFindingsTest {
         send(router, new Mail(List.of("a@example.com")));
         awaitStatus(
                 "claims",
-                status -> assertThat(status.more().lateness()).get().asString().contains("no message is late"));
+                status -> assertThat(status.lateness()).get().asString().contains("no message is late"));
 
         send(
                 router,
@@ -89,8 +89,8 @@ class MessageFindingsTest {
                             Notice.class.getName(),
                             Slip.class.getName())
                     .doesNotContain(Mail.class.getName() + " (");
-            assertThat(status.more().lateness()).isEmpty();
-            assertThat(status.more().unmeasured()).get().asString().contains("replies are not seen");
+            assertThat(status.lateness()).isEmpty();
+            assertThat(status.unmeasured()).get().asString().contains("replies are not seen");
         });
     }
 
@@ -120,7 +120,7 @@ class MessageFindingsTest {
             awaitStatus(deployment, status -> {
                 assertThat(status.reason()).contains("3 messages were unhandled: java.lang.Integer, java.lang.Long");
                 assertThat(status.reason()).doesNotContain("String");
-                assertThat(status.more().failed()).isZero();
+                assertThat(status.failed()).isZero();
             });
         }
     }

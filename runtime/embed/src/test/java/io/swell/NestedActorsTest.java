@@ -237,12 +237,10 @@ class NestedActorsTest {
         ChainStatus chain = awaitStatus(
                         way.deployment("orders"),
                         () -> burst(calls, 1),
-                        it -> it.more()
-                                .chain()
+                        it -> it.chain()
                                 .filter(known -> !known.callers().isEmpty()
                                         && !known.callees().isEmpty())
                                 .isPresent())
-                .more()
                 .chain()
                 .orElseThrow();
         assertThat(Stream.concat(chain.callers().stream(), chain.callees().stream()))
@@ -258,14 +256,13 @@ class NestedActorsTest {
         DeploymentStatus status = awaitStatus(
                 first,
                 () -> burst(calls, 5),
-                it -> it.more()
-                                .lateness()
+                it -> it.lateness()
                                 .filter(late -> late.cause().equals("callee"))
                                 .isPresent()
                         && it.degraded());
 
         assertThat(status.detail()).contains("they wait over 100ms for " + last + ", which is at max-replicas");
-        assertThat(status.more().chain().orElseThrow().waitsFor()).isEqualTo(last);
+        assertThat(status.chain().orElseThrow().waitsFor()).isEqualTo(last);
     }
 
     private static void burst(Supplier<CompletionStage<Integer>> calls, int size) {

@@ -382,7 +382,7 @@ class RouterTest {
                         .counter()
                         .count())
                 .containsExactly(3.0, 1.0, 1.0);
-        awaitStatus("narrow", it -> it.more().failed() == 5);
+        awaitStatus("narrow", it -> it.failed() == 5);
     }
 
     @Test
@@ -539,7 +539,7 @@ class RouterTest {
                             .count())
                     .isBetween(warmUp + 902L, warmUp + 903L); // the unsendable one may fail without a wait
         });
-        awaitStatus("quick", it -> it.ongoing() == 0 && it.more().failed() == 3);
+        awaitStatus("quick", it -> it.ongoing() == 0 && it.failed() == 3);
     }
 
     @Test

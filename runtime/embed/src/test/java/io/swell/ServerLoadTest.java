@@ -230,8 +230,7 @@ class ServerLoadTest {
             ServerRequest slow = load.begin(() -> "GET /pay", null);
             LockSupport.parkNanos(Duration.ofMillis(millis.addAndGet(20)).toNanos());
             slow.ended(null);
-            assertThat(shop.more().lateness().orElseThrow().sentence())
-                    .contains("no known wait explains it: GET /pay takes");
+            assertThat(shop.lateness().orElseThrow().sentence()).contains("no known wait explains it: GET /pay takes");
         });
 
         assertThat(counted("swell.requests.unexplained")).isPositive();

@@ -120,7 +120,7 @@ class StandInTest {
                                 .join()
                                 .deployments())
                         .filteredOn(it -> it.deployment().name().equals(deployment))
-                        .extracting(it -> it.more().failed())
+                        .extracting(it -> it.failed())
                         .containsExactly(1L));
     }
 }

@@ -115,7 +115,6 @@ class VerdictHandoverTest {
 
     private static long requests(Swell node) {
         return shop(node)
-                .more()
                 .server()
                 .flatMap(ServerStatus::verdict)
                 .orElseThrow()

@@ -1,13 +1,12 @@
 package io.swell.testsupport;
 
-import io.swell.shared.config.AutoscalingConfig.MoreSettings;
-import io.swell.shared.protocol.ClusterStatus.MoreStatus;
 import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +20,8 @@ public final class RecordBuilder<R extends Record> {
             List.of(),
             Optional.class,
             Optional.empty(),
-            MoreStatus.class,
-            MoreStatus.NONE,
-            MoreSettings.class,
-            MoreSettings.DEFAULT);
+            OptionalLong.class,
+            OptionalLong.empty());
 
     private final Class<R> type;
     private final Map<String, @Nullable Object> values = new LinkedHashMap<>();

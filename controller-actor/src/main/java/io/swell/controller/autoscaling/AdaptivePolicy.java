@@ -277,7 +277,7 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
     private void observe(AdaptiveSizing its, AutoscalingContext context) {
         double allowed = context.config().slo().violations();
         its.configure(waitSeconds(context.config()), allowed, account().config().first(), maxReplicas);
-        its.keepAfterPeak((double) context.config().more().keepAfterPeak().toSeconds());
+        its.keepAfterPeak((double) context.config().keepAfterPeak().toSeconds());
         double seconds = (context.nowMicros() - seenMicros) / 1e6;
         if (isIdle && seconds > NEWS_SECONDS) {
             observe(

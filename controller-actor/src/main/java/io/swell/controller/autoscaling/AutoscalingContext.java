@@ -90,7 +90,7 @@ public final class AutoscalingContext {
 
     /** The deployment's {@code autoscaling.policy-config}; empty if it has none. {@code swell apply} can change it between two decisions. */
     public Config policyConfig() {
-        return config.more().policyConfig();
+        return config.policyConfig();
     }
 
     public AutoscalingConfig config() {

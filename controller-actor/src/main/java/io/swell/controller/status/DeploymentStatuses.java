@@ -136,17 +136,15 @@ final class DeploymentStatuses {
                 performance(diagnosis),
                 config.autoscaling().minReplicas() == config.autoscaling().maxReplicas(),
                 fleet.warming(config.id()),
-                ClusterStatus.MoreStatus.NONE
-                        .withTroubles(
-                                diagnosis.troubles().stream().map(Alarm::code).toList())
-                        .withUnit(unit)
-                        .withServer(server)
-                        .withChain(chain(diagnosis, nowMicros))
-                        .withFailed(load.counters().failures() + load.counters().rejections())
-                        .withUnmeasured(unmeasured)
-                        .withLateness(lateness.filter(any -> unmeasured.isEmpty()))
-                        .withRemedies(cures(diagnosis).status())
-                        .withOldestJobSeconds(scaler.queue().oldestJobSeconds()));
+                server,
+                scaler.queue().oldestJobSeconds(),
+                lateness.filter(any -> unmeasured.isEmpty()),
+                cures(diagnosis).status(),
+                load.counters().failures() + load.counters().rejections(),
+                unmeasured,
+                chain(diagnosis, nowMicros),
+                diagnosis.troubles().stream().map(Alarm::code).toList(),
+                unit);
     }
 
     /** The troubles, the gravest first, and then what else goes on. */

@@ -143,7 +143,7 @@ final class HealthRuleTest {
     }
 
     private static List<String> troubles(PlayedActors tax) {
-        List<String> troubles = tax.status().more().troubles();
+        List<String> troubles = tax.status().troubles();
         assertThat(List.of(
                         tax.status().degraded(),
                         tax.metrics().isDegraded(),
@@ -153,6 +153,6 @@ final class HealthRuleTest {
     }
 
     private static String advice(PlayedActors tax) {
-        return tax.status().more().remedies().orElseThrow().cures().get(0).sentence();
+        return tax.status().remedies().orElseThrow().cures().get(0).sentence();
     }
 }

@@ -57,6 +57,6 @@ class HoldUpsTest {
         tax.loseSender();
 
         assertThat(queued).isEqualTo(30);
-        assertThat(tax.status().more().failed()).isEqualTo(queued);
+        assertThat(tax.status().failed()).isEqualTo(queued);
     }
 }

@@ -188,7 +188,7 @@ record Outcome(Side swell, Side control, Counts counted, List<Seen> statuses, De
             case NO_ALARM ->
                 statuses.stream()
                         .anyMatch(seen -> hasSuffered(seen.at() - REPORT_SECONDS)
-                                && seen.status().more().troubles().isEmpty());
+                                && seen.status().troubles().isEmpty());
             case FALSE_ALARM -> statuses.stream().anyMatch(seen -> seen.status().degraded() && wasWell(seen.at()));
             case DISAGREED -> statuses.stream().anyMatch(this::disagrees);
         };

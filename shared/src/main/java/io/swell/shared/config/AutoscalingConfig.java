@@ -12,10 +12,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The autoscaling settings of a deployment.
+ * The autoscaling settings of a deployment. An applied configuration saves each component under its name with hyphens, which must be
+ * its key.
  *
  * @param minReplicas lower bound; 0 lets an idle deployment have no replica
  * @param initialReplicas target at first deployment; empty for the lower bound
@@ -34,7 +34,13 @@ import org.jspecify.annotations.Nullable;
  * @param overlays {@code schedule}, {@code recommend-only}, {@code fallback} and {@code stop-at-bottleneck}, which override decisions
  * @param downscaleToRecentPeak whether a downscale goes no further than to the most replicas wanted within its delay
  * @param backlog settings for workers and scale targets
- * @param more all further settings
+ * @param maxConnections to databases, which all nodes of the deployment may open together
+ * @param policyConfig the settings of a custom policy
+ * @param keepAfterPeak how long the policy {@code adaptive} keeps the replicas that a peak has needed
+ * @param hasWrittenKeepAfterPeak whether the user has written {@code keep-after-peak}. Otherwise actors that start quickly go sooner
+ * @param hasWrittenMinimumOfOne whether the user has written {@code min-replicas = 1}, and allows more. Otherwise a router's actors run on
+ *     two nodes where they can
+ * @param hasWrittenDefaultMaximum whether the user has written {@code max-replicas} with its default value
  */
 public record AutoscalingConfig(
         int minReplicas,
@@ -55,7 +61,12 @@ public record AutoscalingConfig(
         @JsonUnwrapped OverlayConfig overlays,
         boolean downscaleToRecentPeak,
         BacklogConfig backlog,
-        @JsonUnwrapped MoreSettings more) {
+        OptionalInt maxConnections,
+        Config policyConfig,
+        Duration keepAfterPeak,
+        @JsonIgnore boolean hasWrittenKeepAfterPeak,
+        @JsonIgnore boolean hasWrittenMinimumOfOne,
+        @JsonIgnore boolean hasWrittenDefaultMaximum) {
 
     /** Name of the default policy if {@code slo.wait} is set. */
     public static final String ADAPTIVE = "adaptive";
@@ -65,6 +76,9 @@ public record AutoscalingConfig(
 
     /** As in {@code reference.conf}. */
     private static final int DEFAULT_MAXIMUM = 100;
+
+    /** The value of {@code keep-after-peak} in {@code reference.conf}. */
+    public static final Duration DEFAULT_KEEP_AFTER_PEAK = Duration.ofMinutes(3);
 
     /** Replaces settings that cannot be read while the rest of the deployment is checked; never returned. */
     static final AutoscalingConfig STAND_IN = new AutoscalingConfig(
@@ -86,7 +100,12 @@ public record AutoscalingConfig(
             OverlayConfig.NONE,
             false,
             BacklogConfig.DEFAULT,
-            MoreSettings.DEFAULT);
+            OptionalInt.empty(),
+            ConfigFactory.empty(),
+            DEFAULT_KEEP_AFTER_PEAK,
+            /* hasWrittenKeepAfterPeak= */ false,
+            /* hasWrittenMinimumOfOne= */ false,
+            /* hasWrittenDefaultMaximum= */ false);
 
     public AutoscalingConfig {
         int initial = initialReplicas.orElse(minReplicas);
@@ -112,6 +131,8 @@ public record AutoscalingConfig(
                 .notNegative("downscale-to-zero-delay", downscaleToZeroDelay.orElse(Duration.ZERO))
                 .positive("upscaling-factor", upscalingFactor)
                 .positive("downscaling-factor", downscalingFactor)
+                .atLeast(1, "max-connections", maxConnections.orElse(1))
+                .notNegative("keep-after-peak", keepAfterPeak)
                 .notBlank("policy", policy)
                 .that(
                         !policy.equals(ADAPTIVE) || slo.longestWait().isPresent(),
@@ -129,7 +150,7 @@ public record AutoscalingConfig(
 
     /** Whether the user has chosen {@code max-replicas}, or a fixed number of replicas. */
     public boolean hasWrittenMaximum() {
-        return maxReplicas != DEFAULT_MAXIMUM || more.keys.isDefaultMaximumWritten();
+        return maxReplicas != DEFAULT_MAXIMUM || hasWrittenDefaultMaximum;
     }
 
     /** The same with another policy. */
@@ -173,7 +194,12 @@ public record AutoscalingConfig(
                 others,
                 toRecentPeak,
                 backlog,
-                more);
+                maxConnections,
+                policyConfig,
+                keepAfterPeak,
+                hasWrittenKeepAfterPeak,
+                hasWrittenMinimumOfOne,
+                hasWrittenDefaultMaximum);
     }
 
     /** The default policy: {@code backlog} if it has a time to drain, {@code adaptive} if a waiting time is promised. */
@@ -212,100 +238,23 @@ public record AutoscalingConfig(
                 overlays,
                 section.read("downscale-to-recent-peak", ValueType.TRUTH),
                 section.part(backlog, BacklogConfig.DEFAULT),
-                MoreSettings.read(section)));
+                section.optionalWholeNumber("max-connections"),
+                policyConfig(section),
+                section.duration("keep-after-peak"),
+                !section.isFromReference("keep-after-peak")
+                        || !section.duration("keep-after-peak").equals(DEFAULT_KEEP_AFTER_PEAK),
+                !section.isFromReference("min-replicas")
+                        && section.wholeNumber("min-replicas") == 1
+                        && section.wholeNumber("max-replicas") > 1,
+                !section.isFromReference("max-replicas") && section.wholeNumber("max-replicas") == DEFAULT_MAXIMUM));
     }
 
-    /**
-     * The further keys of {@code autoscaling}. A new component of {@link AutoscalingConfig} would need another constructor for
-     * existing programs. This class has no public constructor, so it can grow.
-     */
-    public static final class MoreSettings {
-
-        /** The values of {@code reference.conf}. */
-        public static final MoreSettings DEFAULT =
-                new MoreSettings(new Keys(OptionalInt.empty(), Map.of(), Duration.ofMinutes(3), false, false, false));
-
-        /** An applied configuration saves each component under its name with hyphens, which must be its key. */
-        private record Keys(
-                OptionalInt maxConnections,
-                Map<String, Object> policyConfig,
-                Duration keepAfterPeak,
-                @JsonIgnore boolean isKeepWritten,
-                @JsonIgnore boolean isOneWritten,
-                @JsonIgnore boolean isDefaultMaximumWritten) {
-            Keys {
-                new Require()
-                        .atLeast(1, "max-connections", maxConnections.orElse(1))
-                        .notNegative("keep-after-peak", keepAfterPeak)
-                        .orThrow();
-            }
-        }
-
-        @JsonUnwrapped
-        private final Keys keys;
-
-        private final Config policyConfig;
-
-        private MoreSettings(Keys keys) {
-            this.keys = keys;
-            this.policyConfig = keys.policyConfig().isEmpty()
-                    ? ConfigFactory.empty()
-                    : ConfigValueFactory.fromMap(keys.policyConfig(), "policy-config")
-                            .toConfig();
-        }
-
-        static MoreSettings read(ConfigSection autoscaling) {
-            Duration keep = autoscaling.duration("keep-after-peak");
-            return new MoreSettings(new Keys(
-                    autoscaling.optionalWholeNumber("max-connections"),
-                    autoscaling.section("policy-config").freeForm().unwrapped(),
-                    keep,
-                    !autoscaling.isFromReference("keep-after-peak") || !keep.equals(DEFAULT.keepAfterPeak()),
-                    !autoscaling.isFromReference("min-replicas")
-                            && autoscaling.wholeNumber("min-replicas") == 1
-                            && autoscaling.wholeNumber("max-replicas") > 1,
-                    !autoscaling.isFromReference("max-replicas")
-                            && autoscaling.wholeNumber("max-replicas") == DEFAULT_MAXIMUM));
-        }
-
-        /** The settings of a custom policy. */
-        public Config policyConfig() {
-            return policyConfig;
-        }
-
-        /** How long the policy {@code adaptive} keeps the replicas that a peak has needed. */
-        public Duration keepAfterPeak() {
-            return keys.keepAfterPeak();
-        }
-
-        /** Whether the user has written {@code keep-after-peak}. Otherwise actors that start quickly go sooner. */
-        public boolean hasWrittenKeepAfterPeak() {
-            return keys.isKeepWritten();
-        }
-
-        /** Whether the user has written {@code min-replicas = 1}, and allows more. Otherwise a router's actors run on two nodes where they can. */
-        public boolean hasWrittenMinimumOfOne() {
-            return keys.isOneWritten();
-        }
-
-        /** The connections to databases that all nodes of the deployment may open together. */
-        public OptionalInt maxConnections() {
-            return keys.maxConnections();
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof MoreSettings more && keys.equals(more.keys);
-        }
-
-        @Override
-        public int hashCode() {
-            return keys.hashCode();
-        }
-
-        @Override
-        public String toString() {
-            return keys.toString();
-        }
+    /** Only the values, so that a deployment does not keep the origins and comments of its file. */
+    private static Config policyConfig(ConfigSection autoscaling) {
+        Map<String, Object> values =
+                autoscaling.section("policy-config").freeForm().unwrapped();
+        return values.isEmpty()
+                ? ConfigFactory.empty()
+                : ConfigValueFactory.fromMap(values, "policy-config").toConfig();
     }
 }

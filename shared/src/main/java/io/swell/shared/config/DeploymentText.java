@@ -52,6 +52,7 @@ public final class DeploymentText {
             .addModule(new JacksonParts.Optionals())
             .addModule(new SimpleModule()
                     .addSerializer(Duration.class, as(DurationText::of))
+                    .addSerializer(Config.class, as(config -> config.root().unwrapped()))
                     .addSerializer(ZoneId.class, as(ZoneId::getId))
                     .addSerializer(Enum.class, as(word -> word.name().toLowerCase(Locale.ROOT)))
                     .addSerializer(ResourceAmounts.class, as(ResourceAmounts::amounts)))
@@ -97,11 +98,11 @@ public final class DeploymentText {
             differing.putIfAbsent("max-ongoing-requests", config.maxOngoingRequests());
         }
         differing.putIfAbsent(AUTOSCALING, new LinkedHashMap<>()); // else the number of replicas would be fixed
-        if (config.autoscaling().more().hasWrittenKeepAfterPeak()) { // even the default value then keeps actors
+        if (config.autoscaling().hasWrittenKeepAfterPeak()) { // even the default value then keeps actors
             section(differing, AUTOSCALING)
                     .put(KEEP, section(values, AUTOSCALING).get(KEEP));
         }
-        if (config.autoscaling().more().hasWrittenMinimumOfOne()) { // it turns the actor on a second node off
+        if (config.autoscaling().hasWrittenMinimumOfOne()) { // it turns the actor on a second node off
             section(differing, AUTOSCALING).put("min-replicas", 1);
         }
         if (config.autoscaling().hasWrittenMaximum()) { // even the default value then starts before a broadcast

@@ -3,14 +3,12 @@ package io.swell.shared.protocol;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.swell.shared.id.DeploymentId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The state of the cluster at an instant, as the controller knows it.
@@ -51,13 +49,22 @@ public record ClusterStatus(
      * @param order manual order that holds
      * @param reason the latest decision in a sentence
      * @param decisions latest decisions that changed the target or the reason, newest last; as many as requested
-     * @param degraded whether it runs, but has {@linkplain MoreStatus#troubles troubles}
+     * @param degraded whether it runs, but has {@code troubles}
      * @param applied status of an applied configuration; empty if the configuration comes from the file of the controller's node
      * @param explanation the parts of {@code reason}
      * @param performance empty without requests in the last minute
      * @param fixed whether it has a fixed number of replicas, so that its policy decides nothing
      * @param warming running replicas whose code is still slow
-     * @param more all further fields
+     * @param server empty unless the deployment has {@code server = true}
+     * @param oldestJobSeconds for how long a worker's oldest waiting job has been due; 0 if none waits, and empty if that is not measured
+     * @param lateness empty without {@code slo.wait}, and without recent requests
+     * @param remedies empty if there is nothing to say
+     * @param failed requests that have failed or were refused, as far as this controller has heard. A router's dead letters are among them
+     * @param unmeasured why Swell cannot tell how many jobs miss {@code slo.wait}; empty if it can. There is no {@code lateness} then
+     * @param chain empty unless it calls other deployments, or they call it
+     * @param troubles why it is not healthy, the gravest first: {@code cannot_run}, {@code stalled_jobs}, {@code losses}, {@code errors},
+     *     {@code sick_actors}, {@code stall}, {@code late} or {@code replicas}. Later versions may have more
+     * @param unit what its load consists of: {@code request}, {@code job}, or {@code message} behind a router
      */
     public record DeploymentStatus(
             DeploymentId deployment,
@@ -83,10 +90,15 @@ public record ClusterStatus(
             Optional<Performance> performance,
             boolean fixed,
             int warming,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) MoreStatus more) {
-
-        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
-        public DeploymentStatus {}
+            Optional<ServerStatus> server,
+            OptionalLong oldestJobSeconds,
+            Optional<Lateness> lateness,
+            Optional<Remedies> remedies,
+            long failed,
+            Optional<String> unmeasured,
+            Optional<ChainStatus> chain,
+            List<String> troubles,
+            String unit) {
 
         /** The same with other decisions. */
         public DeploymentStatus with(List<DecisionStatus> others) {
@@ -114,240 +126,15 @@ public record ClusterStatus(
                     performance,
                     fixed,
                     warming,
-                    more);
-        }
-    }
-
-    /**
-     * The further fields of a {@link DeploymentStatus}. A new component of that record would need another constructor for
-     * existing programs. This class has no public constructor, so it can grow.
-     */
-    public static final class MoreStatus {
-
-        /** Every field is zero or empty. */
-        public static final MoreStatus NONE = new MoreStatus();
-
-        /** Each is a primitive or an {@code Optional}, since older controllers do not send it. */
-        private record Fields(
-                Optional<ServerStatus> server,
-                OptionalLong oldestJobSeconds,
-                Optional<Lateness> lateness,
-                Optional<Remedies> remedies,
-                long failed,
-                Optional<String> unmeasured,
-                Optional<ChainStatus> chain,
-                Optional<List<String>> troubles,
-                Optional<String> unit) {}
-
-        @JsonValue
-        private final Fields fields;
-
-        /** Jackson calls it if a message has no such fields. */
-        private MoreStatus() {
-            this(new Fields(
-                    Optional.empty(),
-                    OptionalLong.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    0,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty()));
-        }
-
-        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-        private MoreStatus(Fields fields) {
-            this.fields = fields;
-        }
-
-        /** Empty unless the deployment has {@code server = true}. */
-        public Optional<ServerStatus> server() {
-            return fields.server();
-        }
-
-        /** The same with the nodes of a server. */
-        public MoreStatus withServer(Optional<ServerStatus> server) {
-            return new MoreStatus(new Fields(
                     server,
-                    oldestJobSeconds(),
-                    lateness(),
-                    remedies(),
-                    failed(),
-                    unmeasured(),
-                    chain(),
-                    fields.troubles(),
-                    fields.unit()));
-        }
-
-        /** For how long a worker's oldest waiting job has been due; 0 if none waits, and empty if that is not measured. */
-        public OptionalLong oldestJobSeconds() {
-            return fields.oldestJobSeconds();
-        }
-
-        /** The same with the age of the oldest job. */
-        public MoreStatus withOldestJobSeconds(OptionalLong seconds) {
-            return new MoreStatus(new Fields(
-                    server(),
-                    seconds,
-                    lateness(),
-                    remedies(),
-                    failed(),
-                    unmeasured(),
-                    chain(),
-                    fields.troubles(),
-                    fields.unit()));
-        }
-
-        /** Empty without {@code slo.wait}, and without recent requests. */
-        public Optional<Lateness> lateness() {
-            return fields.lateness();
-        }
-
-        /** The same with the requests that miss the goal. */
-        public MoreStatus withLateness(Optional<Lateness> lateness) {
-            return new MoreStatus(new Fields(
-                    server(),
-                    oldestJobSeconds(),
+                    oldestJobSeconds,
                     lateness,
-                    remedies(),
-                    failed(),
-                    unmeasured(),
-                    chain(),
-                    fields.troubles(),
-                    fields.unit()));
-        }
-
-        /** Empty if there is nothing to say. */
-        public Optional<Remedies> remedies() {
-            return fields.remedies();
-        }
-
-        /** The same with advice. */
-        public MoreStatus withRemedies(Optional<Remedies> remedies) {
-            return new MoreStatus(new Fields(
-                    server(),
-                    oldestJobSeconds(),
-                    lateness(),
                     remedies,
-                    failed(),
-                    unmeasured(),
-                    chain(),
-                    fields.troubles(),
-                    fields.unit()));
-        }
-
-        /** Empty unless it calls other deployments, or they call it. */
-        public Optional<ChainStatus> chain() {
-            return fields.chain();
-        }
-
-        /** The same with its callers and callees. */
-        public MoreStatus withChain(Optional<ChainStatus> chain) {
-            return new MoreStatus(new Fields(
-                    server(),
-                    oldestJobSeconds(),
-                    lateness(),
-                    remedies(),
-                    failed(),
-                    unmeasured(),
+                    failed,
+                    unmeasured,
                     chain,
-                    fields.troubles(),
-                    fields.unit()));
-        }
-
-        /** The requests that have failed or were refused, as far as this controller has heard. A router's dead letters are among them. */
-        public long failed() {
-            return fields.failed();
-        }
-
-        /** The same with the count of failed requests. */
-        public MoreStatus withFailed(long requests) {
-            return new MoreStatus(new Fields(
-                    server(),
-                    oldestJobSeconds(),
-                    lateness(),
-                    remedies(),
-                    requests,
-                    unmeasured(),
-                    chain(),
-                    fields.troubles(),
-                    fields.unit()));
-        }
-
-        /** Why Swell cannot tell how many jobs miss {@code slo.wait}; empty if it can. There is no {@link #lateness} then. */
-        public Optional<String> unmeasured() {
-            return fields.unmeasured();
-        }
-
-        /** The same with the reason why waits are not measured. */
-        public MoreStatus withUnmeasured(Optional<String> why) {
-            return new MoreStatus(new Fields(
-                    server(),
-                    oldestJobSeconds(),
-                    lateness(),
-                    remedies(),
-                    failed(),
-                    why,
-                    chain(),
-                    fields.troubles(),
-                    fields.unit()));
-        }
-
-        /**
-         * Why it is not healthy, the gravest first: {@code cannot_run}, {@code stalled_jobs}, {@code losses}, {@code errors}, {@code sick_actors},
-         * {@code stall}, {@code late} or {@code replicas}. Later versions may have more.
-         */
-        public List<String> troubles() {
-            return fields.troubles().orElse(List.of());
-        }
-
-        /** The same with its troubles. */
-        public MoreStatus withTroubles(List<String> codes) {
-            return new MoreStatus(new Fields(
-                    server(),
-                    oldestJobSeconds(),
-                    lateness(),
-                    remedies(),
-                    failed(),
-                    unmeasured(),
-                    chain(),
-                    Optional.of(List.copyOf(codes)),
-                    fields.unit()));
-        }
-
-        /** What its load consists of: {@code request}, {@code job}, or {@code message} behind a router. */
-        public String unit() {
-            return fields.unit().orElse("request");
-        }
-
-        /** The same with the word for its load. */
-        public MoreStatus withUnit(String word) {
-            return new MoreStatus(new Fields(
-                    server(),
-                    oldestJobSeconds(),
-                    lateness(),
-                    remedies(),
-                    failed(),
-                    unmeasured(),
-                    chain(),
-                    fields.troubles(),
-                    Optional.of(word)));
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof MoreStatus more && fields.equals(more.fields);
-        }
-
-        @Override
-        public int hashCode() {
-            return fields.hashCode();
-        }
-
-        @Override
-        public String toString() {
-            return fields.toString();
+                    troubles,
+                    unit);
         }
     }
 

@@ -234,7 +234,7 @@ class DeploymentTextTest {
                     .deployments()
                     .get(0);
 
-            assertThat(config.autoscaling().more().hasWrittenKeepAfterPeak())
+            assertThat(config.autoscaling().hasWrittenKeepAfterPeak())
                     .as(written)
                     .isEqualTo(!written.isEmpty());
             assertThat(DeploymentText.read(ECHO, DeploymentText.of(config))).isEqualTo(config);
@@ -269,7 +269,7 @@ class DeploymentTextTest {
                     .deployments()
                     .get(0);
 
-            assertThat(config.autoscaling().more().hasWrittenMinimumOfOne())
+            assertThat(config.autoscaling().hasWrittenMinimumOfOne())
                     .as(written)
                     .isEqualTo(!written.isEmpty());
             assertThat(DeploymentText.read(ECHO, DeploymentText.of(config))).isEqualTo(config);

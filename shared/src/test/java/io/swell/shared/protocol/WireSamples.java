@@ -21,7 +21,6 @@ import io.swell.shared.protocol.ClusterStatus.AppliedStatus;
 import io.swell.shared.protocol.ClusterStatus.DecisionStatus;
 import io.swell.shared.protocol.ClusterStatus.DeploymentStatus;
 import io.swell.shared.protocol.ClusterStatus.MessageCounts;
-import io.swell.shared.protocol.ClusterStatus.MoreStatus;
 import io.swell.shared.protocol.ClusterStatus.OrderStatus;
 import io.swell.shared.protocol.ClusterStatus.ProcessStatus;
 import io.swell.shared.protocol.ControllerCommand.Calls;
@@ -560,7 +559,15 @@ final class WireSamples {
                 Optional.empty(),
                 /* fixed= */ false,
                 /* warming= */ 0,
-                MoreStatus.NONE);
+                Optional.empty(),
+                OptionalLong.of(12),
+                Optional.empty(),
+                Optional.empty(),
+                /* failed= */ 7,
+                Optional.of("its messages have priorities"),
+                Optional.empty(),
+                List.of("errors"),
+                "job");
         return new ClusterStatus(
                 TERM,
                 1_000,

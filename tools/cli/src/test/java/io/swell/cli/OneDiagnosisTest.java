@@ -244,8 +244,8 @@ class OneDiagnosisTest {
         Shop cluster = new Shop("", seen).run(310);
         StatusBoard board = cluster.board;
         DeploymentStatus status = board.deployment(SHOP, cluster.now).status().orElseThrow();
-        Cure cure = status.more().remedies().orElseThrow().cures().get(0);
-        ServerStatus server = status.more().server().orElseThrow();
+        Cure cure = status.remedies().orElseThrow().cures().get(0);
+        ServerStatus server = status.server().orElseThrow();
         ServerStatus.Verdict verdict = server.verdict().orElseThrow();
         Optional<Bottleneck> metric = board.metrics(cluster.now, new ReportPace(Duration.ofSeconds(1), 0))
                 .deployments()
@@ -253,7 +253,7 @@ class OneDiagnosisTest {
                 .bottleneck();
 
         assertThat(status.degraded()).isTrue();
-        assertThat(List.of(status.more().lateness().orElseThrow().cause(), cure.cause()))
+        assertThat(List.of(status.lateness().orElseThrow().cause(), cure.cause()))
                 .containsOnly(expected.code());
         assertThat(cure.current()).isTrue();
         assertThat(cure.sentence()).contains(expected.words());

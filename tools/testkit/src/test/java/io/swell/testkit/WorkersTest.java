@@ -222,17 +222,17 @@ class WorkersTest {
 
     @Test
     void aWorkerShowsItsOldestJobNamesTheLimitAndCountsLateJobs() {
-        awaitStatus("timed", status -> status.more().oldestJobSeconds().isPresent());
+        awaitStatus("timed", status -> status.oldestJobSeconds().isPresent());
         IntStream.range(0, 20).forEach(TIMED.waiting::add);
         awaitStatus(
                 "timed",
-                status -> status.more().oldestJobSeconds().orElse(0) >= 2
+                status -> status.oldestJobSeconds().orElse(0) >= 2
                         && status.detail().contains("and max-replicas is 2"));
 
         TIMED.gate.countDown();
         awaitStatus(
                 "timed",
-                status -> status.more().oldestJobSeconds().orElse(-1) == 0
+                status -> status.oldestJobSeconds().orElse(-1) == 0
                         && status.reason().matches(".*; [1-9][\\d.]+ % waited longer than slo.wait.*"));
     }
 

@@ -284,8 +284,8 @@ public final class ActorSizing {
 
     /** Keeps the highest need for a while, unless those actors are in the way or fit nowhere. */
     private void hold(AutoscalingConfig config, Facts facts, boolean isBatchOver) {
-        boolean isWritten = config.more().hasWrittenKeepAfterPeak();
-        held.setSeconds(isWritten ? (double) config.more().keepAfterPeak().toSeconds() : HOLD_SECONDS);
+        boolean isWritten = config.hasWrittenKeepAfterPeak();
+        held.setSeconds(isWritten ? (double) config.keepAfterPeak().toSeconds() : HOLD_SECONDS);
         boolean givesWay = isAtCeiling(facts.account())
                 || (!isWritten && (isBatchOver || facts.hosts().keepNeighbourOut()));
         int most = givesWay ? needed : lacksRoom() ? Math.max(needed, running) : actors;

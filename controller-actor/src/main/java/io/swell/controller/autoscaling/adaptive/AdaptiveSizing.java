@@ -52,8 +52,7 @@ public final class AdaptiveSizing {
     static final double MOMENT_SECONDS = 10;
 
     /** With a pool's {@code keep-empty} and a drain, nodes are gone about five minutes after their load. */
-    private static final double HOLD_SECONDS =
-            (double) AutoscalingConfig.MoreSettings.DEFAULT.keepAfterPeak().toSeconds();
+    private static final double HOLD_SECONDS = (double) AutoscalingConfig.DEFAULT_KEEP_AFTER_PEAK.toSeconds();
 
     /** Of {@link #save}. */
     private static final int FORMAT = 6;

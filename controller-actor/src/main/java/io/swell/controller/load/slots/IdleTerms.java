@@ -20,9 +20,8 @@ public record IdleTerms(int most, boolean mayStay, boolean hasFloor) {
     public static IdleTerms of(AutoscalingConfig config, int most) {
         return new IdleTerms(
                 most,
-                config.policy().equals(AutoscalingConfig.ADAPTIVE)
-                        && !config.more().hasWrittenKeepAfterPeak(),
-                config.minReplicas() == 1 && !config.more().hasWrittenMinimumOfOne());
+                config.policy().equals(AutoscalingConfig.ADAPTIVE) && !config.hasWrittenKeepAfterPeak(),
+                config.minReplicas() == 1 && !config.hasWrittenMinimumOfOne());
     }
 
     /** The terms beside so many needed actors. A deployment that scales to zero stops its idle actors with the last needed one. */

@@ -32,8 +32,8 @@ final class CaseBook {
         pools.step(now);
         callsOfNode = pools.callsOfNode();
         connections = pools.connections().orElse(Open.ofEach(connections.most()));
-        ConnectionBudget budget = new ConnectionBudget(
-                connections, now.config().autoscaling().more().maxConnections(), rollout);
+        ConnectionBudget budget =
+                new ConnectionBudget(connections, now.config().autoscaling().maxConnections(), rollout);
         Optional<PoolCure> ofPools = pools.means().map(means -> new PoolCure(pools, means, now, budget, nowMillis));
         Optional<Peak> found = now.limit() == Part.HEAP
                 ? HeapCure.find(now, pools.means().map(all -> new Peak.Demand("", all.perSecond())), nowMillis)

@@ -96,7 +96,7 @@ public final class CureFinder {
         CaseBook book = books.get(config.id());
         return new ConnectionBudget(
                 book == null ? Open.ofEach(0) : book.connections(),
-                config.autoscaling().more().maxConnections(),
+                config.autoscaling().maxConnections(),
                 rollouts.apply(config));
     }
 

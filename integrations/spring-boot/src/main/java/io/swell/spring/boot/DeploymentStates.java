@@ -90,8 +90,7 @@ final class DeploymentStates {
     }
 
     private static String describe(DeploymentStatus status) {
-        return status.more()
-                        .server()
+        return status.server()
                         .map(server -> server.nodes() + (server.nodes() == 1 ? " node serves" : " nodes serve"))
                         .orElse(status.running() + " of " + status.target() + " replicas run")
                 + (status.pending() == 0 ? "" : "; no node has capacity for " + status.pending())

@@ -133,7 +133,7 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
 
         String goal = SCALING + "slo.wait=2s";
         try (ListenerNode reader = node(goal, "akka.cluster.roles=controller,handle")) {
-            reader.awaitStatus(status -> status.more().oldestJobSeconds().isPresent());
+            reader.awaitStatus(status -> status.oldestJobSeconds().isPresent());
             String seed = "akka.cluster.seed-nodes="
                     + reader.context.getBean(Swell.class).system().address();
             try (ListenerNode other = node(
@@ -149,11 +149,10 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
                 // With this prefetch, the first consumer gets all messages if the second one subscribes after them.
                 reader.awaitStatus(status -> other.running() > 0
                         && status.queued() == 20 - other.running()
-                        && status.more().oldestJobSeconds().orElse(0) > 3);
+                        && status.oldestJobSeconds().orElse(0) > 3);
 
                 other.letAllRun();
-                reader.awaitStatus(status -> status.more()
-                        .lateness()
+                reader.awaitStatus(status -> status.lateness()
                         .filter(it -> it.requests() == 20 && it.late() >= 0.9)
                         .isPresent());
             }
@@ -172,8 +171,8 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
     /** One message with the first priority runs, and nine with the second follow it. */
     private void sendWithPriorities(ListenerNode node, int first, int second) {
         node.scale(1);
-        node.awaitStatus(status ->
-                status.running() == 1 && status.more().oldestJobSeconds().isPresent());
+        node.awaitStatus(
+                status -> status.running() == 1 && status.oldestJobSeconds().isPresent());
         await().until(() -> broker().admin().getQueueInfo(queue).getConsumerCount() == 2);
         for (int i = 0; i < 10; i++) {
             int priority = i == 0 ? first : second;
@@ -200,13 +199,13 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
     private void checkWaitsAreMeasured(int firstPriority, int secondPriority) {
         try (ListenerNode node = node(Declaring.class, SCALING + "slo.wait=1s", SCALING + "max-replicas=1")) {
             sendWithPriorities(node, firstPriority, secondPriority);
-            node.awaitStatus(status -> status.more().oldestJobSeconds().orElse(0) > 5);
-            var unmeasured = node.status().more().unmeasured();
+            node.awaitStatus(status -> status.oldestJobSeconds().orElse(0) > 5);
+            var unmeasured = node.status().unmeasured();
             node.letAllRun();
 
             assertThat(unmeasured).isEmpty();
-            node.awaitStatus(status ->
-                    status.more().lateness().filter(it -> it.late() > 0.5).isPresent());
+            node.awaitStatus(
+                    status -> status.lateness().filter(it -> it.late() > 0.5).isPresent());
         }
     }
 
@@ -215,11 +214,11 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
         queue += "-ranked";
         try (ListenerNode node = node(Declaring.class, SCALING + "slo.wait=1s", SCALING + "max-replicas=1")) {
             sendWithPriorities(node, 1, 5);
-            node.awaitStatus(status -> status.more().unmeasured().orElse("").endsWith("messages have priorities"));
+            node.awaitStatus(status -> status.unmeasured().orElse("").endsWith("messages have priorities"));
             node.letAllRun();
             node.awaitStatus(status -> status.ongoing() == 0);
 
-            assertThat(node.status().more().lateness()).isEmpty();
+            assertThat(node.status().lateness()).isEmpty();
             assertThat(node.status().detail()).doesNotContain("%");
         }
     }

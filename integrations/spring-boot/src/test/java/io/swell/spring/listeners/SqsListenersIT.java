@@ -126,8 +126,8 @@ final class SqsListenersIT extends ListenerChecks<SqsServer> {
         await().pollDelay(Duration.ofSeconds(11)).until(() -> true);
         try (ListenerNode node = node(ListenerNode.SCALING + "slo.wait=10s")) {
             node.letAllRun();
-            node.awaitStatus(status ->
-                    status.more().lateness().filter(it -> it.late() == 1).isPresent());
+            node.awaitStatus(
+                    status -> status.lateness().filter(it -> it.late() == 1).isPresent());
         }
     }
 }

@@ -184,7 +184,7 @@ class AdvisedSizesIT {
 
     private static String advice(RunningShop shop) {
         return shop.swell.status(PATIENCE).toCompletableFuture().join().deployments().stream()
-                .flatMap(status -> status.more().remedies().stream())
+                .flatMap(status -> status.remedies().stream())
                 .flatMap(remedies -> remedies.cures().stream())
                 .map(Cure::sentence)
                 .collect(Collectors.joining("\n"));

@@ -248,8 +248,7 @@ final class ManagementRoutes {
     private CompletionStage<HttpResponse> wanted(DeploymentId deployment) {
         return controller.deployment(deployment).thenApply(found -> {
             DeploymentStatus status = found.orElseThrow(() -> Refusal.notDeployed(deployment));
-            ServerStatus server = status.more()
-                    .server()
+            ServerStatus server = status.server()
                     .orElseThrow(() -> Refusal.badRequest("deployment", "must have server = true", deployment.name()));
             if (status.health() == Availability.UNKNOWN || server.nodes() == 0) {
                 throw new Refusal(

@@ -240,7 +240,7 @@ public final class ReplacedPools implements Extension {
         }
 
         boolean hasFloor = scaling.minReplicas() == 1
-                && !scaling.more().hasWrittenMinimumOfOne()
+                && !scaling.hasWrittenMinimumOfOne()
                 && Cluster.get(system).getSelfRoles().contains(ProcessParts.REPLICA_ROLE);
         int size = hasFloor ? entry.get().size(system.settings().config()) : 0;
         return Swell.get(typed)

@@ -52,7 +52,7 @@ record Overview(HeaderView header, List<RowView> rows) {
             double own = rate(seconds.get(deployment.deployment()));
             rows.add(row(
                     deployment, own, minutes.get(deployment.deployment()), configured.apply(deployment.deployment())));
-            if (deployment.more().unmeasured().isPresent()) {
+            if (deployment.unmeasured().isPresent()) {
                 minutes.remove(deployment.deployment());
             }
             rate += own;

@@ -139,9 +139,8 @@ final class WhatIf {
                         .map(applied -> applied.at())
                         .orElse(0L))
                 .exceptionally(failure -> Long.MAX_VALUE);
-        CompletionStage<Boolean> isWorker = status.thenApply(found -> found.filter(
-                                its -> its.more().oldestJobSeconds().isPresent())
-                        .isPresent())
+        CompletionStage<Boolean> isWorker = status.thenApply(found ->
+                        found.filter(its -> its.oldestJobSeconds().isPresent()).isPresent())
                 .exceptionally(failure -> false);
         return configuration(deployment)
                 .thenCombine(isWorker, (present, hasJobs) -> hasJobs ? ofWorker(present) : present)

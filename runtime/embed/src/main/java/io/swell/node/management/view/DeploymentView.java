@@ -249,15 +249,15 @@ public record DeploymentView(
                 status.deadJobs(),
                 status.performance().orElse(null),
                 status.fixed(),
-                status.more().server().orElse(null),
-                status.more().oldestJobSeconds().stream().boxed().findAny().orElse(null),
-                status.more().lateness().orElse(null),
-                status.more().remedies().orElse(null),
-                status.more().failed(),
-                status.more().unmeasured().orElse(null),
-                status.more().chain().orElse(null),
-                status.more().troubles(),
-                status.more().unit());
+                status.server().orElse(null),
+                status.oldestJobSeconds().stream().boxed().findAny().orElse(null),
+                status.lateness().orElse(null),
+                status.remedies().orElse(null),
+                status.failed(),
+                status.unmeasured().orElse(null),
+                status.chain().orElse(null),
+                status.troubles(),
+                status.unit());
     }
 
     private static String health(DeploymentStatus status) {
