@@ -32,6 +32,7 @@ final class ReadingsIntake {
         readings.unexplained().forEach(found -> autoscaler.observeUnexplained(found, nowMicros));
         readings.errors().forEach(counts -> autoscaler.observeErrors(counts, nowMicros));
         readings.holdUps().forEach(news -> autoscaler.observeHoldUp(news, nowMicros));
+        readings.routers().forEach(needs -> cycle.take(process, needs, nowMicros));
         readings.pools().forEach(pools -> cycle.cures().take(process, pools, nowMicros));
         readings.edges().forEach(edge -> autoscaler.chains().take(edge, nowMicros));
         readings.host().forEach(hosts::take);

@@ -107,9 +107,9 @@ final class BacklogTaker {
     private List<RoutedMessage> messagesOf(Execute piece) throws NotSerializableException {
         Routed routed = piece.routed().orElseThrow();
         if (routed.messages() == 1) {
-            RoutedMessage.Own own = piece.callId().isEmpty() && !routed.forced()
+            RoutedMessage.Own own = piece.callId().isEmpty() && !routed.broadcast()
                     ? null
-                    : new RoutedMessage.Own(piece.context(), outcome -> {}, routed.forced());
+                    : new RoutedMessage.Own(piece.context(), outcome -> {}, routed.broadcast());
             return List.of(message(piece.request(), routed.sender().orElse(null), own));
         }
         PackedRun run = (PackedRun) piece.request().decode(SerializationExtension.get(system));

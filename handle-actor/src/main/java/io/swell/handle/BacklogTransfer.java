@@ -245,7 +245,7 @@ final class BacklogTransfer {
                 ofCall,
                 CallChain.NONE,
                 Optional.of(new OutgoingRun(messages.run().messages())
-                        .routed(0, offered.get(0).isBroadcast())));
+                        .routed(0, false, offered.get(0).isBroadcast())));
         if (messages.run().messages().stream().anyMatch(BacklogTransfer::mayGetReplyHere)) {
             lastWithReplyId = formerPieces + request.requestId();
         }

@@ -6,6 +6,7 @@ import io.swell.handle.routing.RunningReplicas;
 import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.HoldUp;
+import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.measure.RouteTimes;
 import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.trace.CallContext;
@@ -76,6 +77,11 @@ record CallReporter(DeploymentId deployment, HandleRegistry registry, Supplier<R
     @Override
     public void needsActors() {
         registry.waitsForActors(deployment);
+    }
+
+    @Override
+    public void needs(RouterNeeds needs) {
+        registry.needs(needs);
     }
 
     @Override

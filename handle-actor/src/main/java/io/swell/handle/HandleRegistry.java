@@ -7,6 +7,7 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.load.HoldUp;
 import io.swell.shared.load.LoadMeter;
+import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.measure.RouteTimes;
 import io.swell.shared.protocol.HandleCommand;
 
@@ -28,6 +29,9 @@ public interface HandleRegistry {
 
     /** Adds it to the next report. Must return at once. */
     default void heldUp(HoldUp news) {}
+
+    /** Has them reported, now if messages wait for the answer. Must return at once. */
+    default void needs(RouterNeeds needs) {}
 
     /**
      * For how many nanoseconds a pause of this JVM has kept a request in the socket of an HTTP port. Called on the handle's thread, once

@@ -28,7 +28,7 @@ record OutgoingRun(List<RoutedMessage> messages) implements MessageRun {
     }
 
     /** Several messages have their senders in the payload. */
-    Routed routed(long afterId, boolean isForced) {
-        return new Routed(afterId, isForced, Optional.ofNullable(size() == 1 ? sender(0) : null), size());
+    Routed routed(long afterId, boolean isForced, boolean isBroadcast) {
+        return new Routed(afterId, isForced, Optional.ofNullable(size() == 1 ? sender(0) : null), size(), isBroadcast);
     }
 }

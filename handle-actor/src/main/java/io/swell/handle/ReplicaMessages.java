@@ -107,7 +107,8 @@ final class ReplicaMessages implements ReplicaSender {
 
             long requestId = attempt.id();
             Optional<Routed> routed = call.isMessage()
-                    ? Optional.of(new OutgoingRun(call.run().messages()).routed(attempt.afterId(), attempt.isForced()))
+                    ? Optional.of(new OutgoingRun(call.run().messages())
+                            .routed(attempt.afterId(), attempt.isForced(), carriesState(call)))
                     : Optional.empty();
             Passage passage = channel.send(
                     bytes,
@@ -131,6 +132,11 @@ final class ReplicaMessages implements ReplicaSender {
         } catch (Throwable e) { // also from the request's own methods, such as equals: the handle must go on
             return Optional.of(unsendable(call, e));
         }
+    }
+
+    private boolean carriesState(Call message) {
+        return message.run().first().isBroadcast()
+                && !routes.replicas().limits().routing().statelessBroadcasts();
     }
 
     /** A router's message is logged when it stays, or as a dead letter. */

@@ -48,12 +48,10 @@ public final class SpawnedRouter extends RoutedMessage.Source {
     private final RouterGroup group;
     private final List<CallInterceptor> interceptors;
     private final Predicate<Object> isStopMessage;
-    private final Runnable onBroadcast;
+
     private boolean isFinishing;
 
-    private SpawnedRouter(
-            ActorContext<?> context, RouterGroup group, Predicate<Object> isStopMessage, Runnable onBroadcast) {
-        this.onBroadcast = onBroadcast;
+    private SpawnedRouter(ActorContext<?> context, RouterGroup group, Predicate<Object> isStopMessage) {
         this.isStopMessage = isStopMessage;
         this.system = context.getSystem();
         this.self = context.getSelf();
@@ -61,20 +59,12 @@ public final class SpawnedRouter extends RoutedMessage.Source {
         this.interceptors = Interceptors.get(system).of(CallInterceptor.class);
     }
 
-    /**
-     * It can be spawned any number of times.
-     *
-     * @param onBroadcast runs after each that goes to the actors
-     */
+    /** It can be spawned any number of times. */
     public static <M> Behavior<M> create(
-            RouterGroups groups,
-            DeploymentId deployment,
-            RouterOptions options,
-            Predicate<Object> isStopMessage,
-            Runnable onBroadcast) {
+            RouterGroups groups, DeploymentId deployment, RouterOptions options, Predicate<Object> isStopMessage) {
         return Behaviors.setup(context -> {
-            SpawnedRouter router = new SpawnedRouter(
-                    context, groups.join(context.getSelf(), deployment, options), isStopMessage, onBroadcast);
+            SpawnedRouter router =
+                    new SpawnedRouter(context, groups.join(context.getSelf(), deployment, options), isStopMessage);
             return Behaviors.receive(
                     (same, message) -> {
                         if (message instanceof Finished) {
@@ -129,7 +119,6 @@ public final class SpawnedRouter extends RoutedMessage.Source {
             finish();
         } else {
             route(content, sender, true);
-            onBroadcast.run();
         }
     }
 

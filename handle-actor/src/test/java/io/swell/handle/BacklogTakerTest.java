@@ -56,7 +56,7 @@ class BacklogTakerTest {
                     0,
                     new CallContext("m" + id, "", ""),
                     CallChain.NONE,
-                    Optional.of(new Routed(0, id == 2, Optional.of(sender), 1))));
+                    Optional.of(new Routed(0, false, Optional.of(sender), 1, id == 2))));
         }
 
         assertThat(receipts.fishForMessage(
@@ -97,7 +97,7 @@ class BacklogTakerTest {
                         0,
                         CallContext.NONE,
                         CallChain.NONE,
-                        Optional.of(new Routed(0, false, Optional.empty(), 1))));
+                        Optional.of(new Routed(0, false, Optional.empty(), 1, false))));
         // A handle of its own would first be opened.
         own.expectMessageClass(MessageBatch.class).take().get(0).end(new RequestOutcome.Completed("done"));
         all.get(1).end(new RequestOutcome.Completed("done"));

@@ -66,7 +66,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -105,7 +104,7 @@ public final class Swell implements Extension, AutoCloseable {
     private final KnownServices services;
     private final Set<DeploymentId> withRawTypes = ConcurrentHashMap.newKeySet();
     private final ScalingOrders orders;
-    private final BroadcastWarning broadcasts = new BroadcastWarning(this::configurationOf);
+
     private volatile ProcessParts parts;
     private volatile boolean ownsSystem;
 
@@ -129,7 +128,7 @@ public final class Swell implements Extension, AutoCloseable {
     private ProcessParts startParts(ActorSystem<?> system) {
         system.registerExtension(ClusterFormation.getInstance());
         RemovedDeployments.get(system).onRemoved(withRawTypes::remove);
-        RemovedDeployments.get(system).onRemoved(broadcasts::forget);
+
         return ProcessParts.start(system, settings, Registrations.get(system).handlers());
     }
 
@@ -327,15 +326,11 @@ public final class Swell implements Extension, AutoCloseable {
         parts.handlers().noteHandle(checked, messageType, Object.class);
         Registrations registrations = Registrations.get(node.system());
         return SpawnedRouter.create(
-                routers,
-                checked,
-                options,
-                message -> registrations.isStopMessage(checked, message),
-                () -> broadcasts.sentTo(checked));
+                routers, checked, options, message -> registrations.isStopMessage(checked, message));
     }
 
     /**
-     * A {@linkplain #router router} for classic code, in place of a pool's props. A {@code Broadcast} reaches each running replica. A {@code
+     * A {@linkplain #router router} for classic code, in place of a pool's props. A {@code Broadcast} reaches each replica. A {@code
      * PoisonPill}, alone or in a {@code Broadcast}, ends the router after its messages, and leaves the replicas running.
      */
     public Props routerProps(String deployment) {
@@ -409,11 +404,6 @@ public final class Swell implements Extension, AutoCloseable {
         return line.ask(timeout, controller -> controller.status(Integer.MAX_VALUE));
     }
 
-    /** It waits long, since a program may broadcast before its cluster has formed. */
-    private CompletionStage<Optional<DeploymentConfig>> configurationOf(DeploymentId deployment) {
-        return line.ask(Duration.ofMinutes(1), controller -> controller.configuration(deployment));
-    }
-
     /** Whether this node works and is ready, as {@code /alive} and {@code /ready} of its endpoint say. It asks no other node. */
     public NodeCondition condition() {
         return NodeHealth.get(node.system()).forProgram();
@@ -458,18 +448,6 @@ public final class Swell implements Extension, AutoCloseable {
      */
     public ActorRef<ControllerCommand> controller() {
         return parts.controller();
-    }
-
-    /**
-     * Whether a deployment's running replicas, as this node's routers know them, pass a test of their number in all and on this node.
-     *
-     * @hidden for Swell's parts that Akka creates
-     */
-    public CompletionStage<Boolean> hasReplicas(String deployment, BiPredicate<Integer, Integer> inAllAndHere) {
-        DeploymentId id = new DeploymentId(deployment);
-        return parts.countReplicas()
-                .thenApply(counted -> inAllAndHere.test(
-                        counted.running().getOrDefault(id, 0), counted.here().getOrDefault(id, 0)));
     }
 
     /**

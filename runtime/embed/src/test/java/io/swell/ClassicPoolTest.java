@@ -12,7 +12,6 @@ import akka.actor.Kill;
 import akka.actor.PoisonPill;
 import akka.actor.Props;
 import akka.actor.Status;
-import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.BackoffOpts;
@@ -272,21 +271,6 @@ class ClassicPoolTest {
                 .map(letter -> ((DeadLetter) letter).message())
                 .isEqualTo(refused);
         awaitStatus("commands", status -> assertThat(status.failed()).isEqualTo(refused.size()));
-    }
-
-    @Test
-    void theFirstBroadcastWarnsIfTheNumberOfActorsCanChange() {
-        TestKit probe = new TestKit(far);
-        List<ActorRef> routers = List.of(router(nodes.far, "fixed", "a"), router(nodes.far, "growing", "a"));
-
-        LoggingTestKit.warn("those that start later will miss it").expect(nodes.far.system(), () -> {
-            for (ActorRef router : routers) {
-                probe.send(router, new Broadcast("name"));
-                probe.send(router, new Broadcast("name"));
-            }
-            awaitStatus("growing", status -> assertThat(status.running()).isPositive());
-            return probe.receiveN(4, PATIENCE);
-        });
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.load.RouterNeeds;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -35,6 +36,7 @@ public final class ControlCycle {
     private final NodeScaler nodes;
     private final VerdictKeeper verdicts;
     private final SlotOrders slots;
+    private final BroadcastHolds holds;
     private boolean hasTargets;
 
     /** To be created before a host reports to the fleet. */
@@ -59,6 +61,7 @@ public final class ControlCycle {
         this.nodes = new NodeScaler(settings.nodePools(), autoscaler, fleet, specs, diagnoses, nowMicros);
         this.verdicts = new VerdictKeeper(autoscaler, nodes.advice(), diagnoses);
         this.slots = new SlotOrders(specs, autoscaler, fleet);
+        this.holds = new BroadcastHolds(specs, autoscaler, fleet.held());
         autoscaler.setNodes(new NodesOfActors(fleet));
         examination.cures().setRollouts(nodes::rolloutOf);
         nodes.setReplacementTimeout(settings.replicaHost().replacementTimeout());
@@ -68,6 +71,7 @@ public final class ControlCycle {
     public boolean run(long nowMicros, Effects out) {
         if (fleet.isComplete()) {
             slots.read(nowMicros);
+            holds.review(!hasTargets, nowMicros);
             decide(nowMicros, out);
             slots.send(out);
         }
@@ -80,6 +84,10 @@ public final class ControlCycle {
             verdicts.update(nodes.servers(), nowMicros);
         }
         fleet.plan(nowMicros).forEach(out::replica);
+        if (hasTargets && holds.holdStarted(nowMicros)) {
+            decide(nowMicros, out);
+            fleet.plan(nowMicros).forEach(out::replica);
+        }
         fleet.takeQuestions().forEach(out::ask);
         diagnoses.renew(); // the plans may have changed the health
         return observe(out) || (fleet.isComplete() && !hasTargets);
@@ -95,7 +103,7 @@ public final class ControlCycle {
 
     /** When the next cycle is due though nothing happens; {@link Long#MAX_VALUE} for never. */
     public long dueMicros() {
-        long decisions = Math.min(autoscaler.dueMicros(), nodes.dueMicros());
+        long decisions = Math.min(Math.min(autoscaler.dueMicros(), nodes.dueMicros()), holds.dueMicros());
         return Math.min(fleet.isComplete() ? decisions : Long.MAX_VALUE, fleet.dueMicros());
     }
 
@@ -131,6 +139,13 @@ public final class ControlCycle {
             hasChanged |= autoscaler.observeActors(changed, fleet.actors(changed));
         }
         return hasChanged;
+    }
+
+    /** Takes in what the routers of a process need. */
+    public void take(ProcessId process, RouterNeeds needs, long nowMicros) {
+        if (needs.hasBroadcast()) {
+            holds.broadcastWaits(needs.deployment(), nowMicros);
+        }
     }
 
     /** A process has left the cluster. */

@@ -25,6 +25,7 @@ import io.swell.shared.load.ErrorCounts;
 import io.swell.shared.load.HoldUp;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
+import io.swell.shared.protocol.routes.BroadcastHold;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -199,6 +200,15 @@ public final class Autoscaler {
         scaled.state.order(order, nowMicros);
         reconfigured.add(deployment);
         deployments.touch(scaled);
+    }
+
+    /** Sets the state of a deployment's hold. The number of actors counts only with {@link BroadcastHold#HELD}. */
+    public void holdForBroadcasts(DeploymentId deployment, BroadcastHold hold, int actors) {
+        Scaled scaled = deployments.find(deployment);
+        if (scaled != null) {
+            scaled.state.overrides().hold(hold, actors);
+            deployments.touch(scaled);
+        }
     }
 
     /** The deployments that were added, or got another configuration or manual order, since the last call. */

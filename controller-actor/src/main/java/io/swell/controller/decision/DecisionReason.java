@@ -61,6 +61,9 @@ public enum DecisionReason {
     AT_BOTTLENECK(Course.OPEN, Nodes.FOR_TARGET, Limit.BOTTLENECK),
     /** Replicas are added to see whether the bottleneck is still there. */
     TRIES_MORE(Course.OPEN, Nodes.FOR_TARGET, Limit.BOTTLENECK),
+    /** An actor that started later would miss a broadcast. */
+    BROADCASTS(Course.OPEN, Nodes.ALWAYS, Limit.BROADCASTS),
+
     /** An operator paused scaling. */
     PAUSED(Course.FROZEN, Nodes.ALWAYS, Limit.OPERATOR),
     /** An operator set the number of replicas. */

@@ -159,7 +159,10 @@ public final class DeploymentScaler {
 
     boolean stopsAtBottleneck(long nowMicros) {
         OverlayConfig overlays = rules.config().overlays();
-        return overlays.stopAtBottleneck() && !overlays.recommendOnly() && overrides.order(nowMicros) == null;
+        return overlays.stopAtBottleneck()
+                && !overlays.recommendOnly()
+                && overrides.order(nowMicros) == null
+                && overrides.actorsForBroadcasts().isEmpty();
     }
 
     /** Whether more replicas bring more answers. */
@@ -205,7 +208,9 @@ public final class DeploymentScaler {
         boolean mayAddIdle = actors.all() > 0
                 && IdleTerms.of(config(), 0).hasFloor()
                 && decision.target() < now.bounds().upper();
-        latest = budget.claim(decision, now.bounds().lower(), mayAddIdle, target);
+        boolean isHeld = overrides.holdsActors() && decision.reason() == DecisionReason.BROADCASTS;
+        latest = budget.claim(
+                decision, isHeld ? decision.target() : now.bounds().lower(), mayAddIdle && !isHeld, target);
         return budget.isWaiting() ? latest : carryOut(latest);
     }
 

@@ -7,10 +7,13 @@ import io.swell.controller.decision.Decision.Overridden;
 import io.swell.controller.load.account.ChainLoad.Callee;
 import io.swell.controller.load.account.LoadAccount;
 import io.swell.controller.load.slots.ActorStates;
+import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.FallbackConfig;
+import io.swell.shared.protocol.routes.BroadcastHold;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** What the {@link TargetRule}s of one deployment need to remember: schedule, manual order, nodes, sick replicas and missing data. */
+/** What the {@link TargetRule}s of one deployment need to remember: schedule, manual order, broadcasts, nodes, sick replicas and missing data. */
 final class Overrides {
 
     private static final long NOT_MISSING = Long.MIN_VALUE;
@@ -33,6 +36,11 @@ final class Overrides {
     /** Null while none is needed. */
     private @Nullable Substitutes substitutes;
 
+    private BroadcastHold hold = BroadcastHold.NONE;
+
+    /** Only an operator changes it, by an order or by other bounds. */
+    private int heldActors;
+
     private long scheduledUntilMicros;
     private long dataMissingSinceMicros = NOT_MISSING;
 
@@ -43,6 +51,10 @@ final class Overrides {
     }
 
     void reconfigure(DecisionRules changed) {
+        AutoscalingConfig config = changed.config();
+        if (config.minReplicas() > rules.config().minReplicas()) {
+            heldActors = Math.max(heldActors, config.minReplicas());
+        }
         rules = changed;
         scheduled = changed;
         scheduledUntilMicros = changed.schedule().isEmpty() ? Long.MAX_VALUE : Long.MIN_VALUE;
@@ -72,6 +84,27 @@ final class Overrides {
     /** A null order ends the last one. */
     void order(@Nullable ScalingOrder changed) {
         order = changed;
+        heldActors = changed == null ? heldActors : changed.replicas();
+    }
+
+    void hold(BroadcastHold changed, int actors) {
+        hold = changed;
+        heldActors = actors;
+    }
+
+    boolean holdsActors() {
+        return hold == BroadcastHold.HELD;
+    }
+
+    /** The actors that broadcasts ask for; empty if they leave that to the other rules. */
+    OptionalInt actorsForBroadcasts() {
+        AutoscalingConfig config = rules.config();
+        return switch (hold) {
+            case NONE -> OptionalInt.empty();
+            case STARTING ->
+                config.hasWrittenMaximum() ? OptionalInt.of(clamp(config.maxReplicas())) : OptionalInt.empty();
+            case HELD -> OptionalInt.of(Math.min(heldActors, config.maxReplicas()));
+        };
     }
 
     /** The manual order that holds; null for none. */

@@ -9,6 +9,7 @@ import io.swell.controller.load.slots.ActorCounts;
 import io.swell.controller.load.slots.IdleTerms;
 import io.swell.controller.load.slots.Silence;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,12 @@ enum TargetRule {
         return terms.keepsAll(actors) && actors.all() > least
                 ? floor(actors.all(), DecisionReason.IDLE_ACTORS_STAY, its)
                 : floor(least, actors.ofPools() >= least ? DecisionReason.POOL_SIZE : DecisionReason.SECOND_NODE, its);
+    }),
+
+    /** From its first broadcast on, a router has the same actors, whatever load, schedule and sickness ask for. */
+    BROADCASTS(Sequel.RESTARTS, (soFar, its) -> {
+        OptionalInt actors = its.overrides().actorsForBroadcasts();
+        return actors.isEmpty() ? null : Bound.hold(actors.getAsInt(), DecisionReason.BROADCASTS);
     }),
 
     /** An operator has paused the scaling, or set a number. It may be beyond the bounds. */

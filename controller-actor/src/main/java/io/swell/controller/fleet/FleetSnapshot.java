@@ -174,8 +174,9 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
      * A replica that takes room.
      *
      * @param serving false if it drains or ends, or is only another attempt on a host that rejects it
+     * @param isPinned see {@link Replica#isPinned}
      */
-    public record Held(DeploymentId deployment, ResourceAmounts resources, boolean serving) {
+    public record Held(DeploymentId deployment, ResourceAmounts resources, boolean serving, boolean isPinned) {
 
         public boolean isServer() {
             return resources.amounts().containsKey(ResourceAmounts.SERVER);
@@ -304,7 +305,7 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
         boolean isStuck = deployment.count(replica -> Replica.LongStart.STUCK.is(replica, now)) > 0;
         // Such actors are placed after the plan, also on a host that seems full.
         boolean awaitsPlacement = placed > 0 && deployment.needsNoProcessors() && deployment.pending() == 0;
-        int toBuyFor = awaitsPlacement ? Math.min(needed, placed) : needed;
+        int toBuyFor = deployment.worthNodes(awaitsPlacement ? Math.min(needed, placed) : needed);
         ResourceAmounts declared =
                 deployment.trackRecord().withHeap(deployment.template().resources());
         return new Demand(
@@ -350,15 +351,16 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
     private static HostState state(Host host, HostKind kind, Map<String, HostDoubt> doubts, long now) {
         List<Held> held = new ArrayList<>(host.size());
         for (Replica replica : host.replicas()) {
-            if (replica.isIdle() && !replica.drainsStuck() && !host.isVacated()) {
+            if (replica.givesWay() && !host.isVacated()) {
                 continue;
             }
             held.add(new Held(
                     replica.id().deployment(),
                     replica.held(),
                     replica.isServing()
-                            && !replica.isIdle()
-                            && (doubts.isEmpty() || !isAttempt(replica, doubts.get(replica.version())))));
+                            && (!replica.isIdle() || replica.isPinned())
+                            && (doubts.isEmpty() || !isAttempt(replica, doubts.get(replica.version()))),
+                    replica.isPinned()));
         }
         return new HostState(
                 host.id(),

@@ -74,6 +74,7 @@ public final class ReplicaFleet {
     private final Spreading spreading = new Spreading();
 
     private final Quarantine quarantine = new Quarantine(deployments, attention);
+    private final HeldActors held = new HeldActors(deployments, attention);
     private final StartLines lines = new StartLines(this::state, attention);
     private final Hosts hosts;
     private final DeploymentReconciler reconciler;
@@ -112,6 +113,10 @@ public final class ReplicaFleet {
     /** Keeps deployments apart that may crash nodes. */
     public Quarantine quarantine() {
         return quarantine;
+    }
+
+    public HeldActors held() {
+        return held;
     }
 
     /** Turns {@code start-one-first} off, for a simulation of code that has long been running. */

@@ -22,6 +22,7 @@ final class ChainText {
                     case MAX_REPLICAS -> ", which is at max-replicas";
                     case BUDGET -> ", which has used up its budget";
                     case OPERATOR -> ", which Swell may not scale";
+                    case BROADCASTS -> ", which holds its actors for its broadcasts";
                     case BOTTLENECK -> ", where more replicas have not helped";
                     case STALLED -> ", which answers nothing";
                 };
@@ -36,7 +37,7 @@ final class ChainText {
                     case STARTING -> "if it lasts, " + look;
                     case MAX_REPLICAS -> "let that have more replicas";
                     case BUDGET -> "raise that budget";
-                    case OPERATOR, BOTTLENECK, STALLED -> look;
+                    case OPERATOR, BROADCASTS, BOTTLENECK, STALLED -> look;
                 };
     }
 }

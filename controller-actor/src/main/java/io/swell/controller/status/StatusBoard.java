@@ -36,6 +36,7 @@ import io.swell.shared.protocol.RemovedAnswer;
 import io.swell.shared.protocol.ServerStatus;
 import io.swell.shared.protocol.StatusPage;
 import io.swell.shared.protocol.Term;
+import io.swell.shared.protocol.routes.BroadcastHold;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import io.swell.shared.protocol.routes.ReplicaPlace.Located;
 import java.util.ArrayList;
@@ -263,13 +264,16 @@ public final class StatusBoard {
         FleetView view = fleet.of(deployment);
         boolean tellsWhy = view.health() == DeploymentHealth.UNHEALTHY || (view.running() == 0 && view.pending() > 0);
         List<Located> located = located(deployment);
+        BroadcastHold hold = fleet.held().of(deployment);
         return new PublishedRoutes(
                 deployment,
                 DeploymentStatuses.availability(view),
                 tellsWhy ? view.detail() : "",
                 specs.limits(config, autoscaler.of(deployment).slots().present())
                         .withMostBusyActors(autoscaler.of(deployment).outlook().mostBusyActors())
-                        .withAtMaximum(located.size() >= config.autoscaling().maxReplicas()),
+                        .withAtMaximum(hold == BroadcastHold.HELD
+                                || located.size() >= config.autoscaling().maxReplicas())
+                        .withHold(hold),
                 located);
     }
 

@@ -8,10 +8,6 @@ import java.util.Map;
 /** Requests the number of running replicas of each deployment that this process has handles for. */
 public record CountReplicas(ActorRef<Counted> replyTo) implements DirectoryCommand.Local {
 
-    /**
-     * The answer.
-     *
-     * @param here those of the running ones that are in this process
-     */
-    public record Counted(Map<DeploymentId, Integer> running, Map<DeploymentId, Integer> here) {}
+    /** The answer. */
+    public record Counted(Map<DeploymentId, Integer> running) {}
 }

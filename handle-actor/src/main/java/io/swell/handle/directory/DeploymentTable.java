@@ -60,12 +60,6 @@ final class DeploymentTable {
         return (int) replicas.values().stream().filter(KnownReplica::isRoutable).count();
     }
 
-    int runningHere() {
-        return (int) replicas.values().stream()
-                .filter(it -> it.isRoutable() && it.load().isHere())
-                .count();
-    }
-
     boolean hasHandles() {
         return !handles.isEmpty();
     }

@@ -392,14 +392,13 @@ public final class ReplicaDirectoryActor extends AbstractBehavior<DirectoryComma
 
     private Behavior<DirectoryCommand> onCountReplicas(CountReplicas question) {
         Map<DeploymentId, Integer> running = new HashMap<>();
-        Map<DeploymentId, Integer> here = new HashMap<>();
+
         tables.forEach((deployment, table) -> {
             if (table.isKnown() && table.hasHandles()) {
                 running.put(deployment, table.running());
-                here.put(deployment, table.runningHere());
             }
         });
-        question.replyTo().tell(new CountReplicas.Counted(running, here));
+        question.replyTo().tell(new CountReplicas.Counted(running));
         return this;
     }
 

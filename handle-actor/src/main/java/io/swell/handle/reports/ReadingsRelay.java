@@ -8,6 +8,7 @@ import io.swell.shared.load.EdgeMeter;
 import io.swell.shared.load.ErrorCounts;
 import io.swell.shared.load.HoldUp;
 import io.swell.shared.load.PoolReading;
+import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.BacklogChanges;
 import io.swell.shared.protocol.BacklogCommand;
@@ -44,6 +45,9 @@ public final class ReadingsRelay {
 
     /** News of the handle of routers. */
     public record NoteHoldUp(HoldUp news) implements Reading {}
+
+    /** The same for what its routers need. */
+    public record NoteNeeds(RouterNeeds needs) implements Reading {}
 
     private record ServerRead(ServerUse use) implements Reading {}
 
@@ -107,6 +111,8 @@ public final class ReadingsRelay {
         } else if (reading instanceof NoteHoldUp held) {
             pending.note(held.news());
             return false;
+        } else if (reading instanceof NoteNeeds noted) {
+            return pending.note(noted.needs());
         } else if (reading instanceof ErrorsRead errors) {
             pending.note(errors.counts());
             return false;

@@ -40,7 +40,7 @@ final class Backlog {
 
     final StayingMessages staying;
     final MessageOrder order;
-
+    final BroadcastGate gate = new BroadcastGate();
     private final RequestDispatcher dispatcher;
     private final OngoingRequests ongoing;
     private final long timeoutNanos;
@@ -106,6 +106,12 @@ final class Backlog {
         return lastBroadcast;
     }
 
+    /** Whether a broadcast has not found its first replica yet. */
+    boolean hasBroadcast() {
+        Attempt first = head();
+        return first != null && first.call().number() <= lastBroadcast;
+    }
+
     /** Applies the limits of queue and memory to those of the newest messages that could not be sent at once. */
     void admit(List<RoutedMessage> newest, long now) {
         List<RoutedMessage> waiting = withdraw(newest);
@@ -163,6 +169,7 @@ final class Backlog {
                 ongoing.listener.happened(CallEvent.REFUSED_DEADLINE);
                 ongoing.fail(first, new Expired(ongoing.deployment, call.timeout(), false, Shedding.WHY), now);
             } else {
+                call.setAtGate(call.run().first().isBroadcast() && gate.isClosed(ongoing.replicas(), now));
                 return;
             }
         }

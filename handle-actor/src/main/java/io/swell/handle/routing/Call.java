@@ -60,6 +60,7 @@ public final class Call {
     private long number;
 
     private @Nullable ReplicaLoad addressee;
+    private boolean isAtGate;
     private RequestOutcome.@Nullable Failure whyItStays;
 
     /** A call that arrives now. */
@@ -160,7 +161,15 @@ public final class Call {
         whyItStays = why;
     }
 
+    /** Sets whether it is a broadcast that waits at the {@link BroadcastGate}. */
+    void setAtGate(boolean is) {
+        isAtGate = is;
+    }
+
     boolean mayGoTo(ReplicaLoad replica) {
+        if (isAtGate) {
+            return false;
+        }
         return addressee == null
                 ? whyItStays == null || replica.isHere()
                 : addressee.replica().equals(replica.replica());

@@ -1,6 +1,7 @@
 package io.swell.handle.routing;
 
 import io.swell.handle.statistics.CallEvent;
+import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.protocol.RequestOutcome;
 
 /** Receives the end of each call, once, and the events on its way. */
@@ -29,4 +30,6 @@ public interface CallListener {
 
     /** See {@link io.swell.shared.load.HoldUp}. At most once a second. */
     default void heldUp(boolean byLink, long longestWaitNanos) {}
+
+    default void needs(RouterNeeds needs) {}
 }

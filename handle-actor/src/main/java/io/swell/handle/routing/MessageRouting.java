@@ -35,6 +35,7 @@ public final class MessageRouting {
     private final OngoingRequests ongoing;
     private final CallQueue queue;
     private final Backlog backlog;
+    private final NeedsReporter needs;
     private final MessageOrder order = new MessageOrder();
 
     private OtherRoutees others = OtherRoutees.NONE;
@@ -51,6 +52,7 @@ public final class MessageRouting {
         this.ongoing = dispatcher.ongoing;
         this.queue = ongoing.attempts.queue();
         this.backlog = new Backlog(dispatcher, order, timeoutNanos, contexts, this::broadcastToOthers);
+        this.needs = new NeedsReporter(ongoing, backlog);
         ongoing.routesMessages(backlog);
         dispatcher.inquiries = new Inquiries(ongoing, order, dispatcher.sender);
     }
@@ -135,6 +137,7 @@ public final class MessageRouting {
     /** From now on, messages wait for no slot. */
     public void handOver() {
         isHandingOver = true;
+        backlog.gate.openForGood();
     }
 
     public boolean isHandingOver() {
@@ -166,6 +169,9 @@ public final class MessageRouting {
 
     /** Takes the messages out of the queue that need not, or cannot, wait for a slot. To be called after each event. */
     public void advance(long now) {
+        if (isHandingOver) {
+            backlog.moveUp(now); // a broadcast may have stood at the gate
+        }
         int before = ongoing.waiting();
         boolean hasNewKeepers = false;
         for (Attempt stranded : order.stranded()) {
@@ -188,6 +194,7 @@ public final class MessageRouting {
         if (hasNewKeepers || ongoing.waiting() != before) {
             dispatcher.slotFreed(now);
         }
+        needs.reportIfDue(now);
     }
 
     /** Such an actor takes no message, but may be waiting for just this one, as a paused one waits for its resume. */

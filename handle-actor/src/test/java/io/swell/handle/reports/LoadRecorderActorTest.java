@@ -62,7 +62,7 @@ class LoadRecorderActorTest {
         RecorderSettings settings =
                 new RecorderSettings(Optional.of(file), Duration.ofSeconds(1), Duration.ofSeconds(5), 2 << 20);
         ActorRef<DirectoryCommand> directory = kit.spawn(Behaviors.receiveMessage(question -> {
-            ((CountReplicas) question).replyTo().tell(new CountReplicas.Counted(replicas, Map.of()));
+            ((CountReplicas) question).replyTo().tell(new CountReplicas.Counted(replicas));
             return Behaviors.same();
         }));
         return kit.spawn(LoadRecorderActor.create(

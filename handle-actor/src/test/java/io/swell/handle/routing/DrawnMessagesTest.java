@@ -316,7 +316,10 @@ class DrawnMessagesTest {
         }
 
         private void publish() {
-            route(Loads.table(slots, listed.stream().map(actor -> actor.load).toList()), now);
+            route(
+                    Loads.held(Loads.table(
+                            slots, listed.stream().map(actor -> actor.load).toList())),
+                    now);
             routing.forgetEndedReplicas();
         }
 

@@ -4,6 +4,7 @@ import io.swell.handle.statistics.CallEvent;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.LoadMeter;
+import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HandleCommand.RequestFailed;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
@@ -38,6 +39,7 @@ class DrivenHandle implements ReplicaSender, CallListener {
     final List<Attempt> sent = new ArrayList<>();
     final List<Long> abandoned = new ArrayList<>();
     final List<CallEvent> events = new ArrayList<>();
+    final List<RouterNeeds> needs = new ArrayList<>();
 
     DrivenHandle() {
         this(SETTINGS);
@@ -123,6 +125,11 @@ class DrivenHandle implements ReplicaSender, CallListener {
 
     @Override
     public void answered(Call call, RequestOutcome outcome, long queuedNanos, long atReplicaNanos, long tookNanos) {}
+
+    @Override
+    public void needs(RouterNeeds reported) {
+        needs.add(reported);
+    }
 
     @Override
     public void happened(CallEvent event) {

@@ -5,10 +5,12 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.protocol.routes.BroadcastHold;
 import io.swell.shared.trace.CallChain;
 import io.swell.shared.trace.CallContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -36,6 +38,23 @@ final class Loads {
         RoutingLimits limits = new RoutingLimits(maxOngoing, -1, Optional.empty());
         return new RunningReplicas(
                 1, availability, detail, limits, replicas, new WaitingLine(), new CallHistory(), /* tried= */ null);
+    }
+
+    /** The same replicas under other limits. */
+    static RunningReplicas with(RunningReplicas old, UnaryOperator<RoutingLimits> change) {
+        return new RunningReplicas(
+                old.version() + 1,
+                old.availability(),
+                "",
+                change.apply(old.limits()),
+                old.replicas(),
+                old.line(),
+                old.history(),
+                null);
+    }
+
+    static RunningReplicas held(RunningReplicas old) {
+        return with(old, limits -> limits.withHold(BroadcastHold.HELD));
     }
 
     static void fill(ReplicaLoad replica, int slots) {

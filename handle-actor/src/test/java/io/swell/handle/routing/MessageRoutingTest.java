@@ -383,7 +383,7 @@ class MessageRoutingTest {
             replicas = Loads.replicas(paces.length);
             got = new int[paces.length];
             busyUntil = new long[paces.length];
-            route(Loads.table(3, replicas), 0);
+            route(Loads.held(Loads.table(3, replicas)), 0);
             for (int i = 0; i < paces.length; i++) {
                 replies.paceChanged(replicas.get(i).replica(), paces[i], 0);
             }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.ReplicaCommand.Inquire;
+import io.swell.shared.protocol.ReplicaCommand.Routed;
 import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.protocol.runs.ReplicaPace;
@@ -22,6 +23,9 @@ final class ActorWatch {
     private final Answers answers;
     private final PaceNews handles;
     private Optional<Sickness> told = Optional.empty();
+
+    /** Such an actor may have been paused, and a new one would work through the pause. So it is replaced only if a turn hangs. */
+    private boolean hasHadBroadcast;
 
     ActorWatch(ActorInbox inbox, Work.Site site, RunningRequests requests, MessageDoor door, Answers answers) {
         this.inbox = inbox;
@@ -42,6 +46,7 @@ final class ActorWatch {
     }
 
     void arrives(Execute execute, long nowNanos) {
+        hasHadBroadcast |= execute.routed().filter(Routed::broadcast).isPresent();
         if (tellsPace()) {
             handles.heardFrom(execute.replyTo(), () -> pace(nowNanos), nowNanos);
         }
@@ -112,12 +117,19 @@ final class ActorWatch {
             told = sickness;
             host.accept(new ReplicaNews.Condition(site.replica(), sickness));
         }
+        if (hasHadBroadcast && !hangsInTurn(pace(nowNanos))) {
+            return "";
+        }
         long hangingNanos = inbox.read(state -> state.hangingNanos(nowNanos));
         // A call may take as long as its caller waits.
         return sickness.filter(any -> site.abandoned().isBeyondLimit(hangingNanos))
                 .filter(it -> it.state() == ServingState.SUSPECT || !requests.isAnyCallAwaited())
                 .map(it -> it.why() + " for longer than abandoned-request-timeout")
                 .orElse("");
+    }
+
+    private static boolean hangsInTurn(ReplicaPace pace) {
+        return pace.state() == ServingState.STUCK && !pace.stuckInStash();
     }
 
     boolean needsReview(long nowNanos) {

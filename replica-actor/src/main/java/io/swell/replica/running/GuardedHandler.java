@@ -174,6 +174,12 @@ final class GuardedHandler {
         }
     }
 
+    void noteBroadcast() {
+        if ((Object) handler instanceof RouteeHandler<?> routee) {
+            routee.noteBroadcast();
+        }
+    }
+
     boolean isRoutee() {
         return (Object) handler instanceof RouteeHandler<?>;
     }

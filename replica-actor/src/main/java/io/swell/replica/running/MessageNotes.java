@@ -27,6 +27,7 @@ final class MessageNotes {
     private final Map<Class<?>, Note> notes = new ConcurrentHashMap<>();
     private final Consumer<MessageFindings> host;
     private final ReplicaLog log;
+    private boolean hadBroadcast;
 
     MessageNotes(Consumer<MessageFindings> host, ReplicaLog log) {
         this.host = host;
@@ -66,6 +67,13 @@ final class MessageNotes {
         }
     }
 
+    synchronized void gotBroadcast() {
+        if (!hadBroadcast) {
+            hadBroadcast = true;
+            report();
+        }
+    }
+
     private Note noteOf(Class<?> type) {
         Note known = notes.get(type);
         return known != null ? known : notes.computeIfAbsent(type, any -> new Note());
@@ -97,6 +105,10 @@ final class MessageNotes {
             }
         });
         host.accept(new MessageFindings(
-                unwatched, notes.values().stream().mapToLong(it -> it.unhandled).sum(), unhandled, staying));
+                unwatched,
+                notes.values().stream().mapToLong(it -> it.unhandled).sum(),
+                unhandled,
+                staying,
+                hadBroadcast));
     }
 }

@@ -216,6 +216,13 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         }
     }
 
+    void noteBroadcast() {
+        MessageNotes own = notes;
+        if (own != null) {
+            own.gotBroadcast();
+        }
+    }
+
     @Override
     public HostedActor<?> actor() {
         return actor;

@@ -271,6 +271,9 @@ final class ServedCalls implements Work {
         if (door.keepsOut(execute)) {
             return;
         }
+        if (execute.routed().filter(ReplicaCommand.Routed::broadcast).isPresent()) {
+            handler.noteBroadcast();
+        }
         CallChain chain = graph.add(execute.chain(), replica.deployment().name(), nowNanos);
         if (execute.routed().filter(ReplicaCommand.Routed::forced).isPresent()) {
             run(execute, gate.force(execute, nowNanos), nowNanos);

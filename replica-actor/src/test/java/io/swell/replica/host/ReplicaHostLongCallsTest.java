@@ -98,7 +98,8 @@ final class ReplicaHostLongCallsTest {
             return Behaviors.same();
         });
         fixture.handlers.add(new RouteeHandler<>(Object.class, Routee.of(hanging), fixture.kit.system()));
-        Optional<ReplicaCommand.Routed> routed = Optional.of(new ReplicaCommand.Routed(0, false, Optional.empty(), 1));
+        Optional<ReplicaCommand.Routed> routed =
+                Optional.of(new ReplicaCommand.Routed(0, false, Optional.empty(), 1, false));
         fixture.running(A)
                 .ref()
                 .tell(new ReplicaCommand.Execute(

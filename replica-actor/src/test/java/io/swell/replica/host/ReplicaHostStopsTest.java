@@ -109,7 +109,7 @@ final class ReplicaHostStopsTest {
                         0,
                         CallContext.NONE,
                         CallChain.NONE,
-                        Optional.of(new ReplicaCommand.Routed(0, false, Optional.empty(), 1))));
+                        Optional.of(new ReplicaCommand.Routed(0, false, Optional.empty(), 1, false))));
         got.expectMessage("next");
 
         assertThat(warnings()).singleElement().asString().contains("registered again");

@@ -108,7 +108,7 @@ final class ReplicaFixture implements AutoCloseable {
                 0,
                 CallContext.NONE,
                 CallChain.NONE,
-                Optional.of(new ReplicaCommand.Routed(0, false, Optional.empty(), messages.length))));
+                Optional.of(new ReplicaCommand.Routed(0, false, Optional.empty(), messages.length, false))));
     }
 
     /** The next message to the handle, apart from news of the pace. */

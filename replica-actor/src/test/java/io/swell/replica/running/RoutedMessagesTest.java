@@ -125,7 +125,7 @@ class RoutedMessagesTest {
                 0,
                 CallContext.NONE,
                 CallChain.NONE,
-                Optional.of(new Routed(after, forced, Optional.empty(), 1))));
+                Optional.of(new Routed(after, forced, Optional.empty(), 1, false))));
     }
 
     private void expectRefusal(long id, boolean draining) {

@@ -8,7 +8,6 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.UniqueAddress;
 import akka.cluster.typed.Cluster;
 import com.typesafe.config.Config;
@@ -20,7 +19,6 @@ import io.swell.handle.DeploymentHandle;
 import io.swell.handle.HandleActor;
 import io.swell.handle.HandleRegistry;
 import io.swell.handle.HandleThreads;
-import io.swell.handle.directory.CountReplicas;
 import io.swell.handle.directory.ReachabilitySource;
 import io.swell.handle.directory.ReplicaDirectoryActor;
 import io.swell.handle.reports.LoadRecorderActor;
@@ -68,6 +66,7 @@ import io.swell.shared.id.ProcessId;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.load.HoldUp;
 import io.swell.shared.load.LoadMeter;
+import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.load.ServiceTally;
 import io.swell.shared.measure.RouteTimes;
 import io.swell.shared.pauses.PauseWatch;
@@ -85,13 +84,11 @@ import io.swell.shared.timer.PreciseTimer;
 import io.swell.shared.transport.SampleCall;
 import java.io.File;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +98,6 @@ import org.jspecify.annotations.Nullable;
 public final class ProcessParts implements HandleRegistry {
 
     public static final String REPLICA_ROLE = "replica";
-    private static final Duration DIRECTORY_TIMEOUT = Duration.ofSeconds(5);
     private static final String CLUSTER_PROVIDER = "akka.cluster.ClusterActorRefProvider";
 
     private final ActorSystem<?> system;
@@ -272,11 +268,6 @@ public final class ProcessParts implements HandleRegistry {
                 .map(Path::getParent);
     }
 
-    /** Counts the replicas that this node's routers and handles use. */
-    public CompletionStage<CountReplicas.Counted> countReplicas() {
-        return AskPattern.ask(directory, CountReplicas::new, DIRECTORY_TIMEOUT, system.scheduler());
-    }
-
     public ActorRef<ControllerCommand> controller() {
         return controller;
     }
@@ -348,6 +339,11 @@ public final class ProcessParts implements HandleRegistry {
     @Override
     public void urgent(DeploymentId deployment) {
         pusher.tell(new MetricsPusherActor.NoteUrgency(deployment));
+    }
+
+    @Override
+    public void needs(RouterNeeds needs) {
+        pusher.tell(new ReadingsRelay.NoteNeeds(needs));
     }
 
     @Override

@@ -14,9 +14,6 @@ import akka.pattern.Patterns;
 import akka.routing.Broadcast;
 import akka.routing.GetRoutees;
 import akka.routing.Routees;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import org.awaitility.Awaitility;
 
 /** The messages that Akka's chapter on classic routing handles specially. */
 final class RoutingFeatures {
@@ -26,22 +23,8 @@ final class RoutingFeatures {
     static Feature broadcastsToAllActors() {
         return reacting((actor, message, trace) -> reply(actor, message))
                 .withActors(2)
-                .when(caller -> {
-                    awaitActors(caller, 2);
-                    caller.tell(new Broadcast("news"));
-                })
+                .when(caller -> caller.tell(new Broadcast("news")))
                 .shows("caller: news", "caller: news");
-    }
-
-    /** A router learns of its replicas one by one. */
-    private static void awaitActors(Caller caller, int number) {
-        Set<ActorRef> known = ConcurrentHashMap.newKeySet();
-        ActorRef census =
-                caller.spawn(props(caller.trace, (actor, any, trace) -> known.add(actor.getSender())), "census");
-        Awaitility.await().atMost(PATIENCE).until(() -> {
-            caller.router.tell(new Broadcast("anybody"), census);
-            return known.size() == number;
-        });
     }
 
     static Feature keepsABroadcastInOrder() {

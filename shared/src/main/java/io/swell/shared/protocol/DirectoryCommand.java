@@ -8,6 +8,7 @@ import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.routes.BroadcastHold;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import io.swell.shared.protocol.routes.RoutesPiece;
 import io.swell.shared.protocol.routes.RoutesReader;
@@ -81,7 +82,8 @@ public sealed interface DirectoryCommand {
      * @param maxQueuedRequests per handle; -1 for no limit
      * @param sloWait requests that wait longer count as late
      * @param mostBusyActors that may have messages of routers at a time; 0 for no limit
-     * @param atMaximum whether {@code max-replicas} run, so that no message should wait for a further one
+     * @param atMaximum whether {@code max-replicas} run or the actors are held, so that no message should wait for a further one
+     * @param hold whether a broadcast may go to the actors
      */
     record RoutingLimits(
             int maxOngoingRequests,
@@ -89,24 +91,33 @@ public sealed interface DirectoryCommand {
             Optional<Duration> sloWait,
             RoutingConfig routing,
             int mostBusyActors,
-            boolean atMaximum) {
+            boolean atMaximum,
+            BroadcastHold hold) {
 
         /** Limits under which all actors may be busy. */
         public RoutingLimits(
                 int maxOngoingRequests, int maxQueuedRequests, Optional<Duration> sloWait, RoutingConfig routing) {
-            this(maxOngoingRequests, maxQueuedRequests, sloWait, routing, 0, false);
+            this(maxOngoingRequests, maxQueuedRequests, sloWait, routing, 0, false, BroadcastHold.NONE);
         }
 
         public RoutingLimits withMostBusyActors(int most) {
             return most == mostBusyActors
                     ? this
-                    : new RoutingLimits(maxOngoingRequests, maxQueuedRequests, sloWait, routing, most, atMaximum);
+                    : new RoutingLimits(maxOngoingRequests, maxQueuedRequests, sloWait, routing, most, atMaximum, hold);
         }
 
         public RoutingLimits withAtMaximum(boolean is) {
             return is == atMaximum
                     ? this
-                    : new RoutingLimits(maxOngoingRequests, maxQueuedRequests, sloWait, routing, mostBusyActors, is);
+                    : new RoutingLimits(
+                            maxOngoingRequests, maxQueuedRequests, sloWait, routing, mostBusyActors, is, hold);
+        }
+
+        public RoutingLimits withHold(BroadcastHold other) {
+            return other == hold
+                    ? this
+                    : new RoutingLimits(
+                            maxOngoingRequests, maxQueuedRequests, sloWait, routing, mostBusyActors, atMaximum, other);
         }
 
         /** Limits with the default routing. */

@@ -159,11 +159,16 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         out.flag(routed.sender().isPresent());
         routed.sender().ifPresent(sender -> writeRef(sender, out));
         out.number(routed.messages());
+        out.flag(routed.broadcast());
     }
 
     private Routed readRouted(PackedInput in) {
         return new Routed(
-                in.number(), in.flag(), in.flag() ? Optional.of(readRef(in)) : Optional.empty(), (int) in.number());
+                in.number(),
+                in.flag(),
+                in.flag() ? Optional.of(readRef(in)) : Optional.empty(),
+                (int) in.number(),
+                in.flag());
     }
 
     private static void writeResponse(RequestCompleted response, PackedOutput out) {

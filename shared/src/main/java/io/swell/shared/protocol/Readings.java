@@ -9,6 +9,7 @@ import io.swell.shared.load.EdgeUse;
 import io.swell.shared.load.ErrorCounts;
 import io.swell.shared.load.HoldUp;
 import io.swell.shared.load.PoolReading;
+import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
@@ -26,6 +27,7 @@ import java.util.List;
  * @param edges those that have had calls since the last report
  * @param errors since the last report
  * @param holdUps since the last report
+ * @param routers since the last report
  */
 @InternalApi
 public record Readings(
@@ -43,11 +45,15 @@ public record Readings(
         List<ErrorCounts> errors,
 
         @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        List<HoldUp> holdUps)
+        List<HoldUp> holdUps,
+
+        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<RouterNeeds> routers)
         implements WireMessage {
 
     public static final Readings NONE = new Readings(
-            List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+            List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
+            List.of());
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public Readings {}
@@ -55,6 +61,7 @@ public record Readings(
     /** With nothing but hold-ups. */
     public static Readings of(List<HoldUp> holdUps) {
         return new Readings(
-                List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), holdUps);
+                List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), holdUps,
+                List.of());
     }
 }

@@ -188,15 +188,17 @@ public sealed interface ReplicaCommand {
      * What a router's message has beyond a request.
      *
      * @param after the id of the handle's request that the replica must take first; 0 for none. If it refuses that one, it refuses this one too
-     * @param forced whether the replica takes it even if it is full or drains. In a backlog that another node takes over, it marks a broadcast
+     * @param forced whether the replica takes it even if it is full or drains
      * @param sender for a classic actor
      * @param messages in the request, which is a {@link io.swell.shared.protocol.runs.MessageRun} if there are several
+     * @param broadcast whether it is one. A replica is not told so if the deployment has {@code stateless-broadcasts}
      */
     record Routed(
             @JsonInclude(Include.NON_DEFAULT) long after,
             @JsonInclude(Include.NON_DEFAULT) boolean forced,
             @JsonInclude(Include.NON_ABSENT) Optional<ActorRef<Object>> sender,
-            @JsonInclude(Include.NON_DEFAULT) int messages) {
+            @JsonInclude(Include.NON_DEFAULT) int messages,
+            @JsonInclude(Include.NON_DEFAULT) boolean broadcast) {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public Routed {}

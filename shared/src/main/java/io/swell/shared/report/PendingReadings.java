@@ -6,6 +6,7 @@ import io.swell.shared.load.EdgeUse;
 import io.swell.shared.load.ErrorCounts;
 import io.swell.shared.load.HoldUp;
 import io.swell.shared.load.PoolReading;
+import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.BacklogOffer;
 import io.swell.shared.protocol.CanaryReading;
@@ -34,7 +35,7 @@ import java.util.function.ToIntFunction;
 
 /**
  * Keeps the {@link Readings} of a process for its next report. Offers, canaries and the host's metrics are repeated until they are
- * acknowledged. Readings of servers and pools, unexplained requests, errors, hold-ups and edges describe a moment, and are sent once.
+ * acknowledged. Readings of servers and pools, unexplained requests, errors, hold-ups, needs and edges describe a moment, and are sent once.
  *
  * <p>A report has readings only if the one before it was acknowledged. Otherwise the controller may be gone or new, and the servers'
  * readings would be lost. Methods that return a {@code boolean} say whether the next report is urgent.
@@ -81,6 +82,7 @@ public final class PendingReadings {
     private final Map<EdgeMeter.Edge, EdgeUse> edges = new LinkedHashMap<>();
     private final Map<DeploymentId, ErrorCounts> errors = new LinkedHashMap<>();
     private final Map<DeploymentId, HoldUp> holdUps = new LinkedHashMap<>();
+    private final Map<DeploymentId, RouterNeeds> needs = new LinkedHashMap<>();
     private final List<HostMetrics> host = new ArrayList<>();
     private final PendingCanaries canaries = new PendingCanaries();
 
@@ -137,6 +139,11 @@ public final class PendingReadings {
         holdUps.merge(news.deployment(), news, HoldUp::plus);
     }
 
+    public boolean note(RouterNeeds news) {
+        needs.merge(news.deployment(), news, RouterNeeds::plus);
+        return news.awaitsAnswer();
+    }
+
     public void note(EdgeUse use) {
         edges.merge(new EdgeMeter.Edge(use.caller(), use.callee()), use, EdgeUse::plus);
     }
@@ -188,6 +195,8 @@ public final class PendingReadings {
         room -= failed.stream().mapToInt(PendingReadings::textBytes).sum();
         List<HoldUp> held = take(holdUps.values(), PendingReadings::textBytes, room / 2);
         room -= held.stream().mapToInt(PendingReadings::textBytes).sum();
+        List<RouterNeeds> needed = take(needs.values(), PendingReadings::textBytes, room / 2);
+        room -= needed.stream().mapToInt(PendingReadings::textBytes).sum();
         List<BacklogOffer> fitting = new ArrayList<>();
         for (DeploymentId deployment : changed) {
             BacklogOffer offer = offerOf(deployment);
@@ -202,7 +211,8 @@ public final class PendingReadings {
             host.forEach(tooLarge);
             host.clear();
         }
-        inFlight = new Readings(fitting, takeServers(), List.copyOf(host), counted, slow, used, called, failed, held);
+        inFlight = new Readings(
+                fitting, takeServers(), List.copyOf(host), counted, slow, used, called, failed, held, needed);
         inFlightSequence = part.sequence();
         return inFlight;
     }
@@ -224,10 +234,10 @@ public final class PendingReadings {
             errors.clear();
             holdUps.clear();
             changed.addAll(offers.keySet());
-            return !changed.isEmpty() || !servers.isEmpty() || canaries.areAny();
+            return !changed.isEmpty() || !servers.isEmpty() || canaries.areAny() || hasUrgentNeeds();
         }
         if (ack.sequence() != inFlightSequence) {
-            return false;
+            return hasUrgentNeeds();
         }
         for (BacklogOffer sent : inFlight.offers()) {
             if (sent.equals(offerOf(sent.deployment()))) {
@@ -237,7 +247,11 @@ public final class PendingReadings {
         host.removeAll(inFlight.host());
         canaries.confirm(inFlight.canaries());
         inFlight = Readings.NONE;
-        return hasLeftOutOffers;
+        return hasLeftOutOffers || hasUrgentNeeds();
+    }
+
+    private boolean hasUrgentNeeds() {
+        return needs.values().stream().anyMatch(RouterNeeds::awaitsAnswer);
     }
 
     private void withdrawStale(long nowNanos) {

@@ -14,6 +14,7 @@ import io.swell.shared.load.HoldUp;
 import io.swell.shared.load.LoadSnapshot;
 import io.swell.shared.load.PoolReading;
 import io.swell.shared.load.RouteUse;
+import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.load.ServiceTimes;
 import io.swell.shared.load.Unexplained;
 import io.swell.shared.protocol.ChangeAnswer.UnableNode;
@@ -184,7 +185,8 @@ final class WireSamples {
                                         List.of(new RouteUse("GET /books", 36, 0.4, 0.5, 0.7)))),
                                 List.of(new EdgeUse(ECHO, new DeploymentId("stock"), 9, 8, 70_000, 6_000)),
                                 List.of(new ErrorCounts(ECHO, 4, 3, 2, 1)),
-                                List.of(new HoldUp(ECHO, true, 7_000)))),
+                                List.of(new HoldUp(ECHO, true, 7_000)),
+                                List.of(new RouterNeeds(ECHO, true)))),
                 new ControllerCommand.SayGoodbye(PROCESS, Long.MAX_VALUE),
                 new ControllerCommand.TermRefused(new Term(3, -17)),
                 new ControllerCommand.HostReport(
@@ -351,7 +353,7 @@ final class WireSamples {
                         Map.of("tenant", "acme"),
                         "shop",
                         Map.of("accept-language", "de"),
-                        Optional.of(new ReplicaCommand.Routed(5, true, Optional.of(handle.unsafeUpcast()), 3)),
+                        Optional.of(new ReplicaCommand.Routed(5, true, Optional.of(handle.unsafeUpcast()), 3, true)),
                         ThreadContext.fromWire(Map.of("baggage", "tenant=acme")),
                         true),
                 new ReplicaCommand.Inquire(6, handle),
@@ -514,7 +516,7 @@ final class WireSamples {
                 blockedMillis > 0,
                 Optional.of(new Sickness(ServingState.STUCK, "it hangs")).filter(any -> blockedMillis > 0),
                 Optional.of(new MessageFindings(
-                                List.of("shop.Order (why)"), 2, List.of("shop.Ping"), List.of("shop.Upload")))
+                                List.of("shop.Order (why)"), 2, List.of("shop.Ping"), List.of("shop.Upload"), true))
                         .filter(any -> blockedMillis > 0),
                 blockedMillis > 0,
                 blockedMillis > 0,

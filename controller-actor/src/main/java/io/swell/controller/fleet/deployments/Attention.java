@@ -29,6 +29,7 @@ public final class Attention {
     private final TreeSet<Due> due =
             new TreeSet<>(Comparator.comparingLong(Due::atMicros).thenComparing(Due::deployment));
     private Set<DeploymentId> routingChanges = new LinkedHashSet<>();
+    private Set<DeploymentId> broadcasts = new LinkedHashSet<>();
     private Set<Question> questions = new LinkedHashSet<>();
     private Map<DeploymentId, List<Duration>> coldStarts = new HashMap<>();
 
@@ -70,6 +71,17 @@ public final class Attention {
     public Set<DeploymentId> takeRoutingChanges() {
         Set<DeploymentId> taken = routingChanges;
         routingChanges = new LinkedHashSet<>();
+        return taken;
+    }
+
+    /** An actor of the deployment has reported its first broadcast. */
+    public void hadBroadcast(DeploymentId deployment) {
+        broadcasts.add(deployment);
+    }
+
+    public Set<DeploymentId> takeBroadcasts() {
+        Set<DeploymentId> taken = broadcasts;
+        broadcasts = new LinkedHashSet<>();
         return taken;
     }
 

@@ -17,6 +17,7 @@ import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.routes.BroadcastHold;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -68,6 +69,7 @@ public final class DeploymentState {
     private int forgone;
 
     private IdleTerms idleTerms = IdleTerms.NONE;
+    private BroadcastHold broadcastHold = BroadcastHold.NONE;
     private Reservation reservation = Reservation.FULL;
     private int pending;
     private String shortage = "";
@@ -276,6 +278,28 @@ public final class DeploymentState {
         boolean isChange = !terms.equals(idleTerms);
         idleTerms = terms;
         return isChange;
+    }
+
+    public BroadcastHold broadcastHold() {
+        return broadcastHold;
+    }
+
+    /** A move that has begun ends: its new replica is one like the others. */
+    public void setBroadcastHold(BroadcastHold hold) {
+        broadcastHold = hold;
+        mover = null;
+        attention.touch(id);
+        attention.routingChanged(id);
+    }
+
+    /** Decides which replicas are {@linkplain Replica#isPinned pinned}. */
+    public void pin() {
+        replicas.forEach(replica -> replica.setPinned(replica.isServing() && broadcastHold != BroadcastHold.NONE));
+    }
+
+    /** Of the replicas that are needed, those for which nodes may be added. A broadcast waits for no further node. */
+    public int worthNodes(int needed) {
+        return broadcastHold == BroadcastHold.STARTING ? Math.min(needed, Math.max(1, placed())) : needed;
     }
 
     /** Marks an actor as idle, or as needed again. */

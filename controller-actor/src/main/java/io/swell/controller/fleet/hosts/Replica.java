@@ -58,6 +58,7 @@ public final class Replica {
     private boolean isOfRouters;
     private RouteeTraits routee = RouteeTraits.PLAIN;
     private boolean isIdle;
+    private boolean isPinned;
     private boolean isSilent;
     private @Nullable Sickness sickness;
     private long sickSinceMicros;
@@ -136,9 +137,9 @@ public final class Replica {
                 held,
                 neighbours,
                 isStarting(),
-                isServing() && !isIdle,
+                isServing() && (!isIdle || isPinned),
                 hasOutgrownHost,
-                isIdle && !drainsStuck(),
+                givesWay(),
                 !isServing());
     }
 
@@ -165,7 +166,7 @@ public final class Replica {
 
     /** It reserves more processors than its host was chosen for. */
     public void grow() {
-        hasGrown = true;
+        hasGrown = !isPinned;
     }
 
     public boolean hasGrown() {
@@ -250,6 +251,27 @@ public final class Replica {
         hasGrown = false;
         hasOutgrownHost = false;
         host.changed(this, before);
+    }
+
+    /** Whether it is an actor that Swell does not move or stop to balance or to save, even if it is idle. */
+    public boolean isPinned() {
+        return isPinned;
+    }
+
+    /** To be called by its deployment only. */
+    public void setPinned(boolean is) {
+        if (is != isPinned) {
+            Holding before = holding();
+            isPinned = is;
+            hasGrown = false;
+            hasOutgrownHost = false;
+            host.changed(this, before);
+        }
+    }
+
+    /** Whether other replicas can have its room. */
+    public boolean givesWay() {
+        return isIdle && !(isPinned && isServing()) && !drainsStuck();
     }
 
     /** Whether it starts or runs. */

@@ -21,6 +21,7 @@ import io.swell.controller.fleet.planning.StartLimit.Situation;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.protocol.routes.BroadcastHold;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
@@ -154,6 +155,7 @@ public final class DeploymentReconciler {
         }
         deployment.setMisfit(hosts.whyNeverFits(deployment.template().resources()));
         if (deployment.hasTarget()) {
+            deployment.pin();
             deployment.checkFit(now);
             retire(
                     deployment,
@@ -392,7 +394,10 @@ public final class DeploymentReconciler {
                 .filter(replica -> !replica.isIdle())
                 .forEach(replica -> byHost.merge(replica.host(), 1, Integer::sum));
         int most = byHost.values().stream().mapToInt(Integer::intValue).max().orElse(0);
-        if (most < 2 || !hosts.wasComplete() || !deployment.isSettled()) {
+        if (most < 2
+                || !hosts.wasComplete()
+                || !deployment.isSettled()
+                || deployment.broadcastHold() != BroadcastHold.NONE) {
             return false;
         }
         if (IdleActors.allStay(deployment) && (deployment.idleTerms().hasFloor() || IdleActors.room(deployment) <= 0)) {

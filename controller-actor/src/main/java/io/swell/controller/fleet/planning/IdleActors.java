@@ -10,6 +10,7 @@ import io.swell.controller.fleet.hosts.Replica;
 import io.swell.controller.load.slots.ActorCounts;
 import io.swell.controller.load.slots.IdleTerms;
 import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.protocol.routes.BroadcastHold;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -81,6 +82,7 @@ public final class IdleActors {
     public static boolean crowdOneNode(DeploymentState deployment, Hosts hosts) {
         ActorCounts actors = count(deployment);
         if (!deployment.idleTerms().hasFloor()
+                || deployment.broadcastHold() != BroadcastHold.NONE
                 || actors.nodes() != 1
                 || actors.all() < 2
                 || !deployment.idleTerms().keepsAll(actors)
@@ -105,14 +107,19 @@ public final class IdleActors {
         List<Replica> best = new ArrayList<>(VictimOrder.rank(idle));
         Collections.reverse(best);
         for (Replica actor : best) {
-            if (missing > 0
-                    && deployment.isCurrent(actor)
-                    && actor.host().takesReplicas()
-                    && (deployment.needsNoProcessors() || deployment.mayOverbook() || hasProcessors(actor, need))) {
+            if (missing > 0 && deployment.isCurrent(actor) && mayWake(actor, deployment, need)) {
                 deployment.setIdle(actor, false);
                 missing--;
             }
         }
+    }
+
+    /** A pinned actor must not be displaced by a new one. */
+    private static boolean mayWake(Replica actor, DeploymentState deployment, HostNeed need) {
+        return actor.isPinned()
+                ? !actor.host().isVacated()
+                : actor.host().takesReplicas()
+                        && (deployment.needsNoProcessors() || deployment.mayOverbook() || hasProcessors(actor, need));
     }
 
     private static boolean hasProcessors(Replica actor, HostNeed need) {
@@ -232,7 +239,7 @@ public final class IdleActors {
 
     private static List<Replica> idleOn(Host host) {
         List<Replica> idle = host.replicas();
-        idle.removeIf(it -> !it.isIdle() || it.drainsStuck());
+        idle.removeIf(it -> !it.givesWay());
         return idle;
     }
 }

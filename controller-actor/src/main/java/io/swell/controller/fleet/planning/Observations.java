@@ -62,6 +62,11 @@ public final class Observations {
         }
         replica.setBlockedMillis(observed.blockedMillis());
         replica.setOnlyLocal(observed.onlyLocal());
+        if (observed.findings().hadBroadcast()
+                && !replica.findings().hadBroadcast()
+                && observed.phase() == ReplicaPhase.RUNNING) {
+            attention.hadBroadcast(deployment.id());
+        }
         replica.setFindings(observed.findings());
         replica.setCycle(observed.cycle());
         boolean hasOtherWarmth = replica.setWarming(observed.isWarming());

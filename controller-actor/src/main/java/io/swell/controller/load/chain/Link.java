@@ -15,6 +15,9 @@ public record Link(DeploymentId deployment, Limit limit) {
         BUDGET,
         /** An operator has paused the scaling, set the replicas, or set {@code recommend-only}. */
         OPERATOR,
+        /** It holds its actors, so that none misses a broadcast. */
+        BROADCASTS,
+
         /** More replicas have failed to help. */
         BOTTLENECK,
         /** It answers nothing. */

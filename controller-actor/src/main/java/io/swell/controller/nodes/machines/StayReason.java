@@ -30,6 +30,7 @@ public record StayReason(Cause cause, Object subject) {
         // Its replicas cannot move.
         MOVES_ARE_OFF,
         UNSETTLED_REPLICAS,
+        PINNED_ACTORS,
         NO_RESOURCES,
         NO_ROOM,
         NO_ROOM_IN_ZONE,

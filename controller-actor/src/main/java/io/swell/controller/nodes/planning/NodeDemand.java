@@ -101,7 +101,7 @@ public record NodeDemand(int present, int wanted) {
                 host.resources(),
                 host.replicas().stream()
                         .filter(needsRoom)
-                        .map(replica -> new Held(replica.deployment(), replica.resources(), true))
+                        .map(replica -> new Held(replica.deployment(), replica.resources(), true, replica.isPinned()))
                         .toList(),
                 host.refusedVersions(),
                 host.handlers(),

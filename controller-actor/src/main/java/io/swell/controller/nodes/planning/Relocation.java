@@ -68,7 +68,9 @@ final class Relocation {
         for (Room room : from) {
             Map<DeploymentId, Double> cpu = cpuOfReplicas(room.member());
             for (Held replica : room.member().replicas()) {
-                if (replica.serving() && obstacle.isEmpty()) {
+                if (replica.serving() && replica.isPinned() && purpose == Purpose.SAVING) {
+                    obstacle = Optional.of(new StayReason(Cause.PINNED_ACTORS, replica.deployment()));
+                } else if (replica.serving() && obstacle.isEmpty()) {
                     add(replica.deployment(), cpu.getOrDefault(replica.deployment(), 0.0), room);
                 }
             }

@@ -126,7 +126,7 @@ class NodeDemandTest {
                 phase,
                 reachable,
                 offered,
-                Collections.nCopies(replicas, new Held(deployment(each, replicas, replicas), each, true)),
+                Collections.nCopies(replicas, new Held(deployment(each, replicas, replicas), each, true, false)),
                 Map.of(),
                 RegisteredHandlers.ANY,
                 Map.of(),

@@ -13,7 +13,6 @@ import akka.actor.Props;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.cluster.Cluster;
 import akka.routing.NoRouter;
 import akka.routing.RouterConfig;
 import com.typesafe.config.Config;
@@ -21,11 +20,9 @@ import io.swell.Swell;
 import io.swell.handle.SpawnedRouter;
 import io.swell.node.NodeMain;
 import io.swell.node.NodeRoles;
-import io.swell.node.ProcessParts;
 import io.swell.node.checks.LibraryVersions;
 import io.swell.node.checks.MissingCluster;
 import io.swell.replica.running.PoolEntries;
-import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.RouterEntry;
 import io.swell.shared.config.SwellSettings;
@@ -34,8 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -76,7 +71,7 @@ public final class ReplacedPools implements Extension {
     private final ExtendedActorSystem system;
     private final List<RouterEntry> entries;
     private final Map<String, Integer> sizes;
-    private final Map<String, AutoscalingConfig> scalings = new ConcurrentHashMap<>();
+
     private final Map<String, Registered> latest = new ConcurrentHashMap<>();
     private final Set<String> paths = ConcurrentHashMap.newKeySet();
     private final Set<List<String>> warned = ConcurrentHashMap.newKeySet();
@@ -122,10 +117,7 @@ public final class ReplacedPools implements Extension {
             prepare(entry);
             deployments.stream()
                     .filter(it -> it.id().name().equals(entry.deployment()))
-                    .forEach(it -> {
-                        scalings.put(entry.deployment(), it.autoscaling());
-                        warnOfOrder(entry, it);
-                    });
+                    .forEach(it -> warnOfOrder(entry, it));
         }
         if (config.getBoolean(STARTS) && !NodeMain.hasCreated(system.settings())) {
             Swell.node(system).start();
@@ -227,26 +219,6 @@ public final class ReplacedPools implements Extension {
                 .actor(deployment, Object.class, routees)
                 .start()
                 .router(deployment, Object.class);
-    }
-
-    /** Whether the actors run that the pool has without any load. */
-    CompletionStage<Boolean> haveFirstActorsStarted(ActorPath pool) {
-        var typed = Adapter.toTyped(system);
-        Optional<RouterEntry> entry = findEntry(pool);
-        AutoscalingConfig scaling =
-                entry.map(it -> scalings.get(it.deployment())).orElse(null);
-        if (scaling == null || !Swell.runsIn(typed)) { // the router fails at its start, and says why
-            return CompletableFuture.completedFuture(true);
-        }
-
-        boolean hasFloor = scaling.minReplicas() == 1
-                && !scaling.hasWrittenMinimumOfOne()
-                && Cluster.get(system).getSelfRoles().contains(ProcessParts.REPLICA_ROLE);
-        int size = hasFloor ? entry.get().size(system.settings().config()) : 0;
-        return Swell.get(typed)
-                .hasReplicas(
-                        entry.get().deployment(),
-                        (all, here) -> all >= scaling.maxReplicas() || (all >= scaling.minReplicas() && here >= size));
     }
 
     private RouterEntry entryOf(ActorPath pool) {

@@ -38,10 +38,10 @@ public final class SwellPool extends PoolBase {
     static final String CHILD = "swell";
 
     /** Akka opens a {@link Broadcast} and sends its content to all routees. Only for other messages does it ask {@link AsSent}. */
-    private record Front(StartGate gate) implements Routee {
+    private record Front(ActorRef router) implements Routee {
         @Override
         public void send(Object content, ActorRef sender) {
-            gate.tell(new Broadcast(content), sender);
+            router.tell(new Broadcast(content), sender);
         }
     }
 
@@ -50,7 +50,7 @@ public final class SwellPool extends PoolBase {
         @Override
         public Routee select(Object message, IndexedSeq<Routee> routees) {
             return !routees.isEmpty() && routees.head() instanceof Front front
-                    ? (opened, sender) -> front.gate.tell(message, sender)
+                    ? (opened, sender) -> front.router.tell(message, sender)
                     : NoRoutee$.MODULE$;
         }
     }
@@ -97,7 +97,7 @@ public final class SwellPool extends PoolBase {
         ReplacedPools pools = ReplacedPools.get(pool.system());
         ActorPath path = pool.self().path();
         ActorRef router = pool.actorOf(pools.routerOf(path, routees, withoutEffect()), CHILD);
-        Front front = new Front(new StartGate(router, pool.system(), () -> pools.haveFirstActorsStarted(path)));
+        Front front = new Front(router);
         pool.watchWith(router, new RemoveRoutee(front)); // the pool ends with its last routee
         return front;
     }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param unhandled the number of messages that the actors have left unhandled
  * @param unhandledClasses their classes
  * @param staying classes of messages that cannot reach another node, and so stay on their own; empty from a host of 0.11
+ * @param hadBroadcast whether an actor has got a broadcast
  */
 public record MessageFindings(
         List<String> unwatched,
@@ -22,12 +23,14 @@ public record MessageFindings(
         List<String> unhandledClasses,
 
         @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<String> staying) {
+        List<String> staying,
+
+        @JsonInclude(Include.NON_DEFAULT) boolean hadBroadcast) {
 
     /** Of the classes in each list. They are sent with each report of a replica. */
     private static final int MOST_NAMES = 3;
 
-    public static final MessageFindings NONE = new MessageFindings(List.of(), 0, List.of(), List.of());
+    public static final MessageFindings NONE = new MessageFindings(List.of(), 0, List.of(), List.of(), false);
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public MessageFindings {
@@ -46,7 +49,8 @@ public record MessageFindings(
                 unhandled + other.unhandled,
                 Stream.concat(unhandledClasses.stream(), other.unhandledClasses.stream())
                         .toList(),
-                Stream.concat(staying.stream(), other.staying.stream()).toList());
+                Stream.concat(staying.stream(), other.staying.stream()).toList(),
+                hadBroadcast || other.hadBroadcast);
     }
 
     /** The length of its texts. */

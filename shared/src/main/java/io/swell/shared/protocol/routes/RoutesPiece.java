@@ -59,7 +59,8 @@ public final class RoutesPiece {
             boolean http,
             boolean statelessBroadcasts,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) int mostBusyActors,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean atMaximum) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean atMaximum,
+            BroadcastHold hold) {
 
         static Trailer of(RoutingLimits limits) {
             RoutingConfig routing = limits.routing();
@@ -73,7 +74,8 @@ public final class RoutesPiece {
                     routing.http(),
                     routing.statelessBroadcasts(),
                     limits.mostBusyActors(),
-                    limits.atMaximum());
+                    limits.atMaximum(),
+                    limits.hold());
         }
 
         RoutingConfig routing() {
@@ -121,6 +123,7 @@ public final class RoutesPiece {
             if (!limits.routing().equals(RoutingConfig.DEFAULT)
                     || limits.mostBusyActors() > 0
                     || limits.atMaximum()
+                    || limits.hold() != BroadcastHold.NONE
                     || !warming.isEmpty()) {
                 CBOR.writeValue(bytes, Trailer.of(limits));
             }
@@ -149,7 +152,8 @@ public final class RoutesPiece {
                             ? columns.limits(RoutingConfig.DEFAULT)
                             : columns.limits(trailer.routing())
                                     .withMostBusyActors(trailer.mostBusyActors())
-                                    .withAtMaximum(trailer.atMaximum()),
+                                    .withAtMaximum(trailer.atMaximum())
+                                    .withHold(trailer.hold()),
                     values.nextToken() == null ? new BitSet() : BitSet.valueOf(values.getBinaryValue()));
         } catch (IOException e) {
             throw new IllegalArgumentException("routes cannot be read", e);

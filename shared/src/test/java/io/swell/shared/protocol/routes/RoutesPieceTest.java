@@ -44,8 +44,10 @@ class RoutesPieceTest {
 
     @Test
     void carriesTheLimitsOfActors() {
-        RoutingLimits limits =
-                new RoutingLimits(7, -1, Optional.empty()).withMostBusyActors(5).withAtMaximum(true);
+        RoutingLimits limits = new RoutingLimits(7, -1, Optional.empty())
+                .withMostBusyActors(5)
+                .withAtMaximum(true)
+                .withHold(BroadcastHold.HELD);
         RoutesPiece piece =
                 RoutesPiece.of(new DeploymentId("echo"), Availability.DEPLOYED, "", limits, true, List.of(), List.of());
 
