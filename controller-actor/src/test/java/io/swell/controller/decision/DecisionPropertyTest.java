@@ -30,7 +30,7 @@ class DecisionPropertyTest {
             int running = random.nextInt(4) == 0 ? random.nextInt(100) : state.target();
             int before = state.target();
             Decision decision = state.decide(
-                    Observations.uncounted(now, load / 2.0, load, integral, running, randomCoverage(random)));
+                    Observations.uncounted(now, load / 2.0, (double) load, integral, running, randomCoverage(random)));
             assertThat(state.target()).isBetween(config.minReplicas(), config.maxReplicas());
             assertThat(decision.target()).isEqualTo(state.target());
             assertThat(decision.desired()).isFinite().isNotNegative();
