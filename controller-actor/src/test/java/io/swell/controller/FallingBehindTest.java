@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Real reports in virtual time. A new controller needs 12 s for the snapshots of all processes, which is longer than any of them waits,
- * and keeps up with other reports. Version 0.8 has a plain mailbox, and its pushers take no late answer.
+ * and keeps up with other reports. The controls have a plain mailbox, or pushers that take no late answer.
  */
 class FallingBehindTest {
 

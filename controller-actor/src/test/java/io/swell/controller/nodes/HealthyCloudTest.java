@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The control: on a cloud that delivers, the rules for faults and prices order no more nodes and move no more replicas than version 0.3. */
+/** The control: on a cloud that delivers, the rules for faults and prices keep orders of nodes and moves of replicas within fixed limits. */
 class HealthyCloudTest {
 
     private static final String COMMON = """
@@ -22,9 +22,8 @@ class HealthyCloudTest {
 
     static final int SEEDS = 5;
 
-    /** For each cloud, what {@link #play} returns with the classes of version 0.3. */
-    private static final List<Counts> VERSION_03 =
-            List.of(new Counts(32, 131), new Counts(32, 131), new Counts(38, 137));
+    /** For each cloud, what {@link #play} returns without those rules. */
+    private static final List<Counts> LIMITS = List.of(new Counts(32, 131), new Counts(32, 131), new Counts(38, 137));
 
     /** @param starts of replicas; the targets are the same, so any more are moves */
     record Counts(int orders, int starts) {}
@@ -57,10 +56,10 @@ class HealthyCloudTest {
 
             assertThat(now.orders())
                     .as(CLOUDS.get(i))
-                    .isBetween(1, VERSION_03.get(i).orders());
+                    .isBetween(1, LIMITS.get(i).orders());
             assertThat(now.starts())
                     .as(CLOUDS.get(i))
-                    .isBetween(1, VERSION_03.get(i).starts());
+                    .isBetween(1, LIMITS.get(i).starts());
         }
     }
 }

@@ -107,7 +107,7 @@ class MeasuredHeapsTest {
         assertThat(cluster.platform().orders).isEqualTo(3);
     }
 
-    /** A host of version 0.5 divides what it has measured by replicas that it has not measured yet. */
+    /** This host divides what it has measured by replicas that it has not measured yet. */
     @Test
     void aSizeThatFallsWhileItsHostMeasuresIsNotBelieved() {
         PooledCluster cluster = start(1, List.of(300)).run(30);

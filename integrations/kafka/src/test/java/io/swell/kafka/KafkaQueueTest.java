@@ -517,7 +517,7 @@ public class KafkaQueueTest {
         assertThat(List.of(first.next().value(), second.next().value())).containsExactlyInAnyOrder("a", "b");
     }
 
-    /** The setting is the default of Kafka, and so of version 0.2. */
+    /** The setting is the default of Kafka. */
     @Test
     void sharesAGroupWithConsumersThatLackItsAssignor() throws Exception {
         Topic topic = cluster.topic(2);

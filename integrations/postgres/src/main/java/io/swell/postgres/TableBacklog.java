@@ -24,7 +24,7 @@ final class TableBacklog {
     /** Rows per statement: a few milliseconds. */
     private static final int PART = 2_500;
 
-    /** About a second's work. A table of version 0.2 may have many such rows, and they slow each take. */
+    /** About a second's work. A table may have many such rows, and they slow each take. */
     private static final int MOST_GIVEN_UP = 50_000;
 
     private static final int MOST_DEAD_COUNTED = 1_000_000;
