@@ -22,6 +22,21 @@ case class Line(sku: Sku, count: Long) {
   @transient lazy val label: String = sku.text + count
 }
 
+case class Basket(prices: List[Long]) {
+  lazy val total: Long = prices.sum
+  @transient lazy val dearest: Long = prices.max
+  @transient var coupon: String = ""
+}
+
+class LazyValues {
+  val line: Line = { val it = Line(Sku("a"), 2); require(it.label.nonEmpty); it }
+  val basket: Basket = { val it = Basket(List(1L, 2L)); require(it.total > it.dearest); it }
+}
+
+class TransientValues {
+  val basket: Basket = { val it = Basket(List(1L)); it.coupon = "SPRING"; it }
+}
+
 object Day extends Enumeration {
   val Mon = Value
   val Tue = Value(7, "Tuesday")

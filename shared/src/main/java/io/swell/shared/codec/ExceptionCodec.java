@@ -94,13 +94,18 @@ final class ExceptionCodec implements Codec {
             throw ValueRefusal.of(value.getClass(), "it is optional here");
         }
         out.enter(value, ValueWriter.Created.FROM_PARTS);
-        codecs.of(Form.class).write(formOf((Throwable) value, MOST_CAUSES, !out.isInException()), out);
+        // One failure among the replies must not tie all later messages to their node.
+        boolean onlyWhole = out.onlyWhole() && out.onlyDeclared();
+        codecs.of(Form.class).write(formOf((Throwable) value, MOST_CAUSES, !out.isInException(), onlyWhole), out);
         out.leave();
     }
 
     /** One within the fields of another goes without its own, which may lead back. */
-    private Form formOf(Throwable failure, int causes, boolean withFields) {
+    private Form formOf(Throwable failure, int causes, boolean withFields, boolean onlyWhole) {
         Class<?> type = failure.getClass();
+        if (onlyWhole && !COMMON.containsValue(type)) {
+            codecs.classes().sending(type, true);
+        }
         Throwable cause = causes == 0 ? null : failure.getCause();
         return new Form(
                 Stream.<Class<?>>iterate(type, it -> it != Object.class, Class::getSuperclass)
@@ -109,24 +114,27 @@ final class ExceptionCodec implements Codec {
                 failure.getMessage(),
                 ExceptionCopies.messageFor(type, failure),
                 JdkExceptions.baseOf(type).map(it -> it.argumentsOf(failure)).orElse(null),
-                withFields ? encodedFields(failure) : Map.of(),
+                withFields ? encodedFields(failure, onlyWhole) : Map.of(),
                 Stream.of(failure.getStackTrace())
                         .limit(MOST_FRAMES)
                         .map(at ->
                                 new Frame(at.getClassName(), at.getMethodName(), at.getFileName(), at.getLineNumber()))
                         .toList(),
-                cause == null ? null : formOf(cause, causes - 1, withFields));
+                cause == null ? null : formOf(cause, causes - 1, withFields, onlyWhole));
     }
 
-    private Map<String, byte[]> encodedFields(Throwable failure) {
+    private Map<String, byte[]> encodedFields(Throwable failure, boolean onlyWhole) {
         Map<String, byte[]> encoded = new LinkedHashMap<>();
         for (Field field : fieldsOf(failure.getClass())) {
             try {
-                ValueWriter out = ValueWriter.inException(codecs);
+                ValueWriter out = ValueWriter.inException(codecs, onlyWhole);
                 codecs.of(field.getGenericType()).write(field.get(failure), out);
                 encoded.put(keyOf(field), out.wire().finish());
             } catch (IllegalAccessException | IOException | ValueRefusal leftOut) {
-                // The receiver must learn of the failure, not of a field.
+                // Otherwise the receiver must learn of the failure, not of a field.
+                if (onlyWhole) {
+                    throw ValueRefusal.because(leftOut, "written").in("." + field.getName());
+                }
             }
         }
         return encoded;

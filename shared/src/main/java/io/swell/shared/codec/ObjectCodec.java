@@ -36,6 +36,8 @@ final class ObjectCodec implements Codec {
     private final SerialHooks hooks;
     private final @Nullable CollectionCodec elements;
     private final @Nullable NamedConstants constants;
+    private final UnsentFields unsent;
+    private final @Nullable Field signal;
 
     /** Creates the object before its fields are read; null if the creator must run. */
     private final @Nullable Constructor<?> empty;
@@ -48,7 +50,8 @@ final class ObjectCodec implements Codec {
             SentFields fields,
             @Nullable CollectionCodec elements,
             @Nullable Constructor<?> empty,
-            @Nullable Creator creator) {
+            @Nullable Creator creator,
+            ValueCodecs codecs) {
         this.type = type;
         this.hooks = SerialHooks.of(type);
         this.fields = fields;
@@ -56,6 +59,8 @@ final class ObjectCodec implements Codec {
         this.constants = elements == null ? NamedConstants.of(type) : null;
         this.empty = empty;
         this.creator = creator;
+        this.unsent = new UnsentFields(type, fields, empty, creator, codecs);
+        this.signal = SharedObjects.signalOf(type).orElse(null);
     }
 
     /** The codec of a concrete class outside the JDK, which may be a refusal. */
@@ -86,14 +91,14 @@ final class ObjectCodec implements Codec {
         CollectionCodec elements = kind == null ? null : new CollectionCodec(kind, type, codecs);
         Optional<Creator> explicit = Creators.explicit(raw, fields);
         if (explicit.isPresent()) {
-            return new ObjectCodec(raw, fields, elements, null, explicit.get());
+            return new ObjectCodec(raw, fields, elements, null, explicit.get(), codecs);
         } else if (plain.isPresent()) {
-            return new ObjectCodec(raw, fields, elements, plain.get(), null);
+            return new ObjectCodec(raw, fields, elements, plain.get(), null, codecs);
         }
         Creator named = Creators.withNamedParameters(raw, fields).orElse(null);
         boolean needsConstructor = hasTransient && !hooks.restoresItself();
         if (named != null && (needsConstructor || fields.all().stream().anyMatch(SentField::isIgnoredInJson))) {
-            return new ObjectCodec(raw, fields, elements, null, named);
+            return new ObjectCodec(raw, fields, elements, null, named, codecs);
         } else if (needsConstructor) {
             return new Refusing(
                     raw,
@@ -102,7 +107,7 @@ final class ObjectCodec implements Codec {
                                     raw, "add one without parameters, or compile it with javac -parameters"));
         }
         Constructor<?> ofJava = (kind == null ? Object.class : base).getConstructor();
-        return new ObjectCodec(raw, fields, elements, Creators.runningOnly(ofJava, raw), named);
+        return new ObjectCodec(raw, fields, elements, Creators.runningOnly(ofJava, raw), named, codecs);
     }
 
     /** The transient fields of an abstract class of the JDK, such as {@code AbstractMap}, are caches. */
@@ -155,7 +160,10 @@ final class ObjectCodec implements Codec {
         if (!out.beginObject(value, empty == null ? Created.FROM_PARTS : Created.FIRST)) {
             return;
         }
-        fields.write(value, out);
+        List<SentField> leftOut = fields.write(value, out);
+        if (out.onlyWhole()) {
+            requireWhole(value, leftOut);
+        }
         if (constants != null && !out.isInspecting()) {
             fields.writeConstant(constants.nameOf(value), out);
         }
@@ -170,6 +178,15 @@ final class ObjectCodec implements Codec {
             out.endKind(kind);
         }
         out.leave();
+    }
+
+    private void requireWhole(Object value, List<SentField> leftOut) throws IOException {
+        if (signal != null) {
+            throw new ValueRefusal(
+                            "is volatile, and a copy would not be shared with the sender; send changes as messages")
+                    .in("." + signal.getName());
+        }
+        unsent.requireSame(value, leftOut);
     }
 
     /** Only a constructor can set a comparator, a capacity, an access order or defaults. */

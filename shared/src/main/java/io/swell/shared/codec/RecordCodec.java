@@ -20,6 +20,7 @@ final class RecordCodec implements Codec {
     private final Constructor<?> canonical;
     private final int[] places;
     private final SerialHooks hooks;
+    private final UnsentFields unsent;
 
     RecordCodec(JavaType type, ValueCodecs codecs) throws NoSuchMethodException {
         RecordComponent[] components = type.getRawClass().getRecordComponents();
@@ -32,6 +33,8 @@ final class RecordCodec implements Codec {
         this.canonical = this.type.getDeclaredConstructor(
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
         canonical.setAccessible(true);
+        this.unsent =
+                new UnsentFields(this.type, fields, null, new Creators.Creator(canonical, fields, places), codecs);
     }
 
     @Override
@@ -52,7 +55,10 @@ final class RecordCodec implements Codec {
     @Override
     public void write(Object value, ValueWriter out) throws IOException {
         out.enter(value, ValueWriter.Created.FROM_PARTS);
-        fields.write(value, out);
+        List<SentField> leftOut = fields.write(value, out);
+        if (out.onlyWhole()) {
+            unsent.requireSame(value, leftOut);
+        }
         out.leave();
     }
 

@@ -52,6 +52,7 @@ final class SentField {
     private final JavaType owner;
     private final ValueCodecs codecs;
     private final List<Annotation> annotations;
+    private final boolean isCache;
     private volatile @Nullable Way way;
     private volatile @Nullable Callable<@Nullable Object> empty;
     private volatile JacksonForms.@Nullable Property byJackson;
@@ -66,6 +67,7 @@ final class SentField {
         this.owner = owner;
         this.codecs = codecs;
         this.annotations = annotationsOf(field);
+        this.isCache = isIgnoredInJson() && Caches.isOne(field);
     }
 
     /** All that are not transient, of the class and then of its superclasses outside the JDK. */
@@ -212,13 +214,14 @@ final class SentField {
         return known;
     }
 
-    void write(Object of, ValueWriter out) {
+    /** Returns false if it has left out a value that the receiver may miss. */
+    boolean write(Object of, ValueWriter out) {
         try {
             Way chosen = way();
             Object value = get(of);
             if (chosen == Way.LEFT_OUT || (chosen == Way.IF_POSSIBLE && value != null && !out.canWrite(value, codec))) {
                 out.wire().omitField();
-                return;
+                return value == null || isCache;
             }
             if (chosen == Way.BY_JACKSON && value != null && out.isInspecting()) {
                 out.passOver(value);
@@ -229,9 +232,16 @@ final class SentField {
             } else {
                 codec.write(value, out);
             }
+            return true;
         } catch (Exception e) {
             throw ValueRefusal.because(e, "written").in(step);
         }
+    }
+
+    /** Its value as a receiver would get it. */
+    @Nullable
+    Object copyFrom(Object of) throws IOException {
+        return codec.fromBytes(codec.toBytes(get(of), false));
     }
 
     /** Begins before the value. Returns {@link SentFields#ABSENT} if the sender has left it out. */

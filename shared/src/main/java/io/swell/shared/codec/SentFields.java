@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,10 +79,15 @@ final class SentFields {
         return fields.stream().flatMap(field -> field.asPart().stream()).toList();
     }
 
-    void write(Object of, ValueWriter out) {
+    /** Returns the fields whose values it has left out. */
+    List<SentField> write(Object of, ValueWriter out) {
+        List<SentField> leftOut = List.of();
         for (SentField field : fields) {
-            field.write(of, out);
+            if (!field.write(of, out)) {
+                leftOut = Stream.concat(leftOut.stream(), Stream.of(field)).toList();
+            }
         }
+        return leftOut;
     }
 
     /** Follows the fields; null for an object that is no constant. */

@@ -76,6 +76,11 @@ final class SerialHooks {
         return writeReplace == null && !readObjects.isEmpty();
     }
 
+    /** Whether its own code completes or replaces the copy. */
+    boolean setsTransientFields() {
+        return restoresItself() || readResolve != null;
+    }
+
     /** Whether {@code writeReplace} must run at the sender, since it may read transient fields. */
     boolean needsReplacement() {
         return hasTransient && writeReplace != null;

@@ -49,12 +49,13 @@ public final class TypeCodec {
      * @param sent the class that arrives, or whose conversion applies
      * @param kind null if the value is written without one
      * @param isDeclared whether the application had named the class by then
+     * @param isShared whether it is one of the {@link SharedObjects}, and the application has no conversion for it
      */
     private record Variant(
-            Class<?> actual, Class<?> sent, @Nullable Kind kind, boolean isDeclared, Codec codec) {
+            Class<?> actual, Class<?> sent, @Nullable Kind kind, boolean isDeclared, boolean isShared, Codec codec) {
 
         Variant(Class<?> actual, Codec codec) {
-            this(actual, actual, null, true, codec);
+            this(actual, actual, null, true, false, codec);
         }
     }
 
@@ -87,10 +88,17 @@ public final class TypeCodec {
      * Writes a value for another process.
      *
      * @param onlyDeclared whether to refuse classes that this process does not declare, as another one with the same code would
-     * @throws ValueRefusal if it would not arrive whole
+     * @throws ValueRefusal if it cannot be sent
      */
     public byte[] toBytes(@Nullable Object value, boolean onlyDeclared) throws IOException {
         ValueWriter out = new ValueWriter(codecs, onlyDeclared);
+        write(value, out);
+        return out.wire().finish();
+    }
+
+    /** The same, but it also refuses a value whose copy would lack what a field holds, or has {@link SharedObjects}. */
+    public byte[] toWholeBytes(@Nullable Object value, boolean onlyDeclared) throws IOException {
+        ValueWriter out = ValueWriter.whole(codecs, onlyDeclared);
         write(value, out);
         return out.wire().finish();
     }
@@ -152,7 +160,9 @@ public final class TypeCodec {
                 return;
             }
             Variant variant = variantOf(value.getClass());
-            if (variant.kind == null) {
+            if (variant.isShared && out.onlyWhole()) {
+                throw SharedObjects.refusal(variant.actual);
+            } else if (variant.kind == null) {
                 writeContent(value, variant.codec, out);
                 return;
             } else if (!variant.isDeclared) {
@@ -200,11 +210,12 @@ public final class TypeCodec {
         Class<?> sent = codecs.classSent(actual, boxed);
         Codec codec = codecOf(sent);
         boolean isImplied = sent == impliedClass();
+        boolean isShared = SharedObjects.isOne(actual) && !codecs.isConvertedByApplication(actual);
         if (byToken.contains(sent) || codec instanceof Codec.Refusing || (isImplied && codec.shape() == Shape.PLAIN)) {
-            return new Variant(actual, codec);
+            return new Variant(actual, actual, null, true, isShared, codec);
         }
         Kind kind = new Kind(codec.shape(), isImplied, KnownClasses.nameOf(sent), codec.fieldNames());
-        return new Variant(actual, sent, kind, isImplied || codecs.classes().isDeclared(sent), codec);
+        return new Variant(actual, sent, kind, isImplied || codecs.classes().isDeclared(sent), isShared, codec);
     }
 
     Class<?> impliedClass() {

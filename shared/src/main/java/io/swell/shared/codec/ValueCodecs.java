@@ -183,6 +183,13 @@ public final class ValueCodecs implements ValueTypes {
         return converted.computeIfAbsent(type, it -> conversionOf(it).isPresent());
     }
 
+    /** Whether the application has said how this class is copied. */
+    boolean isConvertedByApplication(Class<?> type) {
+        return conversionOf(type)
+                .filter(it -> conversions.containsValue(it) && !builtIn.contains(it))
+                .isPresent();
+    }
+
     /** That of the class, or else of its nearest abstract supertype. */
     public Optional<Conversion> conversionOf(Class<?> type) {
         return Optional.ofNullable(conversions.get(type))

@@ -38,6 +38,7 @@ final class ValueWriter {
 
     private final ValueCodecs codecs;
     private final boolean isInspecting;
+    private boolean onlyWhole;
     private ValueOutput wire;
     private boolean onlyDeclared;
     private boolean isTrial;
@@ -63,9 +64,16 @@ final class ValueWriter {
         return new ValueWriter(codecs, true, true);
     }
 
+    /** For a value that need not travel, and so may not lose anything. */
+    static ValueWriter whole(ValueCodecs codecs, boolean onlyDeclared) {
+        ValueWriter out = new ValueWriter(codecs, onlyDeclared);
+        out.onlyWhole = true;
+        return out;
+    }
+
     /** For one field of an exception. */
-    static ValueWriter inException(ValueCodecs codecs) {
-        ValueWriter out = new ValueWriter(codecs, false);
+    static ValueWriter inException(ValueCodecs codecs, boolean onlyWhole) {
+        ValueWriter out = onlyWhole ? whole(codecs, true) : new ValueWriter(codecs, false);
         out.isInException = true;
         return out;
     }
@@ -99,6 +107,11 @@ final class ValueWriter {
     /** Whether a class that this process does not declare is refused, as another process with the same code would refuse it. */
     boolean onlyDeclared() {
         return onlyDeclared;
+    }
+
+    /** Whether a value is refused if its copy would lack a field, or would no longer be shared. The write after a trial finds that. */
+    boolean onlyWhole() {
+        return onlyWhole && !isTrial;
     }
 
     void beginKind(Kind kind) throws IOException {

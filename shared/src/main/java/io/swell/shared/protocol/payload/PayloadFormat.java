@@ -112,10 +112,17 @@ public final class PayloadFormat implements Extension {
         /** Another process, which may know more classes than this one declares. */
         ANY_CODE,
         /** A process with the same code, which knows only the classes that the code declares; or this one in its place. */
-        SAME_CODE;
+        SAME_CODE,
+        /** As {@link #ANY_CODE}, for a value that may lose nothing. */
+        ANY_CODE_WHOLE,
+        /** As {@link #SAME_CODE}, for a value that may lose nothing. */
+        SAME_CODE_WHOLE;
 
         byte[] bytesOf(@Nullable Object value, TypeCodec codec) throws IOException {
-            return codec.toBytes(value, this == SAME_CODE);
+            return switch (this) {
+                case ANY_CODE, SAME_CODE -> codec.toBytes(value, this == SAME_CODE);
+                case ANY_CODE_WHOLE, SAME_CODE_WHOLE -> codec.toWholeBytes(value, this == SAME_CODE_WHOLE);
+            };
         }
     }
 
@@ -304,6 +311,19 @@ public final class PayloadFormat implements Extension {
                 : Payload.of(value);
     }
 
+    /** The same for a router's message. One whose copy would lose something is not copied, since it would stay in this process. */
+    public Payload localMessage(Object message) throws NotSerializableException {
+        if (!copiesLocalValues) {
+            return Payload.of(message);
+        }
+        try {
+            return Payload.fromWire(encode(message, Receiver.SAME_CODE_WHOLE, WireFormat.PACKED));
+        } catch (NotSerializableException stays) {
+            local(message); // a test must still find a message that cannot be sent at all
+            return Payload.of(message);
+        }
+    }
+
     /**
      * As much of a run as fits into one request. Either all of its messages are encoded {@link Payload}s, or none.
      *
@@ -313,17 +333,25 @@ public final class PayloadFormat implements Extension {
     public PackedRun.Front pack(MessageRun run, boolean staysHere) throws NotSerializableException {
         return staysHere && !copiesLocalValues
                 ? new PackedRun.Front(Payload.of(run), run.size())
-                : PackedRun.write(run, this, staysHere ? Receiver.SAME_CODE : Receiver.ANY_CODE, refs());
+                : PackedRun.write(run, this, staysHere ? Receiver.SAME_CODE_WHOLE : Receiver.ANY_CODE, refs());
     }
 
-    /** As {@link #pack} for another process, which knows only the classes that this one declares. */
+    /**
+     * As {@link #pack}, for messages that can stay in this process instead. It takes only those that arrive whole at a process which knows
+     * the classes that this one declares.
+     */
     public PackedRun.Front packDeclared(MessageRun run) throws NotSerializableException {
-        return PackedRun.write(run, this, Receiver.SAME_CODE, refs());
+        return PackedRun.write(run, this, Receiver.SAME_CODE_WHOLE, refs());
     }
 
     /** The same for one message. */
     public Payload encodeDeclared(Object message) throws NotSerializableException {
-        return Payload.packed(encode(message, Receiver.SAME_CODE, WireFormat.PACKED));
+        return Payload.packed(encode(message, Receiver.SAME_CODE_WHOLE, WireFormat.PACKED));
+    }
+
+    /** For another process, unless the copy would lose something. */
+    public Encoded encodeWhole(Object value) throws NotSerializableException {
+        return encode(value, Receiver.ANY_CODE_WHOLE);
     }
 
     private ActorRefResolver refs() {

@@ -50,6 +50,15 @@ class ScalaValuesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aTransientFieldKeepsAMessageAtHomeUnlessItIsLazy(int version) {
+        assertThat(Sample.ofScala("LazyValues", version)).allSatisfy(it -> systems.writer.encodeWhole(it.value()));
+        assertThat(Sample.ofScala("TransientValues", version))
+                .allSatisfy(it -> assertThatThrownBy(() -> systems.writer.encodeWhole(it.value()))
+                        .hasMessageContaining("coupon is transient"));
+    }
+
     @Test
     void enumsOfScala3Arrive() throws Exception {
         assertWhole(Sample.ofScala("Enums", 3));
