@@ -307,6 +307,8 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             dispatcher.slotOffered(offer.replica(), offer.othersWait(), now);
         } else if (command instanceof HandleCommand.PaceChanged changed) {
             replies.paceChanged(changed.replica(), changed.pace(), now);
+        } else if (command instanceof HandleCommand.KeepMessages keep) {
+            replicaMessages.keep(keep);
         } else {
             return false;
         }

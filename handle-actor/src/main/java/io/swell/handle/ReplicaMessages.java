@@ -161,14 +161,12 @@ final class ReplicaMessages implements ReplicaSender {
             return encoded;
         }
         if (isLocal(replica)) {
-            return format.local(request);
+            return single.isMessage() ? format.localMessage(request) : format.local(request);
         }
         if (!single.isMessage() || !mayStay(single.run().first())) {
             return Payload.of(request).encode(serialization, WireFormat.PACKED);
         }
-        String why = unsendable == null
-                ? null
-                : unsendable.whyUnreadable(request, replica.path().address());
+        String why = whyItIsKept(single.run().first(), replica);
         if (why != null) {
             throw new NotSerializableException(why);
         }
@@ -208,13 +206,42 @@ final class ReplicaMessages implements ReplicaSender {
     }
 
     private List<RoutedMessage> readableFront(List<RoutedMessage> messages, ActorRef<ReplicaCommand> replica) {
-        UnsendableClasses known = unsendable;
-        return known == null
+        return unsendable == null
                 ? messages
                 : messages.stream()
-                        .takeWhile(it ->
-                                known.whyUnreadable(it.content(), replica.path().address()) == null)
+                        .takeWhile(it -> whyItIsKept(it, replica) == null)
                         .toList();
+    }
+
+    /** Null unless earlier messages of its class speak against this replica. For its replies, it stays only if a local actor can take it. */
+    private @Nullable String whyItIsKept(RoutedMessage message, ActorRef<ReplicaCommand> replica) {
+        if (unsendable == null) {
+            return null;
+        }
+        String why = unsendable.whyRepliesLose(message.content());
+        return why != null
+                        && !message.isOvertaken()
+                        && routes.replicas().replicas().stream().anyMatch(it -> it.isHere() && it.isUsable())
+                ? why
+                : unsendable.whyUnreadable(message.content(), replica.path().address());
+    }
+
+    void keep(HandleCommand.KeepMessages request) {
+        unsendableClasses().hadLossyReply(request.type(), request.why());
+    }
+
+    @Override
+    public boolean mustStay(RoutedMessage message) {
+        Object content = message.content();
+        if (!mayStay(message) || format.hasAkkaSerializer(content.getClass())) {
+            return false;
+        }
+        try {
+            format.encodeDeclared(content);
+            return false;
+        } catch (Throwable e) { // also from the message's own methods
+            return true;
+        }
     }
 
     @Override

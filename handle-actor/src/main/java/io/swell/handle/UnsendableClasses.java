@@ -29,6 +29,9 @@ final class UnsendableClasses {
     /** Classes that this process can read and another cannot, with that one's error. */
     private final Map<AtNode, String> unknown = new HashMap<>();
 
+    /** The names of classes with a reply that has not arrived whole, and why. */
+    private final Map<String, String> withLossyReplies = new HashMap<>();
+
     private final Set<Class<?>> logged = new HashSet<>();
     private final Set<AtReplica> reported = new HashSet<>();
 
@@ -58,6 +61,16 @@ final class UnsendableClasses {
         } catch (Throwable e) { // also errors of the message's class or serializer
             return ReplicaMessages.message(e);
         }
+    }
+
+    void hadLossyReply(String type, String why) {
+        withLossyReplies.putIfAbsent(type, why);
+    }
+
+    /** Null unless a reply to a message of its class has not arrived whole. */
+    @Nullable
+    String whyRepliesLose(Object message) {
+        return withLossyReplies.get(message.getClass().getName());
     }
 
     /** To be called when the routes have changed. A node that comes back may have other code. */

@@ -38,6 +38,7 @@ class HandleProtocolTest {
                 new RequestRefused(1, HandleBench.id("r1"), false, false),
                 new RequestUnknown(1),
                 new HandleCommand.PaceChanged(HandleBench.id("r1"), new ReplicaPace(ServingState.FULL, 0, 1, false)),
+                new HandleCommand.KeepMessages("type", "why"),
                 new HandleCommand.Cancel(new HandleCommand.Ticket()),
                 new HandleCommand.SlotOffered(HandleBench.id("r1"), false),
                 new DirectoryNotice.ReplicaEnded(HandleBench.id("r1")),

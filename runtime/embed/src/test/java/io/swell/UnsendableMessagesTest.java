@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.AbstractActor;
 import akka.actor.ExtendedActorSystem;
+import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
@@ -22,6 +23,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -44,6 +46,26 @@ class UnsendableMessagesTest {
 
     /** Whether it can travel depends on its content. */
     record Parcel(int number, Object content) implements Job {}
+
+    static final class Voucher implements Job {
+        int number;
+        transient int discount;
+
+        Voucher() {}
+
+        Voucher(int number, int discount) {
+            this.number = number;
+            this.discount = discount;
+        }
+
+        @Override
+        public int number() {
+            return number;
+        }
+    }
+
+    /** Its reply is a voucher with a discount. */
+    record Claim(int number, ActorRef<Voucher> replyTo) implements Job {}
 
     /** Its serializer reads it only on the first node. */
     record Newer(int number) implements Job {}
@@ -92,6 +114,9 @@ class UnsendableMessagesTest {
 
         void add(Job job, boolean isHere) {
             (isHere ? here : there).add(job);
+            if (job instanceof Claim claim) {
+                claim.replyTo().tell(new Voucher(claim.number(), 10));
+            }
             if (isHere && job.equals(BLOCK)) {
                 gate.join();
             }
@@ -136,9 +161,9 @@ class UnsendableMessagesTest {
                 knows-newer = %b
                 swell.cluster.state-folder = null
                 swell.deployment-defaults { resources.cpu = 0.05, max-ongoing-requests = 1, autoscaling.max-replicas = 2 }
-                swell.deployments { typed {}, classic {}, newer {}, even {} }
+                swell.deployments { typed {}, classic {}, newer {}, even {}, lossy {}, claims {} }
                 """.formatted(isHere ? seed : 0, seed, isHere)));
-        for (String name : List.of("typed", "newer", "even")) {
+        for (String name : List.of("typed", "newer", "even", "lossy", "claims")) {
             Seen its = seenBy(name);
             node = node.actor(
                     name,
@@ -192,7 +217,39 @@ class UnsendableMessagesTest {
         awaitStatus("even", Even.class.getName());
     }
 
-    private void play(String deployment, int sendable, IntFunction<Job> jobs) {
+    @Test
+    void whatWouldNotArriveWholeStaysWhileOthersOfItsClassTravel() {
+        AtomicInteger counter = new AtomicInteger();
+
+        play("lossy", COUNT / 3, number -> switch (number % 3) {
+            case 0 -> new Voucher(number, 10);
+            case 1 -> new Parcel(number, List.of(counter));
+            default -> new Voucher(number, 0);
+        });
+
+        assertThat(numbersIn(seenBy("lossy").there)).allMatch(number -> number % 3 == 2);
+        awaitStatus("lossy", Parcel.class.getName() + ", " + Voucher.class.getName());
+    }
+
+    @Test
+    void aReplyThatIsNotWholeArrivesAndKeepsLaterMessagesOfItsClassAtHome() {
+        Seen its = seenBy("claims");
+        ActorRef<Job> router = routerWithBlockedActorHere("claims");
+        TestProbe<Voucher> caller = TestProbe.create(sender.system());
+
+        router.tell(new Claim(0, caller.ref()));
+        assertThat(caller.receiveMessage(PATIENCE).discount).isZero();
+        // The other node's request precedes its receipt, which frees its only slot.
+        IntStream.rangeClosed(1, 5).forEach(number -> router.tell(new Claim(number, caller.ref())));
+        router.tell(new Plain(6));
+        await().atMost(PATIENCE).until(() -> numbersIn(its.there).contains(6));
+        its.gate.complete(null);
+
+        assertThat(caller.receiveSeveralMessages(5, PATIENCE)).allMatch(it -> it.discount == 10);
+        awaitStatus("claims", Claim.class.getName());
+    }
+
+    private ActorRef<Job> routerWithBlockedActorHere(String deployment) {
         Seen its = seenBy(deployment);
         ActorRef<Job> router =
                 sender.system().systemActorOf(sender.router(deployment, Job.class), deployment, Props.empty());
@@ -216,6 +273,12 @@ class UnsendableMessagesTest {
             router.tell(BLOCK);
             return its.here.contains(BLOCK);
         });
+        return router;
+    }
+
+    private void play(String deployment, int sendable, IntFunction<Job> jobs) {
+        Seen its = seenBy(deployment);
+        ActorRef<Job> router = routerWithBlockedActorHere(deployment);
 
         IntStream.range(0, COUNT).mapToObj(jobs).forEach(router::tell);
         await().atMost(PATIENCE)

@@ -268,6 +268,10 @@ final class Backlog {
         return size == run.size() ? run : List.copyOf(run.subList(0, size));
     }
 
+    Stream<RoutedMessage> messages() {
+        return Stream.concat(Stream.ofNullable(head()).map(it -> it.call().run().first()), behindHead.stream());
+    }
+
     /** Sends no more messages to replicas. */
     void hold(long now) {
         way = Way.HELD;

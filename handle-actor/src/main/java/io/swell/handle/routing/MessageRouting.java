@@ -149,7 +149,7 @@ public final class MessageRouting {
      * if some of the messages may have to stay in this process.
      */
     public Optional<HeldBacklog> holdBacklog(long now) {
-        if (others.share() > 0 || backlog.staying.hasHadAny()) {
+        if (others.share() > 0 || backlog.staying.hasAny(backlog.messages())) {
             return Optional.empty();
         }
         backlog.hold(now);

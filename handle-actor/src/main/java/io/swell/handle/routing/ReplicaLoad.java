@@ -375,7 +375,7 @@ public final class ReplicaLoad {
     }
 
     /** Whether it takes requests when it has room. */
-    boolean isUsable() {
+    public boolean isUsable() {
         return nodeState == NodeState.REACHABLE && !draining;
     }
 

@@ -24,6 +24,9 @@ public interface ReplicaSender {
     /** A replica in another process could not read the message. {@link #execute} should fail for the next one that is like it. */
     void wasUnreadable(RoutedMessage message, ReplicaId replica, String error);
 
+    /** Whether a message that has not been sent would prove to be for the actors of this process. It costs as much as sending it. */
+    boolean mustStay(RoutedMessage message);
+
     /** Reports a message that cannot reach another process, and waits for this replica. */
     void stays(RoutedMessage message, ReplicaId keeper, String why);
 

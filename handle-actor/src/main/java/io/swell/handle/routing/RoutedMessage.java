@@ -117,6 +117,11 @@ public final class RoutedMessage {
         return copy;
     }
 
+    /** Whether a later message of its router has gone to any replica. */
+    public boolean isOvertaken() {
+        return source.latestSent > number;
+    }
+
     CallChain chain() {
         return nesting == null ? CallChain.NONE : nesting.chain();
     }

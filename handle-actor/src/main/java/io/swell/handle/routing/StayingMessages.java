@@ -4,6 +4,7 @@ import io.swell.shared.protocol.RequestOutcome.Failure;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,9 @@ final class StayingMessages {
         this.sender = sender;
     }
 
-    boolean hasHadAny() {
+    /** Whether it has had any, or one is among these messages, which have never been sent. */
+    boolean hasAny(Stream<RoutedMessage> waiting) {
+        hasHadAny = hasHadAny || waiting.anyMatch(sender::mustStay);
         return hasHadAny;
     }
 

@@ -97,6 +97,11 @@ class DrivenHandle implements ReplicaSender, CallListener {
     public void wasUnreadable(RoutedMessage message, ReplicaId replica, String error) {}
 
     @Override
+    public boolean mustStay(RoutedMessage message) {
+        return false;
+    }
+
+    @Override
     public void stays(RoutedMessage message, ReplicaId keeper, String why) {}
 
     @Override

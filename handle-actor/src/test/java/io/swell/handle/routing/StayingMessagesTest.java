@@ -86,6 +86,18 @@ class StayingMessagesTest {
     }
 
     @Test
+    void aNodeThatStopsKeepsABacklogWithOneThatWasNeverTried() {
+        Story story = new Story(SLOW, here, far);
+        story.isUnsendable = number -> number == 30;
+        story.send(30);
+        story.routing.holdBacklog(0).orElseThrow().release(0);
+
+        story.send(2);
+
+        assertThat(story.routing.holdBacklog(0)).isEmpty();
+    }
+
+    @Test
     void aNodeThatStopsGivesThemToItsOwnActors() {
         Story story = new Story(SLOW, here, far);
         story.isUnsendable = number -> true;
@@ -263,6 +275,11 @@ class StayingMessagesTest {
                     messages.stream()
                             .takeWhile(it -> isHere || !isUnsendable.test((Integer) it.content()))
                             .count());
+        }
+
+        @Override
+        public boolean mustStay(RoutedMessage message) {
+            return isUnsendable.test((Integer) message.content());
         }
 
         @Override

@@ -99,33 +99,33 @@ final class ReplyFields {
      * @param isShared false if it has just been decoded
      */
     @Nullable
-    Object withStandIns(Object message, boolean isShared, RouteeReplies replies, Consumer<@Nullable Throwable> onReply)
+    Object withStandIns(Object message, boolean isShared, ReplyWay way, Consumer<@Nullable Throwable> onReply)
             throws IllegalAccessException {
         if (!isShared && !(message instanceof Record)) {
             for (int index : refs) {
                 Field field = fields.get(index);
-                field.set(message, standIn(index, field.get(message), replies, onReply));
+                field.set(message, standIn(index, field.get(message), way, onReply));
             }
             return message;
         }
-        if (copier == null || !(copier.isValue() || replies.hasAkkaSerializer(message.getClass()))) {
+        if (copier == null || !(copier.isValue() || way.replies().hasAkkaSerializer(message.getClass()))) {
             return null;
         }
         @Nullable Object[] values = copier.valuesOf(message);
         for (int index : refs) {
-            values[index] = standIn(index, values[index], replies, onReply);
+            values[index] = standIn(index, values[index], way, onReply);
         }
         return copier.createExactly(values);
     }
 
     private @Nullable Object standIn(
-            int index, @Nullable Object ref, RouteeReplies replies, Consumer<@Nullable Throwable> onReply) {
+            int index, @Nullable Object ref, ReplyWay way, Consumer<@Nullable Throwable> onReply) {
         if (ref == null || !WatchedReplyTo.canWatch(ref) || Arrays.binarySearch(replyTos, index) < 0) {
-            return WatchedReplyTo.unwatched(ref, replies);
+            return WatchedReplyTo.unwatched(ref, way);
         }
         return ref instanceof ActorRef<?> typed
-                ? WatchedReplyTo.of(typed, replies, onReply)
-                : WatchedReplyTo.of((akka.actor.ActorRef) ref, replies, onReply);
+                ? WatchedReplyTo.of(typed, way, onReply)
+                : WatchedReplyTo.of((akka.actor.ActorRef) ref, way, onReply);
     }
 
     /** The fields of a message from JSON that are for replies, and have no reference. */

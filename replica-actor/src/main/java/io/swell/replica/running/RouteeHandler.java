@@ -14,6 +14,7 @@ import io.swell.replica.Routee;
 import io.swell.replica.factory.HandlerTypes;
 import io.swell.replica.pace.Visit.Until;
 import io.swell.replica.running.Delivery.Letter;
+import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.ReplicaCommand.Routed;
 import io.swell.shared.protocol.hosts.RouteeTraits;
@@ -113,6 +114,8 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     public CompletionStage<Done> handle(Object request, RequestContext context) {
         Execute execute = context instanceof ActiveRequest own ? own.execute() : null;
         boolean isShared = execute == null || execute.request().local() != null;
+        ActorRef<HandleCommand> farHandle =
+                execute == null || execute.replyTo().path().address().hasLocalScope() ? null : execute.replyTo();
         MessageRun run = request instanceof MessageRun several
                 ? several
                 : MessageRun.ofOne(
@@ -124,8 +127,12 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
                 .deliver(
                         context,
                         run.size(),
-                        (i, onReply) ->
-                                letterOf(run.message(i), isShared, routee.isClassic() ? run.sender(i) : null, onReply));
+                        (i, onReply) -> letterOf(
+                                run.message(i),
+                                isShared,
+                                farHandle,
+                                routee.isClassic() ? run.sender(i) : null,
+                                onReply));
     }
 
     /**
@@ -141,7 +148,7 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         ActorRef<Object> sender = routee.isClassic() ? replyTo : null;
         context.onAbandoned(() -> reply.completeExceptionally(ActorInbox.noReply()));
         return actor.inbox()
-                .deliver(context, 1, (i, onReply) -> letterOf(message, false, sender, onReply))
+                .deliver(context, 1, (i, onReply) -> letterOf(message, false, null, sender, onReply))
                 .whenComplete((done, failure) -> {
                     if (failure != null || !awaitsReply) {
                         reply.complete(Done.done());
@@ -154,13 +161,19 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     /** Watches the {@code replyTo} that the program has named, or else all references to which a reply may go. */
     @SuppressWarnings("unchecked") // its class has been checked
     private Letter letterOf(
-            Object sent, boolean isShared, @Nullable ActorRef<Object> sender, Consumer<@Nullable Throwable> onReply)
+            Object sent,
+            boolean isShared,
+            @Nullable ActorRef<HandleCommand> farHandle,
+            @Nullable ActorRef<Object> sender,
+            Consumer<@Nullable Throwable> onReply)
             throws UnreadableRequest, IllegalAccessException {
         if (!messageType.isInstance(sent)) {
             throw new UnreadableRequest("its actor takes " + messageType.getName() + ", not "
                     + sent.getClass().getName());
         }
-        RouteeReplies way = Objects.requireNonNull(replies);
+        ReplyWay way = new ReplyWay(
+                Objects.requireNonNull(replies),
+                farHandle == null ? null : new ReplyWay.Origin(sent.getClass(), farHandle));
         Routee.ReplyTo<M> named = routee.replyToOf((M) sent).orElse(null);
         if (named != null) {
             note(sent, null);

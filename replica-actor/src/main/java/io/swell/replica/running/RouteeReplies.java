@@ -59,6 +59,7 @@ final class RouteeReplies {
     private final BiConsumer<String, String> found;
     private final Map<Class<?>, ReplyClass> classes = new ConcurrentHashMap<>();
     private final ReplyOutbox outbox;
+    private final StayRequests stayRequests;
     private final TraceLimit warnings = new TraceLimit();
 
     /** @param found gets the name of a class and why it cannot be sent, once */
@@ -68,6 +69,7 @@ final class RouteeReplies {
         this.format = PayloadFormat.get(system);
         this.channel = PayloadChannel.get(system);
         this.outbox = channel.newOutbox(deployment);
+        this.stayRequests = new StayRequests(channel);
         this.found = found;
     }
 
@@ -77,7 +79,7 @@ final class RouteeReplies {
 
     /** Returns why the reply cannot be sent to another node, or null. A local recipient gets it in any case. */
     @Nullable
-    Throwable send(Object reply, ActorRef recipient, ActorRef sender) {
+    Throwable send(Object reply, ActorRef recipient, ActorRef sender, ReplyWay.@Nullable Origin origin) {
         Object content = withoutOptions(EncodedReply.Wrapper.of(reply).open(reply));
         ReplyClass type = classOf(content);
         if (!(recipient instanceof RemoteActorRef)) {
@@ -85,12 +87,16 @@ final class RouteeReplies {
             recipient.tell(reply, sender);
             return finding;
         }
+        ReplyWay.Origin home = origin != null && origin.isNodeOf(recipient) ? origin : null;
         EncodedReply encoded;
         try {
             encoded = !type.isLeftToAkka || needsLargeFrame(content, recipient)
-                    ? encode(reply)
+                    ? encode(reply, home)
                     : withCause(reply, recipient);
         } catch (NotSerializableException | RuntimeException | LinkageError e) {
+            if (home != null) {
+                stayRequests.ask(home, "its reply " + Failures.message(e));
+            }
             giveUp(reply, recipient, sender);
             return report(type, Failures.message(e));
         }
@@ -188,16 +194,29 @@ final class RouteeReplies {
             return null;
         }
         try {
-            return encode(reply);
+            return encode(reply, null);
         } catch (NotSerializableException | RuntimeException | LinkageError leftToAkka) {
             return null;
         }
     }
 
-    private EncodedReply encode(Object reply) throws NotSerializableException {
-        EncodedReply encoded = EncodedReply.of(reply, deployment, format);
+    /** @param home null unless later messages could stay on the recipient's node */
+    private EncodedReply encode(Object reply, ReplyWay.@Nullable Origin home) throws NotSerializableException {
+        EncodedReply encoded = home == null || stayRequests.hasAsked(home)
+                ? EncodedReply.of(reply, deployment, format)
+                : encodeChecked(reply, home);
         requireFitting(encoded.size());
         return encoded;
+    }
+
+    /** A copy that loses something is still better than no reply. */
+    private EncodedReply encodeChecked(Object reply, ReplyWay.Origin home) throws NotSerializableException {
+        try {
+            return EncodedReply.whole(reply, deployment, format);
+        } catch (NotSerializableException e) {
+            stayRequests.ask(home, "its reply " + Failures.message(e));
+            return EncodedReply.of(reply, deployment, format);
+        }
     }
 
     private @Nullable Throwable judge(ReplyClass type) {

@@ -26,11 +26,11 @@ import scala.util.DynamicVariable;
 final class WatchedReplyTo extends ForwardingRef {
 
     private final InternalActorRef original;
-    private final RouteeReplies replies;
+    private final ReplyWay replies;
     private volatile @Nullable Consumer<@Nullable Throwable> onReply;
 
     private WatchedReplyTo(
-            InternalActorRef original, RouteeReplies replies, @Nullable Consumer<@Nullable Throwable> onReply) {
+            InternalActorRef original, ReplyWay replies, @Nullable Consumer<@Nullable Throwable> onReply) {
         this.replies = replies;
         this.original = original;
         this.onReply = onReply;
@@ -42,7 +42,7 @@ final class WatchedReplyTo extends ForwardingRef {
     }
 
     /** The reference, typed or classic, such that it takes replies without an Akka serializer. They are not noted. */
-    static @Nullable Object unwatched(@Nullable Object ref, RouteeReplies replies) {
+    static @Nullable Object unwatched(@Nullable Object ref, ReplyWay replies) {
         if (ref instanceof ActorRefAdapter<?> typed && Adapter.toClassic(typed) instanceof RemoteActorRef) {
             return of(typed, replies, null);
         }
@@ -50,13 +50,12 @@ final class WatchedReplyTo extends ForwardingRef {
     }
 
     /** @param onReply gets the error that a reply reports, or null; replies that come together may each call it */
-    static <R> ActorRef<R> of(
-            ActorRef<R> original, RouteeReplies replies, @Nullable Consumer<@Nullable Throwable> onReply) {
+    static <R> ActorRef<R> of(ActorRef<R> original, ReplyWay replies, @Nullable Consumer<@Nullable Throwable> onReply) {
         return Adapter.toTyped(of(Adapter.toClassic(original), replies, onReply));
     }
 
     static akka.actor.ActorRef of(
-            akka.actor.ActorRef original, RouteeReplies replies, @Nullable Consumer<@Nullable Throwable> onReply) {
+            akka.actor.ActorRef original, ReplyWay replies, @Nullable Consumer<@Nullable Throwable> onReply) {
         if (undisguised(original) instanceof WatchedReplyTo earlier) {
             earlier.note(null);
             return new WatchedReplyTo(earlier.original, replies, onReply).disguised();

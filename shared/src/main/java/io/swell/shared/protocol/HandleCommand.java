@@ -170,6 +170,9 @@ public sealed interface HandleCommand {
     /** The pace of a replica has changed between its answers. It also answers an {@link ReplicaCommand.Inquire} for the id 0. */
     record PaceChanged(ReplicaId replica, ReplicaPace pace) implements HandleCommand, WireMessage {}
 
+    /** A reply to a router's message of this class has not arrived whole, so the actors of the router's own node should get later ones. */
+    record KeepMessages(String type, String why) implements HandleCommand, WireMessage {}
+
     /**
      * A replica that had refused a request of this process, or asked it to wait, reserves a free slot for it for a
      * moment. Answered with an {@link ReplicaCommand.Execute} or a {@link ReplicaCommand.DeclineSlot}.

@@ -64,15 +64,20 @@ public record EncodedReply(
 
     public static EncodedReply of(Object reply, DeploymentId deployment, PayloadFormat format)
             throws NotSerializableException {
-        Wrapper wrapper = Wrapper.of(reply);
+        return of(reply, format.encode(Wrapper.of(reply).open(reply)), deployment, format);
+    }
+
+    /** The same, but it refuses a reply whose copy would lose something. */
+    public static EncodedReply whole(Object reply, DeploymentId deployment, PayloadFormat format)
+            throws NotSerializableException {
+        return of(reply, format.encodeWhole(Wrapper.of(reply).open(reply)), deployment, format);
+    }
+
+    private static EncodedReply of(Object reply, Encoded content, DeploymentId deployment, PayloadFormat format)
+            throws NotSerializableException {
         Throwable cause = causeOf(reply);
         return new EncodedReply(
-                deployment,
-                wrapper,
-                format.encode(wrapper.open(reply)),
-                cause == null ? null : format.encode(cause),
-                null,
-                0);
+                deployment, Wrapper.of(reply), content, cause == null ? null : format.encode(cause), null, 0);
     }
 
     /** The exception in one of Akka's classes for a failure; null for any other reply, and for a mere text. */

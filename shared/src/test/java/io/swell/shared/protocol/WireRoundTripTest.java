@@ -204,6 +204,7 @@ class WireRoundTripTest {
                         prefix
                                 + "HandleCommand$RequestCompleted[requestId, response, inLine, streaming, waitedMicros, nodeLoad, receipt]",
                         prefix + "HandleCommand$PaceChanged[replica, pace]",
+                        prefix + "HandleCommand$KeepMessages[type, why]",
                         prefix
                                 + "HandleCommand$RequestFailed[requestId, errorType, message, inLine, crashed, thrown, waitedMicros]",
                         prefix + "HandleCommand$RequestRefused[requestId, replica, draining, inLine, kept, missing]",
