@@ -32,7 +32,7 @@ final class DueTimer {
             return;
         }
         cancel();
-        long delayNanos = Math.min(LONGEST_DELAY_NANOS, Math.max(0, dueNanos - nowNanos));
+        long delayNanos = Math.clamp(dueNanos - nowNanos, 0, LONGEST_DELAY_NANOS);
         atNanos = nowNanos + delayNanos;
         running = context.scheduleOnce(Duration.ofNanos(delayNanos), context.getSelf(), new Due(atNanos));
     }

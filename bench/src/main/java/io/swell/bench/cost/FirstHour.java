@@ -149,11 +149,8 @@ public final class FirstHour implements Bench {
 
     /** From 0.3 nodes to 3.2 and back, in straight lines between these seconds. */
     private static IntToDoubleFunction hill(double rises, double isUp, double falls, double isDown) {
-        return at -> 0.3
-                + 2.9
-                        * Math.max(
-                                0,
-                                Math.min(1, Math.min((at - rises) / (isUp - rises), (isDown - at) / (isDown - falls))));
+        return at ->
+                0.3 + 2.9 * Math.clamp(Math.min((at - rises) / (isUp - rises), (isDown - at) / (isDown - falls)), 0, 1);
     }
 
     @Override

@@ -120,7 +120,7 @@ final class LookBackWindow {
 
     /** How much of the look-back period was watched until {@code nowMicros}. */
     long watchedMicros(long nowMicros) {
-        return hasSamples ? Math.max(0, Math.min(nowMicros - firstMicros, lookBackMicros)) : 0;
+        return hasSamples ? Math.clamp(nowMicros - firstMicros, 0, lookBackMicros) : 0;
     }
 
     /** Reads the window. */

@@ -464,7 +464,7 @@ final class CpuReservations {
     }
 
     private static double stepOf(double share) {
-        return STEPS * Math.log(Math.max(0, Math.min(1, share))) / Math.log(2);
+        return STEPS * Math.log(Math.clamp(share, 0, 1)) / Math.log(2);
     }
 
     /**

@@ -96,9 +96,7 @@ record Window(ReplicaPace pace, long tripNanos, int credit, int size) {
 
     private int runByPace() {
 
-        return size == 0 || pace.turnNanos() == 0
-                ? 1
-                : (int) Math.max(1, Math.min(LONGEST_RUN, RUN_NANOS / pace.turnNanos()));
+        return size == 0 || pace.turnNanos() == 0 ? 1 : Math.clamp(RUN_NANOS / pace.turnNanos(), 1, LONGEST_RUN);
     }
 
     /** Whether so many open requests keep a quick actor busy, and the next answer will take no longer than a run. */

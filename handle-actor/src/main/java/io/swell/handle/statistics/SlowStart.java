@@ -61,15 +61,14 @@ public final class SlowStart {
         double weight = Math.min(WEIGHT, 2.0 / window); // or chance would keep halving a large window
         slowness = Math.min(MOST_SLOWNESS, slowness * Math.pow(ratio / slowness, weight));
         leastSlowness = Math.min(leastSlowness, slowness);
-        window =
-                slowness <= KEEPS_UP ? Math.max(window, Math.min(window + 1, 2 * concurrent)) : Math.max(1, window / 2);
+        window = slowness <= KEEPS_UP ? Math.clamp(2 * concurrent, window, window + 1) : Math.max(1, window / 2);
     }
 
     private void begin(long usualNanos) {
         if (!knowsUsual && usualNanos > 0) {
             knowsUsual = true;
             slowness = Math.min(FIRST_SLOWNESS, 1 + FIRST_DELAY_NANOS / (double) usualNanos);
-            window = (int) Math.max(1, Math.min(Integer.MAX_VALUE / 2, usualNanos / FIRST_PACE_NANOS));
+            window = Math.clamp(usualNanos / FIRST_PACE_NANOS, 1, Integer.MAX_VALUE / 2);
         }
     }
 

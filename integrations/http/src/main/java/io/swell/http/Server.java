@@ -39,8 +39,7 @@ final class Server implements HttpEndpoint {
     static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
     /** Handlers need most of the processors. */
-    private static final int THREADS =
-            Math.max(1, Math.min(8, Runtime.getRuntime().availableProcessors() / 2));
+    private static final int THREADS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 8);
 
     /** Limits a socket's send buffer. The default grows to megabytes, which hides whether a slow client still reads. */
     private static final int SEND_BUFFER_BYTES = 256 * 1_024;

@@ -132,7 +132,7 @@ final class StreamResponse implements Flow.Subscriber<SplitJson> {
             int average = 1 + unwritten.stream().mapToInt(bytes -> bytes.length).sum() / elements;
             write("", false).addListener(written -> {
                 underWay -= elements;
-                fillWindow(Math.max(1, Math.min(MOST_UNDER_WAY, WINDOW_BYTES / average)));
+                fillWindow(Math.clamp(WINDOW_BYTES / average, 1, MOST_UNDER_WAY));
             });
         }
     }

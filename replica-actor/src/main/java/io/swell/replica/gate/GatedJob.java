@@ -138,7 +138,7 @@ public final class GatedJob implements CallWaits.Threads {
         waits = !computes && (wasWaiting || (activity == Activity.WAITS && kind.seemsShort()));
         wasWaiting = !computes;
         computedNanos += computes ? nanos : 0;
-        double weight = (double) nanos / Math.max(1, Math.min(MEAN_NANOS, nowNanos - begunNanos));
+        double weight = (double) nanos / Math.clamp(nowNanos - begunNanos, 1, MEAN_NANOS);
         share += Math.min(1, weight) * ((computes ? 1 : 0) - share);
     }
 

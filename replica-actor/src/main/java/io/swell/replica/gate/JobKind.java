@@ -35,8 +35,7 @@ final class JobKind {
     void ended(GatedJob job, long nowNanos) {
         ended++;
         // The first one has loaded classes, so the second takes its place.
-        endedBytes +=
-                ((double) job.allocatedBytes - endedBytes) / (double) Math.max(1, Math.min(JOBS_IN_MEAN, ended - 1));
+        endedBytes += ((double) job.allocatedBytes - endedBytes) / (double) Math.clamp(ended - 1, 1L, JOBS_IN_MEAN);
         runningBytes = 0;
         longShare = job.isLong ? job.lifelongShare(nowNanos) : 0;
         longJobs -= job.isLong ? 1 : 0;

@@ -39,7 +39,7 @@ public final class JvmThreads {
          */
         public double overhead(double process, double deployments, double borrowed) {
             double causes = Math.max(deployments, java - Math.max(0, commonPool - borrowed));
-            return causes == 0 ? 1 : Math.max(1, Math.min(MOST_OVERHEAD, (process - compiler) / causes));
+            return causes == 0 ? 1 : Math.clamp((process - compiler) / causes, 1, MOST_OVERHEAD);
         }
     }
 

@@ -76,9 +76,7 @@ final class ActorProbe extends ForwardingRef {
         boolean isNext = current != null && current != before;
         long pauseNanos = (System.nanoTime() - beganNanos) / PAUSES_IN_WAIT;
         CompletableFuture.delayedExecutor(
-                        Math.max(SHORTEST_PAUSE_NANOS, Math.min(LONGEST_PAUSE_NANOS, pauseNanos)),
-                        NANOSECONDS,
-                        Runnable::run)
+                        Math.clamp(pauseNanos, SHORTEST_PAUSE_NANOS, LONGEST_PAUSE_NANOS), NANOSECONDS, Runnable::run)
                 .execute(() -> poll(cell, beganNanos, isNext ? current : before, isNext ? left - 1 : left));
     }
 

@@ -161,7 +161,7 @@ public final class ThreadsOnDemand extends AbstractExecutorService {
             }
             if (taken == takenBeforeWatch) {
                 // The estimate doubles while all threads block, or half of a burst would start one task at a time.
-                typicalNanos = Math.max(PATIENCE_NANOS, Math.min(LONGEST_GUESS_NANOS, 2 * typicalNanos));
+                typicalNanos = Math.clamp(2 * typicalNanos, PATIENCE_NANOS, LONGEST_GUESS_NANOS);
             }
             busy++;
         }

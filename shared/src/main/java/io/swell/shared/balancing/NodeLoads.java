@@ -90,7 +90,7 @@ public final class NodeLoads {
 
     /** The report of a node whose work needs so many CPUs, in percent. */
     public static int report(double neededCpus, double cpus) {
-        return (int) Math.max(1, Math.min(HIGHEST_PERCENT, Math.round(100 * neededCpus / cpus)));
+        return Math.clamp(Math.round(100 * neededCpus / cpus), 1, HIGHEST_PERCENT);
     }
 
     /** For a new replica. All replicas of a node must give the same object, and the node is remembered while that is in use. */

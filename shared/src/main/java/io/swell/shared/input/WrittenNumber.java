@@ -23,7 +23,7 @@ public final class WrittenNumber {
      */
     public static BigDecimal parse(String text) {
         BigDecimal number = new BigDecimal(requireShort(text));
-        int scale = Math.max(-LARGEST_EXPONENT, Math.min(LARGEST_EXPONENT, number.scale()));
+        int scale = Math.clamp(number.scale(), -LARGEST_EXPONENT, LARGEST_EXPONENT);
         return scale == number.scale() ? number : new BigDecimal(number.unscaledValue(), scale);
     }
 

@@ -20,7 +20,7 @@ public final class WaitHistogram {
     /** Index of the bucket that counts a wait. */
     public static int bucket(long waitedNanos) {
         int quarter = (Float.floatToRawIntBits(waitedNanos / 1e6f) >>> OTHER_BITS) - FIRST_QUARTER;
-        return Math.max(0, Math.min(1 + quarter, BUCKETS - 1));
+        return Math.clamp(1 + quarter, 0, BUCKETS - 1);
     }
 
     /** Adds the counts of another histogram, from the first bucket on; the last ones may be missing. */

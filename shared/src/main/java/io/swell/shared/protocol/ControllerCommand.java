@@ -227,7 +227,7 @@ public sealed interface ControllerCommand {
 
         /** Adds two finite values; the result is finite too. */
         public static double add(double one, double other) {
-            return Math.max(-Double.MAX_VALUE, Math.min(Double.MAX_VALUE, one + other));
+            return Math.clamp(one + other, -Double.MAX_VALUE, Double.MAX_VALUE);
         }
 
         /** With the value of one replica more. */

@@ -115,7 +115,7 @@ public final class DeploymentMeters {
     /** Sets the load at which each meter makes a report urgent. */
     void watchGrowth(double factor) {
         for (LoadMeter meter : meters.values()) {
-            meter.setEdge((int) Math.min(Integer.MAX_VALUE, Math.max(SMALLEST_EDGE, factor * meter.ongoing())));
+            meter.setEdge((int) Math.clamp(factor * meter.ongoing(), SMALLEST_EDGE, Integer.MAX_VALUE));
         }
     }
 }

@@ -115,7 +115,7 @@ public record Conditions(
     public static int warmReplicas(Trace trace, int slots) {
         double last = Math.max(1, trace.arrival(trace.size() - 1));
         double busy = trace.busySlots(last < 2 * WARM_FROM ? 0 : WARM_FROM, Math.min(last, WARM_TO));
-        return (int) Math.max(1, Math.min(Integer.MAX_VALUE, Math.ceil(busy / (0.5 * slots))));
+        return (int) Math.clamp(Math.ceil(busy / (0.5 * slots)), 1, Integer.MAX_VALUE);
     }
 
     public double coldStartSeconds() {

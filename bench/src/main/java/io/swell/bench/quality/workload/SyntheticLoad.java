@@ -88,6 +88,6 @@ public final class SyntheticLoad {
     private static double night(int second) {
         double minute = second / (double) MINUTE;
         double awake = minute < 50 ? 1 - (minute - 20) / 10 : (minute - 80) / 10;
-        return 0.2 + 19.8 * Math.max(0, Math.min(1, awake));
+        return 0.2 + 19.8 * Math.clamp(awake, 0, 1);
     }
 }

@@ -41,13 +41,13 @@ final class Allowance {
     double caution(double allowed, double ageSeconds) {
         double trust = ageSeconds / (ageSeconds + TRUST_SECONDS);
         double spent = 1 - trust + trust * (curable() + BY_CHANCE) / Math.max(1, arrivals) / allowed;
-        return Math.max(0, Math.min(1, (spent - FREELY_SPENT) / (1 - FREELY_SPENT)));
+        return Math.clamp((spent - FREELY_SPENT) / (1 - FREELY_SPENT), 0, 1);
     }
 
     /** None with half of the allowed late requests, two with all of them, and at most four. None in the first hour. */
     double spareReplicas(double allowed, double ageSeconds) {
         double spent = (curable() - Math.sqrt(curable())) / Math.max(1, allowedRequests(allowed));
-        return ageSeconds < TRUST_SECONDS ? 0 : MOST_SPARE_REPLICAS * Math.max(0, Math.min(1, spent - 0.5));
+        return ageSeconds < TRUST_SECONDS ? 0 : MOST_SPARE_REPLICAS * Math.clamp(spent - 0.5, 0, 1);
     }
 
     double allowedRequests(double allowed) {

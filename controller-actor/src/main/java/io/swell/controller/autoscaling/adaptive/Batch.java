@@ -97,7 +97,7 @@ final class Batch {
 
     /** Whether the requests of the last second are more than this load brings by chance. Only those within that limit count for its variance. */
     private boolean exceedsChance(double rate, double seconds) {
-        double expected = rate * Math.max(1, Math.min(REPORT_SECONDS, seconds));
+        double expected = rate * Math.clamp(seconds, 1, REPORT_SECONDS);
         double most = 2 * expected + 1 + DEVIATIONS * Math.sqrt(Math.max(0, variance - expected));
         double deviation = Math.min(lately, most) - expected;
         variance = variance * Math.exp(-seconds / VARIANCE_SECONDS)

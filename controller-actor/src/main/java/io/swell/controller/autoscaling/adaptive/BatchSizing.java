@@ -170,7 +170,7 @@ public final class BatchSizing {
 
     /** The share of its CPU that a full unit uses. */
     private double cpuShare() {
-        return Math.max(Double.MIN_NORMAL, Math.min(1, inUnits(work.processorSeconds(), 0) / each));
+        return Math.clamp(inUnits(work.processorSeconds(), 0) / each, Double.MIN_NORMAL, 1);
     }
 
     /** The present units that the lasting load leaves. */

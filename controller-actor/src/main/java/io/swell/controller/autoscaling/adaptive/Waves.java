@@ -117,7 +117,7 @@ final class Waves {
                 repeated,
                 highestOfPart.rate() * repeated / height,
                 replicasFor.applyAsInt(repeated),
-                now + Math.min(MEMORY_SECONDS, Math.max(SHORTEST_WAIT_SECONDS, 2 * pause)));
+                now + Math.clamp(2 * pause, SHORTEST_WAIT_SECONDS, MEMORY_SECONDS));
     }
 
     boolean hasBegun(double load) {

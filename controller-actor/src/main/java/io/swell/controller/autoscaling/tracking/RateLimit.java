@@ -36,7 +36,7 @@ final class RateLimit {
                     : WholeReplicas.up(base * (1 + step.value() / 100.0));
             limit = rules.select() == Select.MAX ? Math.max(limit, most) : Math.min(limit, most);
         }
-        return (int) Math.max(Math.min(limit, Integer.MAX_VALUE), current);
+        return Math.clamp(limit, current, Integer.MAX_VALUE);
     }
 
     /** The fewest replicas there may be. */

@@ -176,7 +176,7 @@ final class CrashCase {
 
     /** Whether the other candidates have run without the suspect for twice as long as the nodes lasted with it. */
     private boolean othersAreSound(Uptimes uptimes, long now) {
-        long needed = Math.max(30 * SECOND, Math.min(10 * MINUTE, 2 * survivedMicros));
+        long needed = Math.clamp(2 * survivedMicros, 30 * SECOND, 10 * MINUTE);
         return candidates.stream()
                 .filter(version -> !suspects.containsKey(version))
                 .allMatch(
@@ -193,7 +193,7 @@ final class CrashCase {
      * node had lasted, from five minutes to an hour.
      */
     private long probationMicros() {
-        return isAtStart ? 30 * SECOND : Math.max(5 * MINUTE, Math.min(HOUR, 3 * survivedMicros));
+        return isAtStart ? 30 * SECOND : Math.clamp(3 * survivedMicros, 5 * MINUTE, HOUR);
     }
 
     private long soleLosses() {

@@ -46,6 +46,6 @@ public final class TickSchedule {
     }
 
     private long timeFor(long dueMicros) {
-        return Math.min(tickedMicros + LONGEST * intervalMicros, Math.max(tickedMicros + intervalMicros, dueMicros));
+        return Math.clamp(dueMicros, tickedMicros + intervalMicros, tickedMicros + LONGEST * intervalMicros);
     }
 }

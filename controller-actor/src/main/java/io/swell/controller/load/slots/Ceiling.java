@@ -40,7 +40,7 @@ final class Ceiling {
     void set(int found) {
         slots = Math.max(MeasuredSlots.FIRST, found);
         if (ageSeconds >= FIRST_PAUSE_SECONDS || pauseSeconds == 0) { // steps in a row are one finding
-            pauseSeconds = Math.max(FIRST_PAUSE_SECONDS, Math.min(LONGEST_PAUSE_SECONDS, 4 * pauseSeconds));
+            pauseSeconds = Math.clamp(4 * pauseSeconds, FIRST_PAUSE_SECONDS, LONGEST_PAUSE_SECONDS);
         }
         testSeconds = pauseSeconds;
         ageSeconds = 0;

@@ -47,7 +47,7 @@ public final class CpuHeadroom {
         otherLate = keptLong * otherLate + lateCalls - spent * allowedShare * endedCalls;
         allEnded = keptLong * allEnded + endedCalls;
         double aim = Math.max(LEAST_AIM, AIM - Math.max(0, otherLate) / Math.max(1, allEnded) / allowedShare);
-        factor = Math.max(1, Math.min(LARGEST, factor * Math.exp((spent - aim) * seconds / STEERING_SECONDS)));
+        factor = Math.clamp(factor * Math.exp((spent - aim) * seconds / STEERING_SECONDS), 1, LARGEST);
     }
 
     /** Continues from the factor of an earlier controller. */

@@ -26,7 +26,7 @@ final class DemandGrowth {
         }
         nextMicros = Math.max(nextMicros + STEP_MICROS, now + STEP_MICROS / 2);
         demands[(int) (sampled++ % SAMPLES)] = demand;
-        int steps = (int) Math.max(1, Math.min(SAMPLES / 2, startMicros / STEP_MICROS));
+        int steps = Math.clamp(startMicros / STEP_MICROS, 1, SAMPLES / 2);
         double[] growths = new double[SAMPLES - steps];
         for (int i = 0; i < growths.length; i++) {
             growths[i] = demands[(int) ((sampled + i + steps) % SAMPLES)] - demands[(int) ((sampled + i) % SAMPLES)];

@@ -26,7 +26,7 @@ public final class EntryTime {
      * @param epochMillis milliseconds since 1970
      */
     public static long ofCommand(long previous, long epochMillis) {
-        long byClock = Math.min(Math.max(0, epochMillis), LATEST_MILLIS) << AUTOMATIC_BITS;
+        long byClock = Math.clamp(epochMillis, 0, LATEST_MILLIS) << AUTOMATIC_BITS;
         return Math.max(previous + 1, byClock);
     }
 

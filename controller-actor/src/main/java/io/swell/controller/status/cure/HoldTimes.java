@@ -101,6 +101,6 @@ final class HoldTimes {
 
     /** Level 0 ends at 0.3 busy. */
     private static int levelOf(double busy) {
-        return (int) Math.max(0, Math.min(LEVELS - 1, Math.round(2 * Math.log(4 * busy) / Math.log(2))));
+        return Math.clamp(Math.round(2 * Math.log(4 * busy) / Math.log(2)), 0, LEVELS - 1);
     }
 }

@@ -119,7 +119,7 @@ final class RecentPools {
         RequestCounters last = steps.getLast().counters();
         double seconds = (last.atMicros() - first.atMicros()) / 1e6;
         double ended = Math.max(1, last.ended() - first.ended());
-        double overload = Math.max(0, Math.min(MOST_OVERLOAD, 1 + (last.ongoing() - first.ongoing()) / ended));
+        double overload = Math.clamp(1 + (last.ongoing() - first.ongoing()) / ended, 0, MOST_OVERLOAD);
         return Optional.of(new Means(
                 seconds,
                 overload * ended / seconds,

@@ -59,7 +59,7 @@ public final class ClusterHistory {
 
     /** Adds service times that a process has just sent. Its clock is not used, since it may differ from the controller's. */
     public void add(HistoryCommand.Served served) {
-        long fromMillis = knownMillis - Math.max(1, Math.min(SPAN_MILLIS, served.millis()));
+        long fromMillis = knownMillis - Math.clamp(served.millis(), 1, SPAN_MILLIS);
         for (ServiceTimes times : served.deployments()) {
             find(times.deployment()).ifPresent(track -> track.replay().served(fromMillis, knownMillis, times));
         }

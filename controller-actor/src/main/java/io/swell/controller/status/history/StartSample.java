@@ -25,7 +25,7 @@ final class StartSample {
         } else {
             starts = Arrays.copyOf(starts, starts.length + 1);
         }
-        starts[starts.length - 1] = (second << MILLIS_BITS) | Math.max(0, Math.min(LONGEST_MILLIS, millis));
+        starts[starts.length - 1] = (second << MILLIS_BITS) | Math.clamp(millis, 0L, LONGEST_MILLIS);
     }
 
     /** Adds the starts of another process that are later than all known ones. */

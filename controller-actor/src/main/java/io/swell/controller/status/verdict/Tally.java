@@ -55,7 +55,7 @@ final class Tally {
 
     /** At most 1, though a request may arrive in one period and be late in the next. */
     double shareOfRequests(Count count) {
-        return Math.max(0, Math.min(1, get(count) / Math.max(1, get(Count.REQUESTS))));
+        return Math.clamp(get(count) / Math.max(1, get(Count.REQUESTS)), 0, 1);
     }
 
     void write(ByteBuffer out) {

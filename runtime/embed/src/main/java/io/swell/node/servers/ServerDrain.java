@@ -32,7 +32,7 @@ record ServerDrain(long beganNanos, Duration longestJob) {
             return Optional.of(count(open.requests(), "request") + " of its server");
         }
         if (open.streams() > 0) {
-            long since = Math.max(0, Math.min(PATIENCE_NANOS, open.newestStreamNanos() - beganNanos));
+            long since = Math.clamp(open.newestStreamNanos() - beganNanos, 0, PATIENCE_NANOS);
             if (age - since < longestJob.toNanos()) {
                 return Optional.of("the streams and WebSockets of its server, for at most longest-job");
             }

@@ -123,7 +123,7 @@ public record Replayer(
 
     /** Odd, so that there is a middle. */
     int draws() {
-        return (int) Math.max(FEWEST_DRAWS, Math.min(MOST_DRAWS, REQUEST_BUDGET / Math.max(1, load.requests()))) | 1;
+        return Math.clamp(REQUEST_BUDGET / Math.max(1, load.requests()), FEWEST_DRAWS, MOST_DRAWS) | 1;
     }
 
     /** An estimate for each configuration, from a number of draws with successive seeds. */

@@ -19,7 +19,7 @@ public record RequestLimit(long most) {
     /** The limit of this process. */
     public static RequestLimit ofProcess() {
         long free = Runtime.getRuntime().maxMemory() - RESERVED;
-        return new RequestLimit(Math.max(0, Math.min(Integer.MAX_VALUE - 8, free / BYTES_PER_REQUEST)));
+        return new RequestLimit(Math.clamp(free / BYTES_PER_REQUEST, 0L, Integer.MAX_VALUE - 8));
     }
 
     /** Throws {@link BadInput} if there are more requests, or none. */

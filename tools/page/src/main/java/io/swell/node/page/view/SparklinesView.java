@@ -45,7 +45,7 @@ public record SparklinesView(int seconds, List<Line> lines) {
     /** The number of steps for all known history, so that the charts of a young cluster are full. */
     public static int steps(long knownMillis) {
         long steps = (knownMillis + stepMillis(knownMillis) - 1) / stepMillis(knownMillis);
-        return (int) Math.max(FEWEST_STEPS, Math.min(MOST_STEPS, steps));
+        return Math.clamp(steps, FEWEST_STEPS, MOST_STEPS);
     }
 
     /**
