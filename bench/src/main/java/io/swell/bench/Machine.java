@@ -21,7 +21,7 @@ record Machine(String hardware, String jvm) {
                     .map(line -> line.substring(line.indexOf(':') + 1).strip())
                     .findFirst()
                     .orElse(System.getProperty("os.arch"));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return System.getProperty("os.arch");
         }
     }

@@ -134,7 +134,7 @@ final class ObjectLayout {
     private static @Nullable Object read(Field field, Object owner) {
         try {
             return field.get(owner);
-        } catch (IllegalAccessException e) {
+        } catch (IllegalAccessException _) {
             return null;
         }
     }

@@ -40,7 +40,7 @@ final class RequestSize {
             long bytes = walk.measure(request, true);
             return walk.isTooDeep ? DeepSize.of(request, isCounted) : new Size(bytes, walk.largeParts);
         } catch (RuntimeException
-                | LinkageError e) { // a collection that is changed meanwhile, or a field of a missing class
+                | LinkageError _) { // a collection that is changed meanwhile, or a field of a missing class
             return new Size(0, walk.largeParts);
         }
     }
@@ -51,7 +51,7 @@ final class RequestSize {
         try {
             walk.measure(value, false);
             return walk.hasLocalActor || walk.isTooDeep;
-        } catch (RuntimeException | LinkageError e) {
+        } catch (RuntimeException | LinkageError _) {
             return true;
         }
     }

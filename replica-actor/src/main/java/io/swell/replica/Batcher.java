@@ -283,7 +283,7 @@ public final class Batcher<Q, A> {
     private void sleep(long nanos) {
         try {
             changed.awaitNanos(nanos);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             // Requests still wait for their batch, and the wait is short.
         }
     }

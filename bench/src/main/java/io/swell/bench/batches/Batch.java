@@ -36,7 +36,7 @@ record Batch(
     /** 180 s of work with a goal that the first node meets alone. */
     static Batch patient() {
         List<Job> jobs = new ArrayList<>(paced(computing(0.4, true), 0, LATER_SECONDS, 4));
-        IntStream.range(0, 450).forEach(i -> jobs.add(computing(0.4, false).sentAt(LATER_SECONDS)));
+        IntStream.range(0, 450).forEach(_ -> jobs.add(computing(0.4, false).sentAt(LATER_SECONDS)));
         return new Batch(
                 "patient",
                 "450 x 0.4 s computing, slo.wait 10m",

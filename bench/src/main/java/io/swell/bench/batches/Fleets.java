@@ -34,7 +34,7 @@ final class Fleets {
     static Run forPeak(Batch batch, Platform platform) {
         return fewestNodes(batch, platform, count -> {
             Workers workers = new Workers(batch, platform);
-            IntStream.range(0, count).forEach(i -> workers.add(0, 0));
+            IntStream.range(0, count).forEach(_ -> workers.add(0, 0));
             return workers.finish();
         });
     }

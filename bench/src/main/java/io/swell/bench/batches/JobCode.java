@@ -91,7 +91,7 @@ public final class JobCode {
             }
             case HANDLE -> {
                 DeploymentHandle<Task, Integer> handle = swell.handle(Platform.DEPLOYMENT, Task.class, Integer.class);
-                yield task -> handle.call(task).whenComplete((any, failure) -> ended.accept(task.number, failure));
+                yield task -> handle.call(task).whenComplete((_, failure) -> ended.accept(task.number, failure));
             }
             case SERVICE -> {
                 Jobs client = swell.client(Platform.DEPLOYMENT, Jobs.class);

@@ -69,21 +69,21 @@ public final class ControllerMain {
                 .on("admit", main::admit)
                 .on("gone", arguments1 -> main.each(arguments1, main::gone))
                 .on("unreachable", arguments1 -> main.each(arguments1, main::unreachable))
-                .on("status", ignored -> main.status())
-                .on("scrape", ignored -> main.scrapeRegularly())
-                .on("handles", ignored -> main.handles())
+                .on("status", _ -> main.status())
+                .on("scrape", _ -> main.scrapeRegularly())
+                .on("handles", _ -> main.handles())
                 .on("taken", main::taken)
                 .on("admitAtBegin", main::admitAtBegin)
-                .on("began", ignored -> main.begin.take())
-                .on("members", ignored -> main.members())
-                .on("leave", ignored -> main.leave())
-                .on("scalings", ignored -> main.scalings.take())
-                .on("watchHeap", ignored -> {
+                .on("began", _ -> main.begin.take())
+                .on("members", _ -> main.members())
+                .on("leave", _ -> main.leave())
+                .on("scalings", _ -> main.scalings.take())
+                .on("watchHeap", _ -> {
                     main.peakHeap.reset();
                     return Map.of();
                 })
-                .on("peakHeap", ignored -> Map.of("heapBytes", main.peakHeap.take()))
-                .on("ages", ignored -> ages())
+                .on("peakHeap", _ -> Map.of("heapBytes", main.peakHeap.take()))
+                .on("ages", _ -> ages())
                 .serve();
     }
 

@@ -17,7 +17,7 @@ final class PeakHeap {
 
     PeakHeap() {
         for (var collector : ManagementFactory.getGarbageCollectorMXBeans()) {
-            ((NotificationEmitter) collector).addNotificationListener((event, none) -> collected(event), null, null);
+            ((NotificationEmitter) collector).addNotificationListener((event, _) -> collected(event), null, null);
         }
     }
 

@@ -53,9 +53,9 @@ public final class IdleNode {
                     jobs.send(it.path("deployment").asText(), it.path("jobs").asInt());
                     return Map.of();
                 })
-                .on("replies", it -> Map.of("unanswered", jobs.awaitReplies()))
-                .on("actors", it -> Map.of("alive", census.alive()))
-                .on("details", it -> Map.of("lines", details(swell)))
+                .on("replies", _ -> Map.of("unanswered", jobs.awaitReplies()))
+                .on("actors", _ -> Map.of("alive", census.alive()))
+                .on("details", _ -> Map.of("lines", details(swell)))
                 .serve();
     }
 

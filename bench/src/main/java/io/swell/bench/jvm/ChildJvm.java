@@ -156,9 +156,9 @@ public final class ChildJvm implements AutoCloseable {
             }
             Runtime.getRuntime().removeShutdownHook(killer);
             Files.deleteIfExists(log);
-        } catch (IOException | IllegalStateException e) {
+        } catch (IOException | IllegalStateException _) {
             process.destroyForcibly();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
         }
@@ -202,7 +202,7 @@ public final class ChildJvm implements AutoCloseable {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 answers.add(line);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The child has ended; the empty answer says so.
         }
         answers.add("");

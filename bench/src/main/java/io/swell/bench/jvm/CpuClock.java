@@ -84,7 +84,7 @@ final class CpuClock {
             names.put(thread.getFileName().toString(), name.replaceAll("[0-9]+", ""));
             String books = Files.readString(thread.resolve("schedstat"));
             nanosByThread.put(thread.getFileName().toString(), Long.parseLong(books.substring(0, books.indexOf(' '))));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The thread has just ended; its last reading still counts.
         }
     }

@@ -65,14 +65,14 @@ public final class NaiveSink {
         for (int running : report.running().values()) {
             ongoing += running;
         }
-        Integer before = handles.computeIfAbsent(report.deployment(), d -> new HashMap<>())
+        Integer before = handles.computeIfAbsent(report.deployment(), _ -> new HashMap<>())
                 .put(report.handle(), ongoing);
         sum(report.deployment())[0] += ongoing - (before == null ? 0 : before);
         entries++;
     }
 
     private void fold(ColumnarReport report) {
-        Map<Long, Integer> known = handlesByProcess.computeIfAbsent(report.process(), p -> new HashMap<>());
+        Map<Long, Integer> known = handlesByProcess.computeIfAbsent(report.process(), _ -> new HashMap<>());
         int[][] sums = new int[report.deployments().length][];
         for (int i = 0; i < sums.length; i++) {
             sums[i] = sum(report.deployments()[i]);
@@ -89,7 +89,7 @@ public final class NaiveSink {
     }
 
     private int[] sum(String deployment) {
-        return deployments.computeIfAbsent(deployment, d -> new int[1]);
+        return deployments.computeIfAbsent(deployment, _ -> new int[1]);
     }
 
     private Behavior<WireMessage> take(Take take) {

@@ -57,8 +57,8 @@ public final class Bottlenecks implements Bench {
         healthy.put(
                 "drawn loads",
                 new DrawnMatrix(recorded.present()).of(first, 4 * seeds).settings());
-        healthy.put("5 times heavier at once", seeded(open(t -> 40, t -> t < 200 ? 1 : 5), first, seeds));
-        healthy.put("5 times heavier slowly", seeded(open(t -> 40, t -> 1 + Math.min(4, t / 120)), first, seeds));
+        healthy.put("5 times heavier at once", seeded(open(_ -> 40, t -> t < 200 ? 1 : 5), first, seeds));
+        healthy.put("5 times heavier slowly", seeded(open(_ -> 40, t -> 1 + Math.min(4, t / 120)), first, seeds));
         healthy.put("100 callers", seeded(callers(100, 100_000), first, seeds / 5));
         healthy(healthy, report);
         limited(first, seeds / 5, report);
@@ -105,8 +105,8 @@ public final class Bottlenecks implements Bench {
                 ">follows in s");
         for (Case each : List.of(
                 new Case("8 at a time, 100 callers", callers(100, 24_000), Backend.of(8)),
-                new Case("30 at a time, 130 a second", open(t -> t < 60 ? 50 : 130, t -> 1), Backend.of(30)),
-                new Case("30 at a time, a slow rise", open(t -> Math.min(130, 50 + t / 4), t -> 1), Backend.of(30)),
+                new Case("30 at a time, 130 a second", open(t -> t < 60 ? 50 : 130, _ -> 1), Backend.of(30)),
+                new Case("30 at a time, a slow rise", open(t -> Math.min(130, 50 + t / 4), _ -> 1), Backend.of(30)),
                 new Case("8 at a time, then no limit", callers(100, 100_000), new Backend(8, LIFTED_AT)))) {
             for (String policy : POLICIES) {
                 List<Pair> runs = pairs(seeded(each.load, first, seeds), policy, each.backend);
@@ -150,7 +150,7 @@ public final class Bottlenecks implements Bench {
     private static Workload callers(int callers, int requests) {
         return new Workload("callers", true, random -> {
             Trace.Builder trace = new Trace.Builder();
-            IntStream.range(0, requests).forEach(i -> trace.add(5, SERVICES.draw(random)));
+            IntStream.range(0, requests).forEach(_ -> trace.add(5, SERVICES.draw(random)));
             return trace.build().fromCallers(callers);
         });
     }

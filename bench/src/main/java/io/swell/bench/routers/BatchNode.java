@@ -76,7 +76,7 @@ public final class BatchNode {
     private static int sleep(int millis) {
         try {
             Thread.sleep(millis);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return millis;

@@ -121,7 +121,7 @@ final class EmulatedApplication {
                             worker,
                             false,
                             false,
-                            Optional.of(EMPTY_QUEUE).filter(any -> readBacklogs.contains(worker.name())),
+                            Optional.of(EMPTY_QUEUE).filter(_ -> readBacklogs.contains(worker.name())),
                             new WorkerHealth(node.replicas(worker), 0, ""),
                             Optional.of(new ListenerState(false, "")),
                             Optional.empty()),

@@ -50,7 +50,7 @@ final class EmulatedNode {
 
     HostNode toReport() {
         return new HostNode(FleetPlan.POOL, process.address(), false, false, 0)
-                .with(Optional.of(HEAP).filter(any -> plan.takesTurns()), Optional.empty());
+                .with(Optional.of(HEAP).filter(_ -> plan.takesTurns()), Optional.empty());
     }
 
     synchronized void addReplicas(DeploymentId deployment, int count) {

@@ -92,19 +92,19 @@ public final class SenderMain {
                 Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
         new ChildCommands()
                 .on("fleet", sender::fleet)
-                .on("replicas", ignored -> sender.replicas())
+                .on("replicas", _ -> sender.replicas())
                 .on("hosts", sender::hosts)
-                .on("introduceController", ignored -> sender.introduceController())
+                .on("introduceController", _ -> sender.introduceController())
                 .on("create", sender::create)
                 .on("drive", sender::drive)
                 .on("pause", sender::pause)
-                .on("traffic", ignored -> sender.traffic.take())
-                .on("look", ignored -> sender.look())
-                .on("leave", ignored -> sender.leave())
+                .on("traffic", _ -> sender.traffic.take())
+                .on("look", _ -> sender.look())
+                .on("leave", _ -> sender.leave())
                 .on("drop", sender::drop)
                 .on("probe", sender::probe)
                 .on("drain", sender.drainage::start)
-                .on("undrain", ignored -> sender.drainage.stop())
+                .on("undrain", _ -> sender.drainage.stop())
                 .serve();
     }
 

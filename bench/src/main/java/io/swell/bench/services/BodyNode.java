@@ -59,7 +59,7 @@ public final class BodyNode {
         int port = arguments[0].equals("swell")
                 ? startSwell(back)
                 : listen(back == 0 ? BodyNode::answering : () -> forwarding(back));
-        new ChildCommands().on("port", ignored -> Map.of("port", port)).serve();
+        new ChildCommands().on("port", _ -> Map.of("port", port)).serve();
     }
 
     /** Returns the port of the back's cluster node, or the front's HTTP port. */

@@ -48,7 +48,7 @@ public final class HttpNode {
 
     public static void main(String[] arguments) {
         int port = arguments[0].equals("plain") ? startPlain() : startSwell();
-        new ChildCommands().on("port", ignored -> Map.of("port", port)).serve();
+        new ChildCommands().on("port", _ -> Map.of("port", port)).serve();
     }
 
     private static int startSwell() {
@@ -90,7 +90,7 @@ public final class HttpNode {
         try {
             Count count = words.blocking(json.readValue(body, Text.class));
             return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, json.writeValueAsBytes(count));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return HttpResponse.create().withStatus(400);
         }
     }

@@ -206,7 +206,7 @@ final class SoakCluster implements AutoCloseable {
         try {
             return Optional.of(
                     swell.status(Duration.ofSeconds(5)).toCompletableFuture().join());
-        } catch (CompletionException e) {
+        } catch (CompletionException _) {
             return Optional.empty();
         }
     }

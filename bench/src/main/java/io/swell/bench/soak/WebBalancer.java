@@ -70,7 +70,7 @@ final class WebBalancer {
             return http.send(request(server, "/readyz", PROBE_TIMEOUT).build(), BodyHandlers.discarding())
                             .statusCode()
                     == 200;
-        } catch (IOException | InterruptedException e) {
+        } catch (IOException | InterruptedException _) {
             return false;
         }
     }
@@ -102,7 +102,7 @@ final class WebBalancer {
                                 .build(),
                         BodyHandlers.ofString());
                 return response.statusCode() == 200 ? response.body() : "status " + response.statusCode();
-            } catch (ConnectException e) {
+            } catch (ConnectException _) {
                 Soak.log(SoakWeb.name(server.pid()) + " refuses connections");
             } catch (IOException e) {
                 throw new IOException(SoakWeb.name(server.pid()) + ": " + e, e);

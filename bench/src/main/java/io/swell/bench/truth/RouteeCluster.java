@@ -72,7 +72,7 @@ final class RouteeCluster implements AutoCloseable {
                 return !all.isEmpty()
                         && all.values().stream()
                                 .allMatch(each -> each.at("/observed/running").asInt() > 0);
-            } catch (UncheckedIOException e) {
+            } catch (UncheckedIOException _) {
                 return false; // no controller answers yet
             }
         });

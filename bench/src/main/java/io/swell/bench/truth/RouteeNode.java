@@ -57,7 +57,7 @@ public final class RouteeNode {
         Map<String, Queue<Integer>> waits = new ConcurrentHashMap<>();
         new ChildCommands()
                 .on("load", load -> {
-                    send(swell, load, waits.computeIfAbsent(name(load), any -> new ConcurrentLinkedQueue<>()));
+                    send(swell, load, waits.computeIfAbsent(name(load), _ -> new ConcurrentLinkedQueue<>()));
                     return Map.of();
                 })
                 .on(

@@ -181,7 +181,7 @@ final class ShopPods implements AutoCloseable {
                 if (condition.getAsBoolean()) {
                     return;
                 }
-            } catch (CompletionException e) {
+            } catch (CompletionException _) {
                 // it does not listen yet
             }
         }

@@ -59,12 +59,12 @@ public final class FailOverNode {
         FailOverNode node = new FailOverNode(
                 Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]), arguments[2], arguments[3]);
         new ChildCommands()
-                .on("replicas", ignored -> Map.of("ids", node.replicas))
+                .on("replicas", _ -> Map.of("ids", node.replicas))
                 .on("call", node::call)
-                .on("outcomes", ignored -> node.outcomes())
+                .on("outcomes", _ -> node.outcomes())
                 .on("scale", node::scale)
                 .on("pause", node::pause)
-                .on("status", ignored -> node.status())
+                .on("status", _ -> node.status())
                 .serve();
     }
 
@@ -133,7 +133,7 @@ public final class FailOverNode {
                     .status(STATUS_PATIENCE)
                     .toCompletableFuture()
                     .join());
-        } catch (CompletionException e) {
+        } catch (CompletionException _) {
             return Map.of("term", 0);
         }
     }

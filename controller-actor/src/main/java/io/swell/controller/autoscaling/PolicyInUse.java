@@ -184,7 +184,7 @@ public final class PolicyInUse {
             return Optional.ofNullable(call(nowMicros, remembering::state))
                     .filter(state -> state.length <= RememberingPolicy.MOST_BYTES)
                     .map(byte[]::clone); // the policy may change its array and return it again
-        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
+        } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError _) {
             return Optional.empty();
         }
     }
@@ -204,7 +204,7 @@ public final class PolicyInUse {
                     }
                     return fits;
                 });
-            } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
+            } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError _) {
                 replace(PolicyNames.policyOrStandIn(config.policy()));
             }
         }

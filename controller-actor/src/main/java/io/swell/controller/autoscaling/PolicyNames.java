@@ -46,7 +46,7 @@ final class PolicyNames {
     static boolean remembers(String name) {
         try {
             return policy(name) instanceof RememberingPolicy;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false; // the deployment's status says why
         }
     }
@@ -84,9 +84,9 @@ final class PolicyNames {
                 return policy;
             }
             throw refused("must name a class that implements " + AutoscalingPolicy.class.getName(), name);
-        } catch (ClassNotFoundException e) {
+        } catch (ClassNotFoundException _) {
             throw refused("must be one of " + ALL.keySet() + " or a class on the class path", name);
-        } catch (NoSuchMethodException | IllegalAccessException | InstantiationException e) {
+        } catch (NoSuchMethodException | IllegalAccessException | InstantiationException _) {
             throw refused("must name a class with a public constructor without parameters", name);
         } catch (InvocationTargetException | LinkageError | AssertionError | StackOverflowError e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();

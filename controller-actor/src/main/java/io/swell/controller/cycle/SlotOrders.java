@@ -47,7 +47,7 @@ final class SlotOrders {
         List<DeploymentId> resized = autoscaler.takeResized();
         resized.forEach(id -> out.resized(id, autoscaler.of(id).slots().present()));
         if (hasRead) {
-            fleet.uses().forEach((process, use) -> correct(process, use, any -> true, out));
+            fleet.uses().forEach((process, use) -> correct(process, use, _ -> true, out));
             correctJobsPerCore(out);
         } else if (!resized.isEmpty()) {
             correctOnly(new HashSet<>(resized), out);

@@ -141,7 +141,7 @@ final class HandlerQuestions {
             if (question.repeats == MOST_REPEATS) {
                 fleet.handlersChecked(
                         entry.getKey(),
-                        question.handlers.keySet().stream().collect(Collectors.toMap(version -> version, any -> "")));
+                        question.handlers.keySet().stream().collect(Collectors.toMap(version -> version, _ -> "")));
                 return true;
             }
             question.repeats++;

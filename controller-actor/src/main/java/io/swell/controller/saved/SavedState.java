@@ -183,7 +183,7 @@ public final class SavedState implements Closeable {
                     latest.values().stream()
                             .filter(entry -> entry.kind() == Kind.TARGET)
                             .count());
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             isRead = true;
             LOG.info(
                     "This node saves targets and overrides in a new file; swell.cluster.state-folder sets the folder, or null for none. file={}",

@@ -122,8 +122,8 @@ public final class SavedTexts {
                 return;
             }
             Optional<Term> writer = kind == Kind.APPLIED && name.equals(INTERVAL)
-                    ? WrittenDuration.parse(text).map(any -> ownIntervals.contains(text) ? term : Term.NONE)
-                    : writer(kind, name, text).filter(any -> isPool(kind, name) || DeploymentId.isLegal(name));
+                    ? WrittenDuration.parse(text).map(_ -> ownIntervals.contains(text) ? term : Term.NONE)
+                    : writer(kind, name, text).filter(_ -> isPool(kind, name) || DeploymentId.isLegal(name));
             if (writer.isEmpty()) {
                 unreadable.accept(name);
             } else if (!writer.get().equals(term)) {
@@ -422,7 +422,7 @@ public final class SavedTexts {
                                     : AppliedDeployment.parse(text).term();
                         case POLICY -> KeptState.parse(text).term();
                     });
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }

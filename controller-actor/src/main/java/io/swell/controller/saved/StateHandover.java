@@ -186,6 +186,6 @@ final class StateHandover {
     private static CompletionStage<Done> all(Stream<? extends CompletionStage<?>> stages) {
         return CompletableFuture.allOf(
                         stages.map(CompletionStage::toCompletableFuture).toArray(CompletableFuture<?>[]::new))
-                .thenApply(ignored -> Done.done());
+                .thenApply(_ -> Done.done());
     }
 }

@@ -108,7 +108,7 @@ final class StateStore extends AbstractActorWithTimers {
                         entry.kind().key(entry.name()),
                         (key, map) -> (map == null ? LWWMap.<String, String>create() : map)
                                 .put(self, entry.name(), entry.text(), (before, text) -> time));
-            } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
                 unusable.add(entry);
             }
         }

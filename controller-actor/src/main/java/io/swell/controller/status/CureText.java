@@ -80,7 +80,7 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
                 evensOut ? presentNodes() : remedy.nodes(),
                 sentence(advice),
                 advice.peak()
-                        .filter(any -> !advice.isCurrent())
+                        .filter(_ -> !advice.isCurrent())
                         .map(Peak::atMillis)
                         .orElse(0L));
     }

@@ -95,7 +95,7 @@ public final class DecisionText {
     /** The decision that a server with {@code recommend-only} would follow. */
     private Optional<DecisionText> advice() {
         return Optional.ofNullable(decision.overridden())
-                .filter(any -> isServer() && decision.reason() == DecisionReason.RECOMMENDS_ONLY)
+                .filter(_ -> isServer() && decision.reason() == DecisionReason.RECOMMENDS_ONLY)
                 .map(by -> new DecisionText(by.decision(), basis, Subject.ADVISED_NODES, isShort));
     }
 

@@ -110,7 +110,7 @@ final class DeploymentStatuses {
         Optional<String> unmeasured = config.autoscaling()
                 .sloWait()
                 .flatMap(goal -> scaler.unmeasured()
-                        .or(() -> FindingsText.unmeasured(findings).filter(any -> !seesLateOnes)));
+                        .or(() -> FindingsText.unmeasured(findings).filter(_ -> !seesLateOnes)));
         Availability health = diagnosis.isUnhealthy() ? Availability.UNHEALTHY : Availability.DEPLOYED;
         return new DeploymentStatus(
                 config.id(),
@@ -138,7 +138,7 @@ final class DeploymentStatuses {
                 fleet.warming(config.id()),
                 server,
                 scaler.queue().oldestJobSeconds(),
-                lateness.filter(any -> unmeasured.isEmpty()),
+                lateness.filter(_ -> unmeasured.isEmpty()),
                 cures(diagnosis).status(),
                 load.counters().failures() + load.counters().rejections(),
                 unmeasured,

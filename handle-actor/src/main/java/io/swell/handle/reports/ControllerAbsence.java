@@ -83,7 +83,7 @@ public final class ControllerAbsence implements Extension {
     /** Empty while a controller answers. */
     public synchronized Optional<Instant> since() {
         return Optional.ofNullable(firstUnanswered)
-                .filter(any -> unanswered > LOST_REPORTS)
+                .filter(_ -> unanswered > LOST_REPORTS)
                 .map(first -> first.truncatedTo(ChronoUnit.SECONDS));
     }
 

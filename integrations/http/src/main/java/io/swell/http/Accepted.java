@@ -37,7 +37,7 @@ final class Accepted {
     private static double qualityOf(String text) {
         try {
             return text.isEmpty() ? 1 : Double.parseDouble(text);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return 1;
         }
     }

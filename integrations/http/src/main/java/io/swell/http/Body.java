@@ -149,7 +149,7 @@ final class Body {
                 isGzip = false;
             }
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw Problem.refusal(400, "the body is not valid gzip, although Content-Encoding says so");
         }
     }

@@ -101,7 +101,7 @@ record CallHeaders(CallContext context, CallOptions options, Duration timeout) {
     private static Priority priority(String text) {
         try {
             return Priority.valueOf(text.toUpperCase(Locale.ROOT));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw Problem.refusal(400, PRIORITY.toString(), "must be low, normal or high", text);
         }
     }

@@ -127,7 +127,7 @@ final class Guard {
         try {
             String both = new String(Base64.getDecoder().decode(credentials), UTF_8);
             return both.substring(both.indexOf(':') + 1);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return "";
         }
     }

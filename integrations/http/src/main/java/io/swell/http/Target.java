@@ -21,7 +21,7 @@ record Target(DeploymentId deployment, String method) {
                             uri.startsWith("/") ? uri : uri.replaceFirst("^(?i)https?://[^/]*", ""))
                     .path();
             return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw Problem.refusal(400, "the path", "must have two hexadecimal digits after each %", uri);
         }
     }
@@ -30,7 +30,7 @@ record Target(DeploymentId deployment, String method) {
     static Map<String, List<String>> parameters(String uri) {
         try {
             return new QueryStringDecoder(uri, ISO_8859_1, true, Connection.LONGEST_LINE, true).parameters();
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw Problem.refusal(400, "the query", "must have two hexadecimal digits after each %", uri);
         }
     }
@@ -43,7 +43,7 @@ record Target(DeploymentId deployment, String method) {
         }
         try {
             return new Target(new DeploymentId(parts[1]), parts.length == 3 ? parts[2] : "");
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw unknown(path);
         }
     }

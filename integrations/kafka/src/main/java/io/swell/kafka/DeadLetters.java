@@ -106,7 +106,7 @@ final class DeadLetters implements FetchedRecords.DeadLetterSink {
                 if (!first.isEmpty()) {
                     return first.get(0).offset() == offset ? first.get(0) : null;
                 }
-            } catch (OffsetOutOfRangeException e) {
+            } catch (OffsetOutOfRangeException _) {
                 return null;
             }
         }

@@ -367,7 +367,7 @@ final class GroupLag {
             return;
         }
         var offsets = admin.listOffsets(
-                partitions.stream().collect(toMap(each -> each.id, each -> spec)), new ListOffsetsOptions(isolation));
+                partitions.stream().collect(toMap(each -> each.id, _ -> spec)), new ListOffsetsOptions(isolation));
         for (Partition partition : partitions) {
             use.accept(partition, offsets.partitionResult(partition.id).get().offset());
         }

@@ -135,7 +135,7 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
                 }
             }
             commit(); // closing does not commit during a rebalance
-        } catch (WakeupException e) {
+        } catch (WakeupException _) {
             // from onPartitionsRevoked
         } catch (Throwable e) { // also an Error of a deserializer
             failure = e;
@@ -187,7 +187,7 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
         for (TopicPartition partition : assigned) {
             try {
                 records.fetchedUpTo(partition, consumer.position(partition, Duration.ZERO));
-            } catch (TimeoutException e) {
+            } catch (TimeoutException _) {
                 // not known yet
             }
         }
@@ -215,11 +215,11 @@ final class GroupMember<K, V> implements ConsumerRebalanceListener {
                 failure = null;
                 listener.jobsAvailable();
             }
-        } catch (RebalanceInProgressException e) {
+        } catch (RebalanceInProgressException _) {
             // the next commit includes these offsets
-        } catch (CommitFailedException e) {
+        } catch (CommitFailedException _) {
             records.endLease(); // the next poll reports the partitions as lost
-        } catch (RetriableException e) {
+        } catch (RetriableException _) {
             extendTimeToJoin();
             if (failure == null) {
                 failure = new KafkaException("the broker does not confirm commits of group " + settings.group());

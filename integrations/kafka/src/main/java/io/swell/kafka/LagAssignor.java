@@ -69,7 +69,7 @@ public final class LagAssignor implements ConsumerPartitionAssignor, Configurabl
             LOG.warn(
                     "Cannot read the lag; partitions are assigned without it. Check the consumer's access to the broker. cause={}",
                     Failures.rootCause(e));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             admin.close(Duration.ZERO);

@@ -135,7 +135,7 @@ final class ApiClient {
             return response;
         } catch (ExecutionException e) {
             throw new IOException(failure + ": " + e.getCause());
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             throw new IOException(failure + " within " + timeout.toSeconds() + " s");
         } finally {
             if (!answer.isDone()) {
@@ -151,7 +151,7 @@ final class ApiClient {
         String cause = response.request().method() + " " + response.uri().getPath();
         try {
             cause = read(response).path("message").asText(cause);
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException _) {
             // A proxy in front of the API server answers with a page of its own.
         }
         throw new IOException("Kubernetes answered " + response.statusCode() + ": " + cause);

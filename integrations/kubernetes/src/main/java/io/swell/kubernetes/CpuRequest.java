@@ -32,7 +32,7 @@ final class CpuRequest {
         String address = pod.at("/status/podIP").asText();
         try {
             return !address.isEmpty() && InetAddress.getByName(address).equals(InetAddress.getByName(host));
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return false;
         }
     }

@@ -114,7 +114,7 @@ final class Borrowed implements AutoCloseable {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SELECT txid_current_if_assigned() IS NOT NULL")) {
             return row.next() && row.getBoolean(1);
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             return true; // the transaction has failed
         }
     }

@@ -63,7 +63,7 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
         public long id() {
             try {
                 return Long.parseLong(key);
-            } catch (NumberFormatException e) {
+            } catch (NumberFormatException _) {
                 throw new IllegalStateException("the id is no number, so use key(); was: " + key);
             }
         }
@@ -272,7 +272,7 @@ public final class PostgresQueue implements JobQueue<PostgresQueue.Job> {
                 return array.getArray();
             }
             return value instanceof PGobject ? row.getString(column) : value;
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             return row.getString(column);
         }
     }

@@ -73,7 +73,7 @@ final class ReservedConnection {
                             property);
                     return true;
                 }
-            } catch (ReflectiveOperationException e) {
+            } catch (ReflectiveOperationException _) {
                 LOG.trace("The pool has no {}.", property);
             }
         }
@@ -138,7 +138,7 @@ final class ReservedConnection {
     private boolean answers() {
         try {
             return held != null && held.query("SELECT 1", row -> true).size() == 1;
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             return false;
         }
     }
@@ -167,7 +167,7 @@ final class ReservedConnection {
                         users.forEach(user -> user.inserted(notification.getParameter()));
                     }
                 }
-            } catch (SQLException e) {
+            } catch (SQLException _) {
                 giveBack(); // the next take borrows another, or reports why it cannot
             } finally {
                 turn.unlock();

@@ -46,7 +46,7 @@ final class Link implements AutoCloseable {
     static @Nullable Pool<?> poolOf(UnifiedJedis client) {
         try {
             return client.getClass().getMethod("getPool").invoke(client) instanceof Pool<?> pool ? pool : null;
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException _) {
             return null; // also for a client whose provider has no pool
         }
     }

@@ -64,7 +64,7 @@ public final class ActorProtocol {
 
     /** Also looks into a supervisor's props for those of its child. */
     public static void declare(Props props, PayloadFormat format) {
-        new ActorProtocol(props.actorClass()).declareAll(BY_ACTOR.get(props.actorClass()), any -> false, format);
+        new ActorProtocol(props.actorClass()).declareAll(BY_ACTOR.get(props.actorClass()), _ -> false, format);
         for (Object argument : CollectionConverters.asJava(props.args())) {
             propsIn(argument).forEach(child -> declare(child, format));
         }

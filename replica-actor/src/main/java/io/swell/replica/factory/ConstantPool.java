@@ -50,7 +50,7 @@ record ConstantPool(List<String> used, List<String> inSignatures) {
     static Stream<Class<?>> load(String name, ClassLoader loader) {
         try {
             return Stream.of(Class.forName(name, false, loader));
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException | LinkageError _) {
             return Stream.empty();
         }
     }

@@ -31,7 +31,7 @@ final class HandlerClass implements RequestHandlerFactory {
         Class<?> type;
         try {
             type = Class.forName(name, true, classLoader);
-        } catch (ClassNotFoundException e) {
+        } catch (ClassNotFoundException _) {
             throw new HandlerUnusableException("handler " + name + " is not on the class path");
         } catch (Throwable e) {
             throw new HandlerUnusableException("handler " + name + " could not be loaded", e);
@@ -95,7 +95,7 @@ final class HandlerClass implements RequestHandlerFactory {
     private @Nullable Constructor<?> constructor(Class<?>... parameters) {
         try {
             return type.getConstructor(parameters);
-        } catch (NoSuchMethodException e) {
+        } catch (NoSuchMethodException _) {
             return null;
         }
     }

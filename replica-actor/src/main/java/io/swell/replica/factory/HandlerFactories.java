@@ -129,7 +129,7 @@ public final class HandlerFactories {
     public Optional<RequestHandlerFactory> adapted(String handlerClass) {
         try {
             return HandlerClass.load(handlerClass.strip(), classLoader, adapter).adapted();
-        } catch (HandlerUnusableException e) {
+        } catch (HandlerUnusableException _) {
             return Optional.empty();
         }
     }
@@ -175,7 +175,7 @@ public final class HandlerFactories {
         RequestHandlerFactory factory = registered.get(deployment);
         try {
             return Optional.of(factory != null ? factory.getClass() : classLoader.loadClass(handlerClass.strip()));
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException | LinkageError _) {
             return Optional.empty();
         }
     }

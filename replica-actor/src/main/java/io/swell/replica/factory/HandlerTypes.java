@@ -67,7 +67,7 @@ public record HandlerTypes(Type request, Type response) {
     static Optional<HandlerTypes> ofFactory(Class<?> factory) {
         try {
             return of(factory.getMethod("create", ReplicaContext.class).getGenericReturnType());
-        } catch (NoSuchMethodException e) {
+        } catch (NoSuchMethodException _) {
             return Optional.empty();
         }
     }

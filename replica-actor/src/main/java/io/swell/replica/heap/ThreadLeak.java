@@ -40,7 +40,7 @@ public final class ThreadLeak {
             return Integer.parseInt(
                     Files.readString(Files.exists(unified) ? unified : Path.of("/sys/fs/cgroup/pids/pids.max"))
                             .strip());
-        } catch (IOException | NumberFormatException e) {
+        } catch (IOException | NumberFormatException _) {
             return Integer.MAX_VALUE; // not Linux, or "max"
         }
     }

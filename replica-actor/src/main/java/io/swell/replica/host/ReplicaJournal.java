@@ -107,7 +107,7 @@ final class ReplicaJournal {
                     .toList();
             return Optional.of(new AbruptEnd(
                     new ProcessId(address, Long.parseLong(header.group(1))), evidence(file, header.group(2)), cutOff));
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException _) {
             return Optional.empty(); // there is none, or the machine lost power while it was written
         }
     }

@@ -157,7 +157,7 @@ public final class ChildActors {
         if (actor instanceof ActorAdapter<?> typed && THREAD_OF_CONTEXT != null) {
             try {
                 return THREAD_OF_CONTEXT.invoke(typed.ctx()) instanceof Thread thread ? thread : null;
-            } catch (ReflectiveOperationException e) {
+            } catch (ReflectiveOperationException _) {
                 return null;
             }
         }

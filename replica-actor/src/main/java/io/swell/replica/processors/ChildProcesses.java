@@ -58,7 +58,7 @@ public final class ChildProcesses {
             String stat = Files.readString(Path.of("/proc/self/stat"), ISO_8859_1);
             String[] afterName = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
             return (Double.parseDouble(afterName[13]) + Double.parseDouble(afterName[14])) / TICKS_PER_SECOND;
-        } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
+        } catch (IOException | NumberFormatException | IndexOutOfBoundsException _) {
             return 0;
         }
     }

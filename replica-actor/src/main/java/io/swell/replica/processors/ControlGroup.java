@@ -49,7 +49,7 @@ public final class ControlGroup {
             return new ControlGroup(mount.map(
                             fields -> upwards(Path.of(own), Path.of(fields[3]), root.resolve(fields[4].substring(1))))
                     .orElse(List.of()));
-        } catch (InvalidPathException e) {
+        } catch (InvalidPathException _) {
             return new ControlGroup(List.of()); // a name that this JVM's locale cannot encode
         }
     }
@@ -101,7 +101,7 @@ public final class ControlGroup {
     private static String text(Path file) {
         try {
             return Files.readString(file, ISO_8859_1).strip();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return ""; // not Linux, or a file of the other version
         }
     }

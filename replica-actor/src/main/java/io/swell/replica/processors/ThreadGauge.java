@@ -183,7 +183,7 @@ public final class ThreadGauge {
                             .resolveSibling(Files.readSymbolicLink(THIS_THREAD))
                             .resolve("schedstat")
                     : null;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return null;
         }
     }
@@ -232,7 +232,7 @@ public final class ThreadGauge {
         long before = measured.waitedNanos;
         try {
             measured.waitedNanos = waitIn(Files.readString(schedstat, US_ASCII));
-        } catch (IOException e) {
+        } catch (IOException _) {
             measured.waitedNanos = UNKNOWN; // the thread has just ended
         }
         return before == UNKNOWN ? 0 : Math.max(0, measured.waitedNanos - before);
@@ -243,7 +243,7 @@ public final class ThreadGauge {
         String[] fields = schedstat.split(" ", -1);
         try {
             return fields.length < 2 ? UNKNOWN : Long.parseLong(fields[1]);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return UNKNOWN;
         }
     }

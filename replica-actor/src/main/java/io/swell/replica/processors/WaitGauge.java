@@ -173,7 +173,7 @@ public final class WaitGauge {
         try (InputStream in = new FileInputStream("/proc/thread-self/schedstat")) {
             byte[] line = new byte[64];
             return ThreadGauge.waitIn(new String(line, 0, Math.max(0, in.read(line)), US_ASCII));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return UNKNOWN;
         }
     }

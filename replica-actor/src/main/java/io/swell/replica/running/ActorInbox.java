@@ -210,7 +210,7 @@ final class ActorInbox {
                     ? turns.call()
                     : CurrentReplica.call(replica.actor().getSelf(), turns);
         } finally {
-            request.waits().leave(delivery.end.isDone() || read(any -> delivery.isFinished()), System.nanoTime());
+            request.waits().leave(delivery.end.isDone() || read(_ -> delivery.isFinished()), System.nanoTime());
         }
     }
 
@@ -358,7 +358,7 @@ final class ActorInbox {
     /** Carries out what has become due. */
     void review(long nowNanos) {
         ActiveRequest inTurn =
-                read(any -> Optional.ofNullable(served).map(it -> it.request)).orElse(null);
+                read(_ -> Optional.ofNullable(served).map(it -> it.request)).orElse(null);
         if (inTurn != null && inTurn.computes()) {
             synchronized (pace) {
                 state.computes(nowNanos);

@@ -39,7 +39,7 @@ final class ActorNames implements Extension {
 
     /** Returns a number from 1. */
     synchronized int take(DeploymentId deployment) {
-        BitSet numbers = taken.computeIfAbsent(deployment, any -> new BitSet());
+        BitSet numbers = taken.computeIfAbsent(deployment, _ -> new BitSet());
         int number = numbers.nextClearBit(1);
         numbers.set(number);
         return number;

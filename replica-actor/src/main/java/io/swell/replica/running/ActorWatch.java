@@ -122,7 +122,7 @@ final class ActorWatch {
         }
         long hangingNanos = inbox.read(state -> state.hangingNanos(nowNanos));
         // A call may take as long as its caller waits.
-        return sickness.filter(any -> site.abandoned().isBeyondLimit(hangingNanos))
+        return sickness.filter(_ -> site.abandoned().isBeyondLimit(hangingNanos))
                 .filter(it -> it.state() == ServingState.SUSPECT || !requests.isAnyCallAwaited())
                 .map(it -> it.why() + " for longer than abandoned-request-timeout")
                 .orElse("");

@@ -77,7 +77,7 @@ final class GatePass {
             return (local instanceof MessageRun run ? run.message(0) : local)
                     .getClass()
                     .getName();
-        } catch (UnreadableRequest e) {
+        } catch (UnreadableRequest _) {
             return "";
         }
     }

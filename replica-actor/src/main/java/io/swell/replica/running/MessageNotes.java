@@ -76,7 +76,7 @@ final class MessageNotes {
 
     private Note noteOf(Class<?> type) {
         Note known = notes.get(type);
-        return known != null ? known : notes.computeIfAbsent(type, any -> new Note());
+        return known != null ? known : notes.computeIfAbsent(type, _ -> new Note());
     }
 
     /** Counts it if it is of a class that callers send, and returns whether it is. {@link #report} must follow. */

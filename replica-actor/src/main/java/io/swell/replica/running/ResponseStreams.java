@@ -60,7 +60,7 @@ final class ResponseStreams {
         }
         try {
             return response != null && MAY_HOLD.get(response.getClass()) ? search(response, system) : Set.of();
-        } catch (IllegalAccessException | RuntimeException | LinkageError e) {
+        } catch (IllegalAccessException | RuntimeException | LinkageError _) {
             return Set.of(); // a response that cannot be read fails when it is encoded
         }
     }

@@ -105,7 +105,7 @@ public final class StreamLoop<T> extends Spliterators.AbstractSpliterator<T> {
                     return next;
                 }
                 return new End(new CancellationException("the stream was closed, or its reader's request cancelled"));
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 return new End(new CancellationException("the reader of the stream was interrupted"));
             }

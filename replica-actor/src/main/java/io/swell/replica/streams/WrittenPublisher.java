@@ -112,7 +112,7 @@ public final class WrittenPublisher<T> implements Flow.Publisher<T> {
                     throw new CancellationException("the reader has cancelled the stream");
                 }
                 elements--;
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 throw new CancellationException("the writer was interrupted");
             } finally {

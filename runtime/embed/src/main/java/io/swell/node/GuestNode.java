@@ -62,7 +62,7 @@ public final class GuestNode {
     private static boolean isKnown(String host) {
         try {
             return InetAddress.getAllByName(host).length > 0;
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return false;
         }
     }

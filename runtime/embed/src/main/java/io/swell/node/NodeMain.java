@@ -176,7 +176,7 @@ public final class NodeMain {
     private static void requireRecordable(Path file) {
         try {
             RecordingWriter.open(file, Long.MAX_VALUE).close();
-        } catch (FileSystemException e) {
+        } catch (FileSystemException _) {
             throw BadInput.of("swell.recorder.file", "must be a file that can be written", file);
         } catch (IOException e) {
             throw new BadInput(List.of("swell.recorder.file: " + e.getMessage()));

@@ -77,7 +77,7 @@ public final class NodeRoles {
         try {
             return config.resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true))
                     .getStringList(KEY);
-        } catch (ConfigException.Missing | ConfigException.NotResolved e) {
+        } catch (ConfigException.Missing | ConfigException.NotResolved _) {
             return List.of(); // a list that is overridden may name a variable that is not set here
         }
     }

@@ -56,7 +56,7 @@ final class PlatformFile {
             return HttpSettings.fromConfig(node).enabled()
                     && SwellSettings.fromConfig(node).deployments().stream()
                             .noneMatch(deployment -> deployment.routing().http());
-        } catch (InvalidConfiguration e) {
+        } catch (InvalidConfiguration _) {
             return false; // Spring's properties may still complete it; otherwise the start reports it
         }
     }

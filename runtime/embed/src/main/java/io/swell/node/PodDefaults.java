@@ -108,7 +108,7 @@ public final class PodDefaults {
             String given = environment.getOrDefault("POD_IP", "");
             String address = given.isEmpty() ? InetAddress.getLocalHost().getHostAddress() : given;
             return Ipv6.bracketed(Ipv6.canonical(address));
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             throw new BadInput(List.of(
                     "this pod cannot resolve its own name: set the variable POD_IP from the field status.podIP"));
         }

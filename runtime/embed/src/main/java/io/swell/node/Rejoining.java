@@ -109,7 +109,7 @@ public final class Rejoining {
 
     private Optional<String> obstacleIn(ActorSystem<?> system) {
         return obstacle.or(() -> SwellDowningProvider.singletonsOf(system).map(found -> "the program has " + found))
-                .or(() -> Optional.of("it was leaving").filter(any -> isLeaving));
+                .or(() -> Optional.of("it was leaving").filter(_ -> isLeaving));
     }
 
     private static Optional<Reason> reasonOf(ActorSystem<?> system) {

@@ -73,7 +73,7 @@ public final class RemovalExit {
         try {
             Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
             return false;
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             return true;
         }
     }

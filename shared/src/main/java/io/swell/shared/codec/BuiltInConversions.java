@@ -308,7 +308,7 @@ final class BuiltInConversions {
 
     /** For the only object of a class. */
     static <T> void constant(ValueTypes types, T only) {
-        types.convert((Class<T>) only.getClass(), Boolean.class, it -> true, it -> only);
+        types.convert((Class<T>) only.getClass(), Boolean.class, _ -> true, _ -> only);
     }
 
     private static void trees(ValueTypes types) {

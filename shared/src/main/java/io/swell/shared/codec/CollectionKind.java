@@ -67,7 +67,7 @@ record CollectionKind(
 
     @SuppressWarnings("UnnecessaryLambda") // isFromList compares its identity
     private static final BiFunction<@Nullable Object, List<@Nullable Object>, Object> EMPTY_LIST =
-            (none, elements) -> new ArrayList<>();
+            (_, elements) -> new ArrayList<>();
 
     static {
         Stream.<Supplier<Object>>of(
@@ -112,8 +112,8 @@ record CollectionKind(
                 CollectionSetting.CAPACITY,
                 (most, all) -> new ArrayBlockingQueue<>(number(most)),
                 null);
-        add(HashSet.class, CollectionSetting.NONE, (none, keys) -> new HashSet<>(tableFor(keys)), set);
-        add(HashMap.class, CollectionSetting.NONE, (none, keys) -> new HashMap<>(tableFor(keys)), map);
+        add(HashSet.class, CollectionSetting.NONE, (_, keys) -> new HashSet<>(tableFor(keys)), set);
+        add(HashMap.class, CollectionSetting.NONE, (_, keys) -> new HashMap<>(tableFor(keys)), map);
         add(EnumSet.class, CollectionSetting.CONSTANT, (constant, keys) -> emptyOfEnum(constant, false), null);
         add(EnumMap.class, CollectionSetting.CONSTANT, (constant, keys) -> emptyOfEnum(constant, true), null);
         add(
@@ -137,7 +137,7 @@ record CollectionKind(
         from(list, "unmodifiableCollection", (List<?> it) -> Collections.unmodifiableCollection(it), 0, null);
         from(list, "synchronizedList", (List<?> it) -> Collections.synchronizedList(it), 0, null);
         from(list, "asList", (List<?> it) -> Arrays.asList(it.toArray()), 0, null);
-        from(list, "emptyList", it -> Collections.emptyList(), 0, null);
+        from(list, "emptyList", _ -> Collections.emptyList(), 0, null);
         from(list, "singletonList", (List<?> it) -> Collections.singletonList(it.get(0)), 1, null);
         from(list, "List12", (List<?> it) -> List.copyOf(it), 1, null);
         from(list, "ListN", (List<?> it) -> it.stream().toList(), 0, null);
@@ -145,7 +145,7 @@ record CollectionKind(
         CollectionKind fixedSet =
                 from(behindSet, "unmodifiableSet", (Set<?> it) -> Collections.unmodifiableSet(it), 0, null);
         from(behindSet, "synchronizedSet", (Set<?> it) -> Collections.synchronizedSet(it), 0, null);
-        from(set, "emptySet", it -> Collections.emptySet(), 0, null);
+        from(set, "emptySet", _ -> Collections.emptySet(), 0, null);
         from(
                 set,
                 "singleton",
@@ -165,7 +165,7 @@ record CollectionKind(
         CollectionKind fixedMap =
                 from(behindMap, "unmodifiableMap", (Map<?, ?> it) -> Collections.unmodifiableMap(it), 0, null);
         from(behindMap, "synchronizedMap", (Map<?, ?> it) -> Collections.synchronizedMap(it), 0, null);
-        from(ordered, "emptyMap", it -> Collections.emptyMap(), 0, null);
+        from(ordered, "emptyMap", _ -> Collections.emptyMap(), 0, null);
         from(ordered, "singletonMap", CollectionKind::singletonMap, 1, fixedMap);
         from(ordered, "Map1", (Map<?, ?> it) -> Map.copyOf(it), 1, fixedMap);
         from(ordered, "MapN", (Map<?, ?> it) -> Map.copyOf(it), 0, fixedMap);
@@ -190,12 +190,7 @@ record CollectionKind(
     static CollectionKind filling(Constructor<?> empty) {
         Class<?> type = empty.getDeclaringClass();
         return new CollectionKind(
-                type.getName(),
-                type,
-                CollectionSetting.NONE,
-                (none, keys) -> Creators.createEmpty(empty),
-                it -> it,
-                null);
+                type.getName(), type, CollectionSetting.NONE, (_, keys) -> Creators.createEmpty(empty), it -> it, null);
     }
 
     /** Whether {@code finish} takes any {@code ArrayList} of the elements. */
@@ -213,7 +208,7 @@ record CollectionKind(
     }
 
     private static CollectionKind plain(Supplier<Object> empty) {
-        return add(empty.get().getClass(), CollectionSetting.NONE, (none, keys) -> empty.get(), null);
+        return add(empty.get().getClass(), CollectionSetting.NONE, (_, keys) -> empty.get(), null);
     }
 
     @SuppressWarnings("unchecked") // it compared the same elements at the sender

@@ -138,7 +138,7 @@ public final class Creators {
                 }
             }
             return Optional.empty();
-        } catch (IllegalAccessException e) {
+        } catch (IllegalAccessException _) {
             return Optional.empty();
         }
     }

@@ -66,7 +66,7 @@ public final class KnownClasses {
         try {
             Class.forName(name, false, KnownClasses.class.getClassLoader());
             return true;
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException | LinkageError _) {
             return false;
         }
     }
@@ -181,7 +181,7 @@ public final class KnownClasses {
     Optional<JavaType> specialized(JavaType type, Class<?> subclass) {
         try {
             return Optional.of(types.constructSpecializedType(type, subclass));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }

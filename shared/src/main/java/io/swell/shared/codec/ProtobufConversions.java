@@ -28,7 +28,7 @@ final class ProtobufConversions {
                     ((MessageLite) type.getMethod("getDefaultInstance").invoke(null)).getParserForType();
             return Optional.of(new Conversion(
                     type, byte[].class, it -> ((MessageLite) it).toByteArray(), it -> parse(parser, (byte[]) it)));
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException _) {
             return Optional.empty();
         }
     }

@@ -52,7 +52,7 @@ final class SerialHooks {
 
     private Stream<Method> methods(String name, Class<?>... parameters) {
         return SentField.ownClasses(type)
-                .filter(it -> Serializable.class.isAssignableFrom(type))
+                .filter(_ -> Serializable.class.isAssignableFrom(type))
                 .flatMap(it -> Stream.of(it.getDeclaredMethods()))
                 .filter(it -> it.getName().equals(name)
                         && Arrays.equals(it.getParameterTypes(), parameters)

@@ -118,12 +118,12 @@ public final class TypeCodec {
 
     /** The parts of the type of which no value can be sent, each as a sentence that begins with the name. */
     public List<String> problems(String name) {
-        return TypeProblems.of(this, name, codecs, any -> false);
+        return TypeProblems.of(this, name, codecs, _ -> false);
     }
 
     /** The same without abstract types, whose subclasses a program may still accept when it runs. */
     public List<String> problemsOfClasses(String name) {
-        return TypeProblems.of(this, name, codecs, any -> true);
+        return TypeProblems.of(this, name, codecs, _ -> true);
     }
 
     /** Why a process with the same code would get no object of this class in this place, as a sentence that begins with the name. */

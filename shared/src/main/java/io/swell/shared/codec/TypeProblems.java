@@ -39,7 +39,7 @@ final class TypeProblems {
     }
 
     static boolean hasNone(Codec codec, ValueCodecs codecs) {
-        return of(codec, "", codecs, any -> false).isEmpty();
+        return of(codec, "", codecs, _ -> false).isEmpty();
     }
 
     private void visit(TypeCodec declared, String path, int depth) {

@@ -349,7 +349,7 @@ public final class ValueCodecs implements ValueTypes {
                 return Scalars.ofOnly(only.get());
             }
             return raw.isRecord() ? new RecordCodec(type, this) : ObjectCodec.of(type, this);
-        } catch (InaccessibleObjectException e) {
+        } catch (InaccessibleObjectException _) {
             return new Codec.Refusing(raw, "its module does not open its package; open it, or " + Cures.CONVERT);
         } catch (NoSuchMethodException | LinkageError e) {
             return new Codec.Refusing(

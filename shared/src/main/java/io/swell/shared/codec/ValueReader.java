@@ -67,7 +67,7 @@ final class ValueReader {
             return value;
         } catch (RuntimeException e) {
             throw ValueRefusal.because(e, "read");
-        } catch (StackOverflowError e) {
+        } catch (StackOverflowError _) {
             throw new ValueRefusal("is nested too deeply for this thread's stack; send a list in place of the chain");
         }
     }

@@ -101,7 +101,7 @@ public final class ConfigurationFile {
         ConfigObject root;
         try {
             root = withDefaults(file, parsed).root();
-        } catch (ConfigException e) {
+        } catch (ConfigException _) {
             return List.of(); // the command resolves it again, over its own defaults, and reports what is wrong
         }
         List<String> notes = new ArrayList<>();
@@ -170,7 +170,7 @@ public final class ConfigurationFile {
         try {
             SwellSettings settings = anySettings();
             return settings.deployments().isEmpty() && !settings.nodePools().isEmpty();
-        } catch (InvalidConfiguration e) {
+        } catch (InvalidConfiguration _) {
             return false;
         }
     }
@@ -197,7 +197,7 @@ public final class ConfigurationFile {
         Config whole;
         try {
             whole = withDefaults(file, config);
-        } catch (ConfigException e) {
+        } catch (ConfigException _) {
             return List.of(); // settings() reports it
         }
         Map<String, ConfigValue> sections = new TreeMap<>();

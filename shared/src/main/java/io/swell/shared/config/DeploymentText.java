@@ -148,7 +148,7 @@ public final class DeploymentText {
         alike.forEach((json, ids) -> {
             try {
                 declared.put(ids.get(0).name(), parse(json).unwrapped());
-            } catch (InvalidConfiguration e) {
+            } catch (InvalidConfiguration _) {
                 // leaves out a text that cannot be read
             }
         });
@@ -220,7 +220,7 @@ public final class DeploymentText {
                             List.of(new ConfigProblem("configuration", ConfigurationLimits.LEVELS_RULE, "", "")));
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // not JSON, or not quite: parsing reports why, and may read on where this stops
         }
     }

@@ -63,7 +63,7 @@ public record ScheduleWindow(
         try {
             new RecurringWindow(text, SHORTEST, ZoneId.of("UTC"));
             return true;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

@@ -194,7 +194,7 @@ public record SwellSettings(
         private boolean isConfigured(String path) {
             try {
                 return root.hasPath(path) && root.getValue(path) instanceof ConfigObject;
-            } catch (ConfigException.BadPath e) {
+            } catch (ConfigException.BadPath _) {
                 return false;
             }
         }

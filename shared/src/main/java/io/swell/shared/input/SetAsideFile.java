@@ -36,7 +36,7 @@ public final class SetAsideFile {
             List<Path> files = new ArrayList<>();
             found.forEach(files::add);
             return files;
-        } catch (IOException | DirectoryIteratorException e) {
+        } catch (IOException | DirectoryIteratorException _) {
             return List.of(); // no such folder, or none that can be read
         }
     }

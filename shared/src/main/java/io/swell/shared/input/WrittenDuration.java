@@ -79,7 +79,7 @@ public final class WrittenDuration {
             return Optional.of(Duration.parse(text))
                     .filter(duration -> !duration.isNegative())
                     .map(duration -> duration.compareTo(LONGEST) < 0 ? duration : LONGEST);
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException _) {
             return Optional.empty();
         }
     }

@@ -79,7 +79,7 @@ public final class JacksonParts {
 
     private static <T> T create(Class<T> type, String name, String artifact) {
         ClassLoader loader =
-                LOADERS.computeIfAbsent(artifact, any -> isPresent(name) ? CLASS_PATH : new BundledJar(artifact));
+                LOADERS.computeIfAbsent(artifact, _ -> isPresent(name) ? CLASS_PATH : new BundledJar(artifact));
         try {
             return type.cast(loader.loadClass(name).getConstructor().newInstance());
         } catch (ReflectiveOperationException e) {

@@ -78,7 +78,7 @@ public final class RecordingWriter implements Closeable {
             if (lock != null) {
                 return channel;
             }
-        } catch (OverlappingFileLockException e) {
+        } catch (OverlappingFileLockException _) {
             // reported below
         }
         channel.close();

@@ -205,7 +205,7 @@ final class IncomingTransfers {
             waiting.remove(next.offer.id());
             try {
                 next.arrays = next.offer.sizes().stream().map(byte[]::new).toList();
-            } catch (OutOfMemoryError e) {
+            } catch (OutOfMemoryError _) {
                 decline(next, "the receiver's heap has free");
                 continue;
             }

@@ -68,7 +68,7 @@ final class UnsentReplies {
 
     /** A reply has been sent, or is lost. */
     synchronized void remove(Account account, long bytes) {
-        Long left = accounts.compute(account, (any, held) -> held == null || held == bytes ? null : held - bytes);
+        Long left = accounts.compute(account, (_, held) -> held == null || held == bytes ? null : held - bytes);
         total -= bytes;
         // Waking actors for each reply would cost more than the reply.
         if (left == null || (total <= limit / 2 && total + bytes > limit / 2)) {
@@ -82,7 +82,7 @@ final class UnsentReplies {
             return false;
         }
         synchronized (this) {
-            return reachableBytes(any -> true) >= limit
+            return reachableBytes(_ -> true) >= limit
                     && reachableBytes(account -> account.deployment().equals(deployment)) > 0;
         }
     }
@@ -94,7 +94,7 @@ final class UnsentReplies {
 
     /** Runs the action once, when no reply waits for a reachable node. */
     void whenAllSent(Runnable wake) {
-        await(new Waiter(() -> reachableBytes(any -> true) == 0, wake));
+        await(new Waiter(() -> reachableBytes(_ -> true) == 0, wake));
     }
 
     private synchronized void await(Waiter waiter) {

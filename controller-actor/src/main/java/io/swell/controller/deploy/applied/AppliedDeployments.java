@@ -190,7 +190,7 @@ public final class AppliedDeployments {
             Optional<Canary> canary = changed.map(text -> new Canary(text, share, untilMillis));
             return new AppliedDeployment(term, version, atMillis, present, present, canary, Trial.RUNS, STARTING);
         }
-        Optional<String> before = changed.flatMap(any -> present);
+        Optional<String> before = changed.flatMap(_ -> present);
         return new AppliedDeployment(term, version, atMillis, changed, before, Optional.empty(), Trial.NONE, "");
     }
 

@@ -142,7 +142,7 @@ public final class ChangeJudge {
                     ? DeploymentText.differencesFromDefaults(now)
                     : DeploymentText.differences(
                             DeploymentText.read(id, latest.before().get()), now);
-        } catch (InvalidConfiguration e) {
+        } catch (InvalidConfiguration _) {
             return List.of(); // kept by another version of Swell
         }
     }

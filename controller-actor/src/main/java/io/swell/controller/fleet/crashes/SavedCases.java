@@ -84,7 +84,7 @@ final class SavedCases {
                 all.path("cases").forEach(each -> cases.add(read(each, wallOffsetMicros)));
             }
             return cases;
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException _) {
             return List.of();
         }
     }

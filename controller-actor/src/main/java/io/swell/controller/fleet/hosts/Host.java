@@ -375,7 +375,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
 
     /** Empty unless it measures its heap and offers memory. */
     public Optional<HostHeap> heap() {
-        return node().heap().filter(any -> Packing.memory(resources) > 0);
+        return node().heap().filter(_ -> Packing.memory(resources) > 0);
     }
 
     public boolean isMeasuring() {
@@ -391,7 +391,7 @@ public final class Host implements NodeFilter.Node<HostNeed> {
 
     /** Bytes of the heap that further replicas may take. Unlimited while none runs, since a new node would have no more. */
     public double spareHeap() {
-        return heap().filter(any -> holdings.any(each -> !each.isStarting()))
+        return heap().filter(_ -> holdings.any(each -> !each.isStarting()))
                 .map(HostHeap::spareBytes)
                 .orElse(Double.POSITIVE_INFINITY);
     }

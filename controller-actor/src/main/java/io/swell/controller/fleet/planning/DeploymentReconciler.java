@@ -91,7 +91,7 @@ public final class DeploymentReconciler {
     /** For the present cycle, hosts with room for the replacements of replicas on a closed host. */
     private final Map<DeploymentId, Queue<ProcessId>> destinations = new HashMap<>();
 
-    private Function<DeploymentId, Hang.Calls> calls = any -> Hang.Calls.NONE;
+    private Function<DeploymentId, Hang.Calls> calls = _ -> Hang.Calls.NONE;
     private long replicasNumbered;
     private boolean startsOneFirst;
 
@@ -373,7 +373,7 @@ public final class DeploymentReconciler {
      * their replicas, so one is moved there only if all are on one host.
      */
     public boolean move(DeploymentState deployment, long now) {
-        return move(deployment, any -> true, now);
+        return move(deployment, _ -> true, now);
     }
 
     /**

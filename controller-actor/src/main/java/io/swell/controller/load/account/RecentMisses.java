@@ -119,7 +119,7 @@ public final class RecentMisses {
                         LongStream.of(ofCallers).sum(),
                         areSlowOnesInTheWay(),
                         2 * stepsWithMisses > STEPS,
-                        latest.filter(any -> allUnexplained > 0)));
+                        latest.filter(_ -> allUnexplained > 0)));
     }
 
     /** By their time, or their number: gRPC queues a call again for each of its steps, and that time counts as work. */

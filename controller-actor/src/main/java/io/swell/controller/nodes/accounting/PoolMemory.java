@@ -102,7 +102,7 @@ public record PoolMemory(String pool, List<Long> startMicros, Usage usage, List<
                 pools.set(i, pools.get(i).withNodeCpu(in.readDouble()));
             }
             return pools;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return List.of();
         }
     }

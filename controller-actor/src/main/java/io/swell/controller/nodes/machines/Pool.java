@@ -516,8 +516,7 @@ public final class Pool {
         if (providersMinimum > config.minNodes() && providersMinimum >= kept) {
             return new StayReason(Cause.PROVIDERS_MINIMUM, providersMinimum);
         }
-        return keptFor.filter(any -> kept > config.minNodes())
-                .orElse(new StayReason(Cause.MIN_NODES, config.minNodes()));
+        return keptFor.filter(_ -> kept > config.minNodes()).orElse(new StayReason(Cause.MIN_NODES, config.minNodes()));
     }
 
     public long keepEmptyMicros() {

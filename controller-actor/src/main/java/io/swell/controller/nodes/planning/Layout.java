@@ -516,7 +516,7 @@ public final class Layout {
 
     /** Replicas of many deployments are placed together, so their spread is left to the fleet. */
     private static @Nullable Room best(List<Room> rooms, Missing missing, boolean isStarved) {
-        return Room.best(rooms, new Need(missing.shape, missing.code, isStarved), Spread.Counts.NONE, any -> true);
+        return Room.best(rooms, new Need(missing.shape, missing.code, isStarved), Spread.Counts.NONE, _ -> true);
     }
 
     /** The shapes of all replicas that could be asked for. */

@@ -33,13 +33,13 @@ public final class NodeProviders {
                 throw refused(pool, "must name a class that implements " + NodeProvider.class.getName());
             }
             return construct(type.asSubclass(NodeProvider.class), pool, root);
-        } catch (ClassNotFoundException e) {
+        } catch (ClassNotFoundException _) {
             throw refused(pool, "must name a class on the class path");
         } catch (InvocationTargetException | LinkageError e) {
             throw e.getCause() instanceof InvalidConfiguration invalid
                     ? invalid
                     : refused(pool, "cannot be created (" + Failures.rootCause(e) + ")");
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException _) {
             throw refused(pool, "must name a public class with a public constructor that takes a NodePoolConfig");
         }
     }
@@ -57,7 +57,7 @@ public final class NodeProviders {
             throws ReflectiveOperationException {
         try {
             return type.getConstructor(NodePoolConfig.class, Config.class).newInstance(pool, root);
-        } catch (NoSuchMethodException e) {
+        } catch (NoSuchMethodException _) {
             return type.getConstructor(NodePoolConfig.class).newInstance(pool);
         }
     }

@@ -43,7 +43,7 @@ public final class FileClaim implements Closeable {
         }
         try (FileChannel channel = FileChannel.open(file)) {
             return read(channel);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }
@@ -52,7 +52,7 @@ public final class FileClaim implements Closeable {
         ByteBuffer bytes = ByteBuffer.allocate(LONGEST_ADDRESS);
         try {
             channel.read(bytes, 0);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
         return StandardCharsets.UTF_8.decode(bytes.flip()).toString().strip();
@@ -63,7 +63,7 @@ public final class FileClaim implements Closeable {
         if (locked == null) {
             try {
                 locked = lock();
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return true; // nothing can be saved here either, which the log will say
             }
         }
@@ -75,7 +75,7 @@ public final class FileClaim implements Closeable {
             try {
                 locked.truncate(0);
                 locked.write(StandardCharsets.UTF_8.encode(self + "\n"), 0);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return true; // as above
             }
         }
@@ -94,9 +94,9 @@ public final class FileClaim implements Closeable {
             if (channel.tryLock(LOCKED_BYTE, 1, false) != null) {
                 return channel;
             }
-        } catch (OverlappingFileLockException e) {
+        } catch (OverlappingFileLockException _) {
             // another node in this process has it
-        } catch (IOException e) {
+        } catch (IOException _) {
             return channel;
         }
         channel.close();
@@ -109,7 +109,7 @@ public final class FileClaim implements Closeable {
         if (locked != null) {
             try {
                 locked.close();
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // nothing is lost
             }
             locked = null;

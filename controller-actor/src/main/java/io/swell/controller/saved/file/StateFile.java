@@ -82,7 +82,7 @@ public final class StateFile {
     private static void syncFolder(Path folder) {
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // Windows and some network file systems cannot sync a folder.
         }
     }
@@ -151,7 +151,7 @@ public final class StateFile {
             try {
                 entries.add(new SavedEntry(
                         Kind.valueOf(words[0].toUpperCase(Locale.ROOT)), words[1], Long.parseLong(words[2]), words[3]));
-            } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
                 unreadable.accept(line);
             }
         }

@@ -66,24 +66,24 @@ record PoolCure(
             return Optional.empty();
         }
         if (pool.hasUnexplainedUse()) {
-            return unproven(pool, Doubt.OPEN_HOLDS).filter(any -> delays && areConnections);
+            return unproven(pool, Doubt.OPEN_HOLDS).filter(_ -> delays && areConnections);
         }
         Optional<Comparison> grown = compare(pool).filter(Comparison::hasGrown);
         if (grown.isEmpty()) {
             return size(pool, delays);
         }
         if (recent.busiestCpu() >= FULL_CPU) {
-            return passing(pool, new Remedy.Usual(Part.CPU, Relief.LIKELY)).filter(any -> delays);
+            return passing(pool, new Remedy.Usual(Part.CPU, Relief.LIKELY)).filter(_ -> delays);
         }
         if (recent.busiestCpu() >= BUSY_CPU || recent.shareOf(Situation::isLimitedByNodes) >= NOTABLE_SHARE) {
-            return unproven(pool, Doubt.BUSY_NODES).filter(any -> delays);
+            return unproven(pool, Doubt.BUSY_NODES).filter(_ -> delays);
         }
         return pool.setting().ofDatabase()
                 ? grown.map(times -> peak(
                         pool,
                         pool.working() * times.calmSeconds() / times.seconds(),
                         new Remedy.FullDatabase(Math.round(pool.working()), held(pool))))
-                : unproven(pool, Doubt.CHANGED_HOLDS).filter(any -> delays);
+                : unproven(pool, Doubt.CHANGED_HOLDS).filter(_ -> delays);
     }
 
     private Optional<Peak> size(PoolLoad pool, boolean delays) {
@@ -95,10 +95,10 @@ record PoolCure(
         if (!tooSmall.stream().allMatch(this::isFlat)) {
             boolean hasChanged = compare(pool).filter(known -> !known.isFlat()).isPresent();
             return unproven(pool, hasChanged ? Doubt.CHANGED_HOLDS : Doubt.NO_CALM_TIME)
-                    .filter(any -> delays);
+                    .filter(_ -> delays);
         }
         // A pool that suffices for what arrives is full only while it works off an earlier queue.
-        return Optional.of(peak(pool, need(pool), larger(tooSmall))).filter(any -> isTooSmall(pool, nodesAfter(pool)));
+        return Optional.of(peak(pool, need(pool), larger(tooSmall))).filter(_ -> isTooSmall(pool, nodesAfter(pool)));
     }
 
     private boolean isTooSmall(PoolLoad pool, int nodes) {

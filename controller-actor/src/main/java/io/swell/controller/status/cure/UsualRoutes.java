@@ -78,7 +78,7 @@ final class UsualRoutes {
         }
         routes.put(use.route(), usual.slowSince(since));
         return Optional.of(usual)
-                .filter(any ->
+                .filter(_ ->
                         wereAllSlow && !use.wereAllSlowerThan(ofNode.seconds(), ofNode.longestSeconds(), goalSeconds));
     }
 

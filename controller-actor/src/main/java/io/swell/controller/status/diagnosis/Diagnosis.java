@@ -57,7 +57,7 @@ public record Diagnosis(List<Alarm> troubles, Cause cause, Relief byNodes, Sympt
                 .filter(peak -> peak.remedy().part() == part && !cause.speaksForItself() && cause != Cause.STALLED)
                 .map(peak -> new Advice(peak.remedy(), true, Optional.of(peak)))
                 .or(() -> Optional.of(new Advice(new Remedy.Usual(part, cause.byNodes(seen)), true, Optional.empty()))
-                        .filter(any -> needsAdvice));
+                        .filter(_ -> needsAdvice));
     }
 
     /** The cause as the status names it. */
@@ -72,7 +72,7 @@ public record Diagnosis(List<Alarm> troubles, Cause cause, Relief byNodes, Sympt
 
     /** The deployment that is the cause; empty if there is another. */
     public Optional<Link> link() {
-        return evidence.waits().link().filter(any -> cause == Cause.CALLEE);
+        return evidence.waits().link().filter(_ -> cause == Cause.CALLEE);
     }
 
     /** Whether its requests are so slow that the deployment is degraded. */
@@ -100,14 +100,14 @@ public record Diagnosis(List<Alarm> troubles, Cause cause, Relief byNodes, Sympt
 
     private static Optional<Bottleneck> bottleneck(Cause cause, Symptoms seen) {
         return cause.isOfNodes()
-                ? Optional.of(Bottleneck.PROCESSORS).filter(any -> cause == Cause.CPU && seen.isCpuSaturated())
-                : seen.plateau().map(any -> Bottleneck.BEHIND_HANDLER);
+                ? Optional.of(Bottleneck.PROCESSORS).filter(_ -> cause == Cause.CPU && seen.isCpuSaturated())
+                : seen.plateau().map(_ -> Bottleneck.BEHIND_HANDLER);
     }
 
     /** The replicas beyond which no node is worth buying; empty until more have failed to help. */
     public OptionalInt usefulReplicas() {
         return evidence.plateau()
-                .filter(any -> !cause.isOfNodes())
+                .filter(_ -> !cause.isOfNodes())
                 .map(Symptoms.Plateau::usefulReplicas)
                 .orElse(OptionalInt.empty());
     }

@@ -32,7 +32,7 @@ record VerdictText(Tally total, VerdictContext context, boolean follows) {
                 .flatMap(remedy -> action(remedy).stream())
                 .findFirst()
                 .or(this::choice);
-        return action.filter(any -> context.advises()).map(words -> words + " ").orElse("") + comparison();
+        return action.filter(_ -> context.advises()).map(words -> words + " ").orElse("") + comparison();
     }
 
     private static Optional<String> action(Remedy remedy) {

@@ -103,7 +103,7 @@ public record DeploymentBean(
         ServiceDescription<S> description;
         try {
             description = ServiceDescription.of(called);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             node.checkService(called); // the start reports it, together with the problems of all other services
             return;
         }

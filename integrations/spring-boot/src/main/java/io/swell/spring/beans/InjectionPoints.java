@@ -41,7 +41,7 @@ public final class InjectionPoints {
             return type == null
                     ? List.of()
                     : of(ClassUtils.getUserClass(type), (RootBeanDefinition) beans.getMergedBeanDefinition(name));
-        } catch (RuntimeException | LinkageError e) {
+        } catch (RuntimeException | LinkageError _) {
             return List.of();
         }
     }

@@ -111,7 +111,7 @@ public final class ProbesWithoutNode implements ApplicationListener<ApplicationC
     private static void awaitRoutes() {
         try {
             Thread.sleep(ROUTES_CHANGE.toMillis());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

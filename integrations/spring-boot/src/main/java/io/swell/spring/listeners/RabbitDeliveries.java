@@ -62,7 +62,7 @@ final class RabbitDeliveries {
             return Optional.of(Instant.ofEpochMilli(millis));
         }
         return Optional.ofNullable(properties.getTimestamp())
-                .filter(any -> goal.compareTo(LONG_GOAL) >= 0)
+                .filter(_ -> goal.compareTo(LONG_GOAL) >= 0)
                 .map(second -> second.toInstant().plusMillis(500));
     }
 

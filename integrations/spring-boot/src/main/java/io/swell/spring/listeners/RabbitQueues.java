@@ -53,7 +53,7 @@ final class RabbitQueues {
         this.admin = Optional.ofNullable(endpoint.getAdmin())
                 .or(() -> Optional.ofNullable(
                         context.getBeanProvider(AmqpAdmin.class).getIfUnique()))
-                .filter(any -> SpringField.RABBIT_AUTO_DECLARE.get(container, Boolean.class));
+                .filter(_ -> SpringField.RABBIT_AUTO_DECLARE.get(container, Boolean.class));
     }
 
     private static void requireShared(Queue queue) {
@@ -125,7 +125,7 @@ final class RabbitQueues {
     static long number(String limit) {
         try {
             return Long.parseLong(limit);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return 0;
         }
     }
@@ -143,7 +143,7 @@ final class RabbitQueues {
                 var queue = Objects.requireNonNull(broker.execute(channel -> channel.queueDeclarePassive(name)));
                 all = new Depth(
                         all.ready() + queue.getMessageCount(), Math.max(all.consumers(), queue.getConsumerCount()));
-            } catch (AmqpException e) {
+            } catch (AmqpException _) {
                 // the other queues still count
             }
         }

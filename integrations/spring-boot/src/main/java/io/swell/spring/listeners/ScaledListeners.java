@@ -97,7 +97,7 @@ public final class ScaledListeners {
         try {
             return MethodIntrospector.selectMethods(
                     type, (MethodIntrospector.MetadataLookup<SwellDeployment>) ScaledListeners::annotationOf);
-        } catch (IllegalStateException | LinkageError e) {
+        } catch (IllegalStateException | LinkageError _) {
             return Map.of(); // its methods name classes that are absent, so Spring finds no listener there either
         }
     }

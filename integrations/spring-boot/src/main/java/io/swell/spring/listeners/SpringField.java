@@ -64,7 +64,7 @@ enum SpringField {
     private boolean exists(@Nullable ClassLoader classes) {
         try {
             return ReflectionUtils.findField(ClassUtils.forName(owner, classes), field) != null;
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException | LinkageError _) {
             return false;
         }
     }

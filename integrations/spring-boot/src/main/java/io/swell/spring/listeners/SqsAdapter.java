@@ -254,7 +254,7 @@ final class SqsAdapter implements BrokerAdapter {
     private static Optional<Instant> dueSince(Object message) {
         Map<String, Object> headers = ((Message<?>) message).getHeaders();
         return Optional.ofNullable(headers.get(MessageSystemAttributes.SQS_SENT_TIMESTAMP))
-                .filter(any -> "1".equals(headers.get(MessageSystemAttributes.SQS_APPROXIMATE_RECEIVE_COUNT)))
+                .filter(_ -> "1".equals(headers.get(MessageSystemAttributes.SQS_APPROXIMATE_RECEIVE_COUNT)))
                 .map(millis -> Instant.ofEpochMilli(Long.parseLong(millis.toString())));
     }
 

@@ -76,7 +76,7 @@ final class ApplicationServers implements ApplicationListener<ApplicationEvent>,
     Optional<Supplier<ServerLoad>> counted() {
         return settings.web().isPresent()
                 ? web
-                : grpc.filter(any -> settings.grpc().isPresent());
+                : grpc.filter(_ -> settings.grpc().isPresent());
     }
 
     /** Services, listeners or workers, whose calls and jobs may use a connection pool. */

@@ -40,7 +40,7 @@ final class GrpcCalls<T extends ServerBuilder<T>> implements ServerBuilderCustom
                     // Spring's default would cut off a call 30 s after its connection has reached the age.
                     builder.maxConnectionAge(age.toMillis(), TimeUnit.MILLISECONDS)
                             .maxConnectionAgeGrace(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
-                } catch (UnsupportedOperationException e) {
+                } catch (UnsupportedOperationException _) {
                     // a server within the process, or over servlets
                 }
             });

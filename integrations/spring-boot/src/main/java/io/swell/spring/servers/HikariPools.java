@@ -73,7 +73,7 @@ final class HikariPools implements Adapter {
                 if (source.isWrapperFor(HikariDataSource.class)) {
                     found.putIfAbsent(source.unwrap(HikariDataSource.class), bean);
                 }
-            } catch (SQLException | UnsupportedOperationException e) {
+            } catch (SQLException | UnsupportedOperationException _) {
                 // it is no pool of HikariCP
             }
         }

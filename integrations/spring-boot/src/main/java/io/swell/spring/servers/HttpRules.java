@@ -92,7 +92,7 @@ final class HttpRules {
     private static boolean isAtLeast(String number, long least) {
         try {
             return Long.parseLong(number) >= least;
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return false; // the application may set any text
         }
     }

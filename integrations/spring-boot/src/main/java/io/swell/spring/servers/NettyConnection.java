@@ -56,7 +56,7 @@ record NettyConnection(Connection exchange, Channel channel, boolean isHttp1) {
             Object info = channel.getClass().getMethod("tcpInfo").invoke(channel);
             return TimeUnit.MILLISECONDS.toNanos(
                     (Long) info.getClass().getMethod("lastDataRecv").invoke(info));
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException _) {
             return 0; // the connection has been closed
         }
     }

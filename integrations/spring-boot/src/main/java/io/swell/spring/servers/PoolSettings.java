@@ -72,7 +72,7 @@ record PoolSettings(ConfigurableListableBeanFactory beans) {
                 || (singleton != null && pool.equals(AopProxyUtils.getSingletonTarget(singleton)))
                 || pool.getClass().isAssignableFrom(declared);
         return Optional.ofNullable(beans.findAnnotationOnBean(bean, ConfigurationProperties.class))
-                .filter(any -> isPool)
+                .filter(_ -> isPool)
                 .map(bound -> bound.prefix().isEmpty() ? "" : bound.prefix() + ".");
     }
 
@@ -84,7 +84,7 @@ record PoolSettings(ConfigurableListableBeanFactory beans) {
                         .bind(key, Integer.class)
                         .map(set -> set == size)
                         .orElse(ifUnset);
-            } catch (BindException e) {
+            } catch (BindException _) {
                 return false; // a value that the pool has got would have stopped the start
             }
         };

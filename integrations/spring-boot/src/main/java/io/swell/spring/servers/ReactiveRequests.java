@@ -103,7 +103,7 @@ final class ReactiveRequests implements HttpHandlerDecoratorFactory, Adapter, Or
                             : Mono.fromFuture(turn, true)
                                     .publishOn(Schedulers.parallel())
                                     .flatMap(mayRun -> mayRun ? handled : refuse()))
-                    .doOnSuccess(nothing -> completed())
+                    .doOnSuccess(_ -> completed())
                     .doOnError(e -> counted.ended(e.getClass().getSimpleName()))
                     .doOnCancel(this::cancelled)
                     .contextWrite(context -> context.put(ServerRequest.class, counted)); // for ReactorPool

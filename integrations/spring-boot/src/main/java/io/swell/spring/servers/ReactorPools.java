@@ -183,7 +183,7 @@ final class ReactorPools implements Adapter {
                     field -> !Modifier.isStatic(field.getModifiers())
                             && !field.getType().isPrimitive()
                             && field.trySetAccessible());
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             // the type of a field belongs to an optional library
         }
     }

@@ -40,10 +40,10 @@ public record SharedPorts(Optional<InetSocketAddress> web, Optional<InetSocketAd
         ConfigurableEnvironment environment = context.getEnvironment();
         Map<String, Object> changed = new HashMap<>();
         Optional<SpringSettings.Servers> servers = sharingServers(environment);
-        Optional<InetSocketAddress> web = servers.flatMap(SpringSettings.Servers::web)
-                .flatMap(any -> move("server.", 8080, environment, changed));
+        Optional<InetSocketAddress> web =
+                servers.flatMap(SpringSettings.Servers::web).flatMap(_ -> move("server.", 8080, environment, changed));
         Optional<InetSocketAddress> grpc = servers.flatMap(SpringSettings.Servers::grpc)
-                .flatMap(any -> move("spring.grpc.server.", 9090, environment, changed));
+                .flatMap(_ -> move("spring.grpc.server.", 9090, environment, changed));
         if (Swell.isPoolProcess()) {
             changed.putIfAbsent("server.port", -1); // turns it off
             if (web.isEmpty() || environment.containsProperty(MANAGEMENT_PORT)) {
@@ -72,8 +72,8 @@ public record SharedPorts(Optional<InetSocketAddress> web, Optional<InetSocketAd
             }
             Config config =
                     NodeSettings.read(environment, Map.of(), Optional.empty()).get();
-            return Optional.of(SpringSettings.serversOf(config)).filter(any -> startsProcesses(config));
-        } catch (InvalidConfiguration | ConfigException e) {
+            return Optional.of(SpringSettings.serversOf(config)).filter(_ -> startsProcesses(config));
+        } catch (InvalidConfiguration | ConfigException _) {
             return Optional.empty(); // the node reports it when it starts
         }
     }

@@ -179,7 +179,7 @@ public record SpringSettings(
             known.add(key);
             try {
                 return value.get();
-            } catch (ConfigException | IllegalArgumentException e) {
+            } catch (ConfigException | IllegalArgumentException _) {
                 refuse(SECTION + key, rule);
                 return standIn;
             }

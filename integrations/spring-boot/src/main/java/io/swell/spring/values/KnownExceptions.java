@@ -174,7 +174,7 @@ final class KnownExceptions {
     private void add(String className) {
         try {
             add(Class.forName(className, false, beans.getBeanClassLoader()));
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException | LinkageError _) {
             LOG.trace("A class needs a library that the application lacks. class={}", className);
         }
     }

@@ -32,7 +32,7 @@ public final class MergedJar {
         Config defaults;
         try {
             defaults = ConfigFactory.defaultReference(loader); // cached, unlike the files
-        } catch (ConfigException.UnresolvedSubstitution e) {
+        } catch (ConfigException.UnresolvedSubstitution _) {
             defaults = ConfigFactory.parseResources(loader, "reference.conf")
                     .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
         }

@@ -94,7 +94,7 @@ public final class EntitySurvey {
     private CompletionStage<Optional<Coordinator>> coordinator(Member member, String role) {
         String name = role.isEmpty() ? "replicator" : URLEncoder.encode(role, StandardCharsets.UTF_8) + "Replicator";
         return find(member, LocalEntities.guardian(system) + "/" + name)
-                .thenApply(replicator -> replicator.map(any -> new Coordinator("", role, false)));
+                .thenApply(replicator -> replicator.map(_ -> new Coordinator("", role, false)));
     }
 
     private CompletionStage<Optional<ActorRef>> find(Member member, String path) {

@@ -89,7 +89,7 @@ public final class LocalEntities {
                 }
             }
             return null;
-        } catch (IllegalAccessException e) {
+        } catch (IllegalAccessException _) {
             return null;
         }
     }

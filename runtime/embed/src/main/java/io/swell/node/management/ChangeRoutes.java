@@ -139,7 +139,7 @@ final class ChangeRoutes {
             return WrittenDuration.parse(
                             Json.MAPPER.readTree(body).path("interval").asText())
                     .orElseThrow(() -> Refusal.badRequest("body", INTERVAL_RULE, body));
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException _) {
             throw Refusal.badRequest("body", INTERVAL_RULE, body);
         }
     }
@@ -167,7 +167,7 @@ final class ChangeRoutes {
             share = text.endsWith("%")
                     ? Double.parseDouble(text.substring(0, text.length() - 1)) / 100
                     : Double.parseDouble(text);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             share = Double.NaN;
         }
         if (!(share >= 0 && share <= LARGEST_CANARY)) {

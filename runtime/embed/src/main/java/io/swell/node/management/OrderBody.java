@@ -85,7 +85,7 @@ record OrderBody(int replicas, Optional<Duration> duration, String reason) {
             if (READER.readTree(text) instanceof ObjectNode fields) {
                 return fields;
             }
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException _) {
             // refused below
         }
         throw Refusal.badRequest("body", "must be one JSON object", text);

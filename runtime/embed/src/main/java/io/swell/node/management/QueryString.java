@@ -42,7 +42,7 @@ public final class QueryString {
     private static List<Pair<String, String>> parameters(HttpRequest request) {
         try {
             return request.getUri().query().toList();
-        } catch (IllegalUriException e) {
+        } catch (IllegalUriException _) {
             throw Refusal.badRequest(
                     "query string",
                     "must be such as ?for=30m",

@@ -50,7 +50,7 @@ final class Contacts {
             return Contact.SILENT;
         } catch (ConnectException refused) {
             return Contact.REFUSED;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Contact.UNREACHABLE;
         }
     }

@@ -24,7 +24,7 @@ public final class Ipv6 {
             // The brackets keep Java from looking up a name.
             return shortened(InetAddress.getByName(bracketed(host.replaceFirst("%[^\\]]*", "")))
                     .getHostAddress());
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return host;
         }
     }

@@ -411,7 +411,7 @@ final class NodeMembership {
         List<Node> up = others().filter(member -> member.status() == MemberView.Status.UP)
                 .toList();
         return new OtherNodes(
-                isMember() && others().allMatch(member -> hasReached(member, any -> true)),
+                isMember() && others().allMatch(member -> hasReached(member, _ -> true)),
                 others().anyMatch(member -> member.hasReplicas() && !hasReached(member, Stop::replicasEnded)),
                 up.stream().anyMatch(member -> view.reaches(member.address()) && !hasReached(member, Stop::callsEnded)),
                 up.stream().anyMatch(member -> view.reaches(member.address())));

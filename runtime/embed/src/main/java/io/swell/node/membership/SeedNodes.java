@@ -110,7 +110,7 @@ final class SeedNodes extends AbstractBehavior<SeedCommand> implements Membershi
         String address = self.process().address();
         this.file = ClusterSettings.fromConfig(config)
                 .votersFile(config.getInt("akka.remote.artery.canonical.port"))
-                .filter(any -> !settings.seeds().isEmpty())
+                .filter(_ -> !settings.seeds().isEmpty())
                 .map(VotersFile::new);
         this.membership = new NodeMembership(
                 self, settings, file.map(it -> it.read(address)).orElse(LastCluster.UNKNOWN), this);

@@ -61,7 +61,7 @@ final class VotersFile {
             LOG.warn(
                     "Ignored an incomplete file: the members of this node's last cluster. No action is needed; the node writes it again once it has joined. file={}",
                     file);
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             LOG.debug("No members of a last cluster are known. file={}", file);
         } catch (IOException e) {
             LOG.warn(

@@ -57,7 +57,7 @@ final class ChildProcess {
             String cause = Files.readString(causeFile);
             Files.delete(causeFile);
             return code + ": " + cause;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return code + "; its output is in that of the controller's process";
         }
     }
@@ -101,7 +101,7 @@ final class ChildProcess {
                 () -> {
                     try {
                         write.to(process.getOutputStream());
-                    } catch (IOException e) {
+                    } catch (IOException _) {
                         // It has ended, which the next listing shows.
                     }
                 },

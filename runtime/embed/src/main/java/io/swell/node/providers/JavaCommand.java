@@ -80,7 +80,7 @@ final class JavaCommand {
             return url.getProtocol().equals("file")
                     ? Optional.of(Path.of(url.toURI()).toString())
                     : Optional.empty();
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             return Optional.of(url.getPath()); // made without escaping, so it is the plain path
         }
     }

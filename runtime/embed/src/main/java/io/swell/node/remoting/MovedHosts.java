@@ -106,7 +106,7 @@ public final class MovedHosts {
             return Stream.of(InetAddress.getAllByName(node.getHost().orElseThrow()))
                     .map(InetAddress::getHostAddress)
                     .collect(Collectors.toSet());
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return Set.of();
         }
     }

@@ -163,7 +163,7 @@ final class CountedRequest implements ServerRequest {
         long usual;
         try {
             usual = times.longestUsualNanos(name.get());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return false; // an adapter may know the name only at the end
         }
         long age = nowNanos - begunNanos;

@@ -167,7 +167,7 @@ final class CountedServer implements ServerLoad, PoolGauge.Owner {
         admit(surplus.stream().filter(requests::admitBeyondLimit).toList(), System.nanoTime());
         try {
             return request.turn().toCompletableFuture().get();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // the server stops
             request.giveUp();
             return request.hasHadItsTurn();

@@ -125,7 +125,7 @@ final class PortForwarder implements AutoCloseable {
                         refused.add(port.get());
                         connect(client, refused);
                     }));
-        } catch (IOException e) {
+        } catch (IOException _) {
             release(port.get());
             closeQuietly(client);
         }
@@ -151,7 +151,7 @@ final class PortForwarder implements AutoCloseable {
                 server.setOption(StandardSocketOptions.TCP_NODELAY, true);
                 read(client, server, ByteBuffer.allocate(BUFFER_BYTES));
                 read(server, client, ByteBuffer.allocate(BUFFER_BYTES));
-            } catch (IOException e) {
+            } catch (IOException _) {
                 end();
             }
         }
@@ -209,7 +209,7 @@ final class PortForwarder implements AutoCloseable {
             public void completed(T result, @Nullable Void nothing) {
                 try {
                     next.take(result);
-                } catch (IOException e) {
+                } catch (IOException _) {
                     ifFailed.run();
                 }
             }
@@ -224,7 +224,7 @@ final class PortForwarder implements AutoCloseable {
     private static void closeQuietly(Closeable closeable) {
         try {
             closeable.close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // it is of no more use either way
         }
     }

@@ -37,7 +37,7 @@ final class ServerWatch implements Runnable {
         while (true) {
             try {
                 Thread.sleep(hasLoad || server.sampler().hasRequests() ? SAMPLE_MILLIS : IDLE_SAMPLE_MILLIS);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 server.follow(CountedServer.NO_LIMITS); // nothing would end a wait any more
                 return;
             }

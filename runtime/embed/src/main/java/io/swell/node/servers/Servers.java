@@ -325,7 +325,7 @@ public final class Servers {
                 return links == null
                         ? beforeStart.isReady().getAsBoolean()
                         : NodeHealth.get(links.system()).whyNotReady().isEmpty();
-            } catch (RuntimeException e) {
+            } catch (RuntimeException _) {
                 return false; // a condition of the program has failed, which the probe reports
             }
         }

@@ -120,7 +120,7 @@ final class TimedQueue implements ServerQueue {
         submitted.add(nowNanos);
         try {
             executor.execute(() -> ran(nowNanos));
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
             submitted.remove(nowNanos); // it has been shut down
         }
     }

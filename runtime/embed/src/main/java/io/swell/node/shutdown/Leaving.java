@@ -305,7 +305,7 @@ public final class Leaving {
         CompletionStage<?> ended = host == Host.IN_POOL
                 ? OwnWork.get(system).finish()
                 : FormerJobs.get(system).finished();
-        return ended.thenApply(any -> Done.getInstance());
+        return ended.thenApply(_ -> Done.getInstance());
     }
 
     /** Has the replicas replaced from now on, and completes when callers have another node. */

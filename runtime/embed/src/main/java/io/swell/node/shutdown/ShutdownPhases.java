@@ -104,7 +104,7 @@ public final class ShutdownPhases {
                 phase,
                 name,
                 () -> task.get()
-                        .thenApply(any -> Done.done())
+                        .thenApply(_ -> Done.done())
                         .toCompletableFuture()
                         .completeOnTimeout(Done.done(), millis, TimeUnit.MILLISECONDS));
     }
@@ -149,7 +149,7 @@ public final class ShutdownPhases {
                 .thenCompose(done -> leaving.handOverMessages(Duration.ZERO, rest.get()))
                 .thenCompose(done -> announce(Stop.CALLS_ENDED))
                 .thenCompose(done -> awaitOthers(rest.get(), others -> !others.awaitCalls()))
-                .thenApply(any -> Done.done());
+                .thenApply(_ -> Done.done());
     }
 
     private CompletionStage<Done> handOverReplicas(Supplier<Duration> rest) {

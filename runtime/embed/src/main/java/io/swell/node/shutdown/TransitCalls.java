@@ -79,7 +79,7 @@ final class TransitCalls {
                     return count(age, streamLimit, age.compareTo(messageLimit) < 0, 0)
                             .thenApply(calls -> calls == 0);
                 })
-                .thenApply(any -> Done.getInstance());
+                .thenApply(_ -> Done.getInstance());
     }
 
     private static Duration since(long nanos) {

@@ -44,7 +44,7 @@ public final class BodyFormat {
     private static Charset charset(String name) {
         try {
             return name.isEmpty() ? UTF_8 : Charset.forName(name);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw new BadBody(415, BadInput.describe("the charset", "must be a known one, such as UTF-8", name));
         }
     }

@@ -109,7 +109,7 @@ final class JsonRoutes {
             return route.keyType().isPresent()
                     ? Optional.of(json.read(argument, route.keyType().get()).toString())
                     : json.textOf(argument);
-        } catch (BadInput e) {
+        } catch (BadInput _) {
             return Optional.empty(); // the replica says what is wrong
         }
     }

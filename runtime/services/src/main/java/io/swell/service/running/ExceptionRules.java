@@ -125,7 +125,7 @@ public final class ExceptionRules {
         return classesOf(thrown)
                 .flatMap(type -> Optional.ofNullable(expected.get(type)).or(() -> annotatedStatus(type)).stream())
                 .findFirst()
-                .or(() -> classesOf(thrown).filter(own::contains).findFirst().map(any -> JsonCall.Reply.DEFAULT_STATUS))
+                .or(() -> classesOf(thrown).filter(own::contains).findFirst().map(_ -> JsonCall.Reply.DEFAULT_STATUS))
                 .filter(status -> problemOf(thrown, status).isEmpty())
                 .map(status -> {
                     Class<?> nearest = classesOf(thrown)

@@ -173,7 +173,7 @@ public final class MethodFormat {
         }
         try {
             return plain.withDeclared(Payload.of(threw(thrown)));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return plain; // the caller must learn of the failure, not of a field
         }
     }
@@ -187,7 +187,7 @@ public final class MethodFormat {
                                             instanceof ServiceCall.Threw whole
                             ? whole
                             : new ServiceCall.Threw(thrown, thrown.message().orElse(null), Map.of()));
-        } catch (NotSerializableException e) {
+        } catch (NotSerializableException _) {
             return Optional.empty(); // the RequestFailure has its message and stack trace
         }
     }

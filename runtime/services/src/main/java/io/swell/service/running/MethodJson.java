@@ -79,7 +79,7 @@ final class MethodJson {
         Optional<ExceptionRules.Answered> answer = format.asAnswer(failure);
         try {
             return answer.isPresent() ? replyOf(failure, answer.get()) : Thrown.of(failure);
-        } catch (NotSerializableException e) {
+        } catch (NotSerializableException _) {
             return Thrown.of(failure);
         }
     }

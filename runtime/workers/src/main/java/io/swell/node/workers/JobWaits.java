@@ -39,7 +39,7 @@ final class JobWaits {
                         "",
                         arrivals,
                         reading.waiting(),
-                        backlog.oldest().filter(any -> reading.jobs().held() == 0)));
+                        backlog.oldest().filter(_ -> reading.jobs().held() == 0)));
         Set<Partition> running = running(backlog.byPartition(), reading.slots());
         Map<String, Line> before = lines;
         lines = new HashMap<>();

@@ -231,7 +231,7 @@ public final class BlockingWorker<J> implements QueueWorker<J> {
     private void acknowledgeAll(List<BlockingJob<J>> jobs) {
         try {
             queue.doneAll(jobs.stream().map(each -> each.job).toList());
-        } catch (Throwable e) {
+        } catch (Throwable _) {
             // One job that cannot be acknowledged must not hold up the others.
             jobs.forEach(job -> threads.run(() -> end(job, acknowledge(job))));
             return;

@@ -60,7 +60,7 @@ public final class JobMeter {
             waited = due.isPresent()
                     ? OptionalLong.of(System.currentTimeMillis() - due.get().toEpochMilli())
                     : OptionalLong.empty();
-        } catch (Throwable e) {
+        } catch (Throwable _) {
             waited = OptionalLong.empty();
         }
         synchronized (this) {

@@ -18,7 +18,7 @@ final class SerialSteps {
         if (pending.getAndIncrement() == 0) {
             try {
                 ifIdle.execute(this::runAll);
-            } catch (RejectedExecutionException e) {
+            } catch (RejectedExecutionException _) {
                 runAll(); // the process ends, and jobs must still be released
             }
         }

@@ -52,7 +52,7 @@ final class WorkerThreads {
     boolean pause(Duration time) {
         try {
             return !stopped.await(time.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             return stopped.getCount() > 0;
         }
     }

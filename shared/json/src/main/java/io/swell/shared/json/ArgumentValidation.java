@@ -25,7 +25,7 @@ interface ArgumentValidation {
         try {
             Class.forName("jakarta.validation.Validator", false, ArgumentValidation.class.getClassLoader());
             return JakartaValidation.create(mapper).orElse(none);
-        } catch (ClassNotFoundException e) {
+        } catch (ClassNotFoundException _) {
             return none;
         }
     }

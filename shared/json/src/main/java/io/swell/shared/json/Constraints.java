@@ -127,7 +127,7 @@ final class Constraints {
     private static Optional<Object> attribute(Annotation annotation, String name) {
         try {
             return Optional.of(annotation.annotationType().getMethod(name).invoke(annotation));
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException _) {
             return Optional.empty();
         }
     }

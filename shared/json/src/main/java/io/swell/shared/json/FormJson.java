@@ -90,7 +90,7 @@ final class FormJson {
                             .map(Slot::name)
                             .orElse("")
                     : item.name().replaceFirst("\\[]$", ""); // as axios and jQuery name the elements of a list
-            byName.computeIfAbsent(name, it -> new ArrayList<>()).add(item);
+            byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(item);
         }
         StringJoiner members = new StringJoiner(",", "{", "}");
         byName.forEach((name, given) -> {
@@ -179,7 +179,7 @@ final class FormJson {
         Charset charset;
         try {
             charset = Charset.forName(name);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw BadInput.of(slot.name(), "must have a known charset, such as UTF-8", name);
         }
         return StrictText.of(ByteBuffer.wrap(item.bytes()), charset)

@@ -50,7 +50,7 @@ final class JakartaValidation implements ArgumentValidation {
         try {
             Object given = mapper.getDeserializationConfig().getAttributes().getAttribute(Validator.class);
             return Optional.of(new JakartaValidation(given instanceof Validator own ? own : byDefault(), mapper));
-        } catch (NoProviderFoundException e) {
+        } catch (NoProviderFoundException _) {
             return Optional.empty();
         }
     }

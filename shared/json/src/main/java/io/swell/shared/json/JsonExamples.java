@@ -168,7 +168,7 @@ final class JsonExamples {
         try (TokenBuffer written = new TokenBuffer(mapper, false)) {
             provider.findPrimaryPropertySerializer(value.getClass(), property).serialize(value, written, provider);
             return Optional.of(mapper.readTree(written.asParser()));
-        } catch (IOException | DateTimeException e) {
+        } catch (IOException | DateTimeException _) {
             return Optional.empty(); // the pattern does not fit the type
         }
     }
@@ -198,7 +198,7 @@ final class JsonExamples {
     private Optional<TypeSerializer> typing(JavaType type) {
         try {
             return Optional.ofNullable(mapper.getSerializerProviderInstance().findTypeSerializer(type));
-        } catch (JsonMappingException e) {
+        } catch (JsonMappingException _) {
             return Optional.empty();
         }
     }
@@ -207,7 +207,7 @@ final class JsonExamples {
     JavaType specialized(JavaType type, Class<?> subtype) {
         try {
             return mapper.getTypeFactory().constructSpecializedType(type, subtype);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return mapper.constructType(subtype);
         }
     }

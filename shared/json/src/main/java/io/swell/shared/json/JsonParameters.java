@@ -167,7 +167,7 @@ public final class JsonParameters {
                     .forEachRemaining(it -> properties.add(
                             new Slot(it.getName(), it.getType(), it.isRequired(), Constraints.of(it.getMember()))));
             return properties.isEmpty() ? Optional.empty() : Optional.of(properties);
-        } catch (JsonMappingException e) {
+        } catch (JsonMappingException _) {
             return Optional.empty(); // reading it gives the reason
         }
     }

@@ -98,7 +98,7 @@ final class JsonProblems {
             return Optional.of(key
                     + (message.contains("end-of-input") ? " is not JSON: it ends too early" : " is not JSON")
                     + at(e.getLocation()));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.of(key + " is not JSON");
         }
     }
@@ -198,7 +198,7 @@ final class JsonProblems {
             return mapper.getSerializationConfig().introspect(type).findProperties().stream()
                     .filter(field -> field.getName().equals(step.getFieldName()))
                     .findFirst();
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }
@@ -221,7 +221,7 @@ final class JsonProblems {
             int begin = (int) parser.currentLocation().getCharOffset() - 1;
             int end = (int) parser.skipChildren().currentLocation().getCharOffset();
             return json.substring(begin, Math.min(end, begin + LONGEST_VALUE)).replaceAll("\\s+", " ");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return null;
         }
     }

@@ -141,7 +141,7 @@ public final class JsonSchemas {
             TypeSerializer typing = provider.findTypeSerializer(type);
             ObjectNode schema = typing == null ? untyped(type, field) : polymorphic(type, typing);
             return type.getRawClass().getName().startsWith("java.util.Optional") ? orNull(schema) : schema;
-        } catch (JsonMappingException | IllegalArgumentException e) {
+        } catch (JsonMappingException | IllegalArgumentException _) {
             return any(); // calls fail with the reason
         } finally {
             depth--;

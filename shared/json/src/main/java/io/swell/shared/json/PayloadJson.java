@@ -141,7 +141,7 @@ public final class PayloadJson implements Extension {
             return parser.nextToken() == JsonToken.VALUE_STRING
                     ? Optional.of(parser.getText())
                     : Optional.of(json.replaceAll("\\s", "")).filter(text -> !text.equals("null"));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }
@@ -182,7 +182,7 @@ public final class PayloadJson implements Extension {
                 throw notMembers(json, names);
             }
             return members;
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw notMembers(json, names);
         }
     }

@@ -103,7 +103,7 @@ final class ProtobufJson {
                 return builders.getMethod("build").invoke(builder);
             } catch (InvocationTargetException e) {
                 throw ValueInstantiationException.from(in, "it does not fit", getValueType(), e.getCause());
-            } catch (ReflectiveOperationException e) {
+            } catch (ReflectiveOperationException _) {
                 throw new RealConstructors.CannotCreate(context, NO_LIBRARY);
             }
         }

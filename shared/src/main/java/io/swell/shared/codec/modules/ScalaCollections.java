@@ -78,7 +78,7 @@ final class ScalaCollections implements LibraryModule {
                                     it -> new Content<>(it.optionOrdering()),
                                     it -> (Ordering.OptionOrdering) Ordering$.MODULE$.Option((Ordering) it.of())),
                             Conversion.of(
-                                    Ordering.class, Boolean.class, ScalaCollections::requireNatural, it -> NATURAL)),
+                                    Ordering.class, Boolean.class, ScalaCollections::requireNatural, _ -> NATURAL)),
                     TYPES.stream().map(type -> new Companion(type).conversion()))
             .toList();
 

@@ -72,7 +72,7 @@ final class ScalaModule implements LibraryModule {
             Conversion.of(Duration.Infinite.class, Double.class, it -> it.toUnit(TimeUnit.NANOSECONDS), it ->
                     (Duration.Infinite) Duration.fromNanos(it)),
             Conversion.of(Symbol.class, String.class, Symbol::name, Symbol::apply),
-            Conversion.of(BoxedUnit.class, Boolean.class, it -> true, it -> BoxedUnit.UNIT));
+            Conversion.of(BoxedUnit.class, Boolean.class, _ -> true, _ -> BoxedUnit.UNIT));
 
     @Override
     public List<Class<?>> classes() {

@@ -40,9 +40,9 @@ public final class ConfigurationLimits {
     public static <T> T within(String source, Supplier<T> reading) {
         try {
             return reading.get();
-        } catch (StackOverflowError e) {
+        } catch (StackOverflowError _) {
             throw refused(source, LEVELS_RULE);
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             throw refused(source, SIZE_RULE);
         }
     }

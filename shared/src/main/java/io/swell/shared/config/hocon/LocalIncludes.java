@@ -91,7 +91,7 @@ final class LocalIncludes implements ConfigIncluder, ConfigIncluderFile, ConfigI
         try {
             return resource != null
                     && resource.parse(ConfigParseOptions.defaults().setAllowMissing(false)) != null;
-        } catch (ConfigException.IO e) {
+        } catch (ConfigException.IO _) {
             return false;
         }
     }

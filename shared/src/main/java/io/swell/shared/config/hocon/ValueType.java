@@ -58,7 +58,7 @@ public record ValueType<T>(String rule, T standIn, Function<ConfigValue, T> pars
     public Optional<T> read(ConfigValue value) {
         try {
             return Optional.of(parse.apply(value));
-        } catch (IllegalArgumentException | ArithmeticException | ConfigException e) {
+        } catch (IllegalArgumentException | ArithmeticException | ConfigException _) {
             return Optional.empty();
         }
     }

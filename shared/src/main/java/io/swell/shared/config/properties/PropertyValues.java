@@ -58,7 +58,7 @@ public final class PropertyValues {
     private String resolve(String text, KnownKeys place, ConfigOrigin origin) {
         try {
             return placeholders.apply(text);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             problems.add(new ConfigProblem(place.path(), "has a placeholder without a value", text, text(origin)));
             return text;
         }

@@ -486,7 +486,7 @@ public final class PayloadFormat implements Extension {
                         binding._1().isAssignableFrom(type) && !(binding._2() instanceof DisabledJavaSerializer));
         try {
             return isBound ? Optional.of(serialization.serializerFor(type)) : Optional.empty();
-        } catch (NotSerializableException e) {
+        } catch (NotSerializableException _) {
             return Optional.empty();
         }
     }

@@ -73,7 +73,7 @@ public record JsonDescription(List<Method> methods, ObjectNode definitions) {
         try {
             JsonNode tree = JSON.readTree(reply.json());
             return tree.has("methods") ? Optional.of(JSON.treeToValue(tree, JsonDescription.class)) : Optional.empty();
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException _) {
             return Optional.empty();
         }
     }

@@ -125,7 +125,7 @@ public record Thrown(
         Optional<Payload> whole;
         try {
             whole = declared.isEmpty() ? declared : Optional.of(declared.get().encode(serialization));
-        } catch (NotSerializableException | RuntimeException e) {
+        } catch (NotSerializableException | RuntimeException _) {
             whole = Optional.empty();
         }
         return new Thrown(classes, message, frames, cause, whole.filter(it -> it.encodedSize() <= LARGEST_DECLARED));

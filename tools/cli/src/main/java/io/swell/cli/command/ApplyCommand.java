@@ -136,7 +136,7 @@ final class ApplyCommand extends Subcommand {
             apply.change(answers);
             connection.printWarnings(streams().err());
             return !wait || apply.await(limit) ? ExitCode.OK : ExitCode.FAILURE;
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException _) {
             throw connection.unreadableAnswer();
         }
     }

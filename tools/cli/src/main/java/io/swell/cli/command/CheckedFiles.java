@@ -172,7 +172,7 @@ final class CheckedFiles {
         try {
             Class.forName(type, false, Thread.currentThread().getContextClassLoader());
             return false;
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException | LinkageError _) {
             return type.contains(".");
         }
     }

@@ -121,7 +121,7 @@ final class DoctorCommand extends Subcommand {
             findings.addAll(read.notes());
             findings.addAll(CheckedFiles.namingProblems(read));
             Optional<String> name = Optional.ofNullable(system);
-            NodeSetup setup = service.filter(any -> !SettingsFiles.isOfSpring(path))
+            NodeSetup setup = service.filter(_ -> !SettingsFiles.isOfSpring(path))
                     .map(classPath -> NodeSetup.ofService(read.config(), classPath, name))
                     .orElseGet(() -> NodeSetup.of(read.config(), false, name));
             findings.addAll(setup.findings());

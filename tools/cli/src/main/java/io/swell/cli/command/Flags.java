@@ -32,7 +32,7 @@ final class Flags {
             if (number >= least && number <= most) {
                 return number;
             }
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             // reported below
         }
         problem(flag, "must be a whole number from " + least + " to " + most, text);
@@ -45,7 +45,7 @@ final class Flags {
             if (number > 0 && number <= most) {
                 return number;
             }
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             // reported below
         }
         problem(flag, "must be a number above 0 and at most " + (long) most, text);
@@ -61,7 +61,7 @@ final class Flags {
             if (share > 0 && share <= most) {
                 return share;
             }
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             // reported below
         }
         problem(flag, "must be a share above 0 and at most " + Math.round(100 * most) + "%, such as 5%", text);

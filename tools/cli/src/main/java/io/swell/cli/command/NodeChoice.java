@@ -111,7 +111,7 @@ final class NodeChoice {
             return isHttp && uri.getHost() != null && isRoot && uri.getQuery() == null && uri.getPort() <= 65_535
                     ? Optional.of(uri)
                     : Optional.empty();
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             return Optional.empty();
         }
     }

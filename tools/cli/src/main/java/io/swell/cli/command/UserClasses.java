@@ -65,7 +65,7 @@ final class UserClasses {
             jars.forEach(found::add);
             found.sort(null);
             return found;
-        } catch (java.io.IOException e) {
+        } catch (java.io.IOException _) {
             throw unusable(pattern);
         }
     }

@@ -233,7 +233,7 @@ public final class Demo {
     private static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             return socket.isBound();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

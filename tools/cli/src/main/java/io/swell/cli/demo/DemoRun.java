@@ -42,7 +42,7 @@ final class DemoRun {
                             >= DemoNode.PROCESSES
                     && drivers().size() == DemoNode.PROCESSES
                     && status.deployments().stream().allMatch(each -> each.running() >= each.target());
-        } catch (DemoFailure e) {
+        } catch (DemoFailure _) {
             return false;
         }
     }
@@ -92,7 +92,7 @@ final class DemoRun {
     static void pause(Duration time) {
         try {
             TimeUnit.NANOSECONDS.sleep(time.toNanos());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new DemoFailure("interrupted");
         }
@@ -114,7 +114,7 @@ final class DemoRun {
     private static <T> T await(CompletableFuture<T> future, String whom) {
         try {
             return future.get(ASK_LIMIT.toSeconds() + 1, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new DemoFailure("interrupted");
         } catch (ExecutionException | TimeoutException e) {

@@ -62,7 +62,7 @@ final class MemberProcess implements AutoCloseable {
     void beginToEnd() {
         try {
             process.getOutputStream().close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             process.destroy();
         }
     }
@@ -72,7 +72,7 @@ final class MemberProcess implements AutoCloseable {
         end();
         try {
             Runtime.getRuntime().removeShutdownHook(onExit);
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             // This JVM is ending already; the hook does the same once more.
         }
     }
@@ -84,10 +84,10 @@ final class MemberProcess implements AutoCloseable {
                 process.destroyForcibly().waitFor();
             }
             Files.deleteIfExists(log);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // a log file may stay in the temporary folder
         }
     }

@@ -67,7 +67,7 @@ public final class MessageClasses {
     private static Optional<Module> module(Class<?> type) {
         try {
             return Optional.of((Module) type.getConstructor().newInstance());
-        } catch (ReflectiveOperationException | ClassCastException | LinkageError e) {
+        } catch (ReflectiveOperationException | ClassCastException | LinkageError _) {
             return Optional.empty();
         }
     }
@@ -92,7 +92,7 @@ public final class MessageClasses {
     private static Optional<Class<?>> load(String name, ClassLoader loader) {
         try {
             return Optional.of(Class.forName(name, false, loader));
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException | LinkageError _) {
             return Optional.empty();
         }
     }

@@ -68,7 +68,7 @@ public record NodeSetup(Config config, Optional<String> system) {
     private static boolean setsProvider(Config written) {
         try {
             return written.hasPath(PROVIDER);
-        } catch (ConfigException.NotResolved e) {
+        } catch (ConfigException.NotResolved _) {
             return true; // by a substitution
         }
     }
@@ -188,7 +188,7 @@ public record NodeSetup(Config config, Optional<String> system) {
             return config.getObject("swell.node-pools").isEmpty()
                     ? List.of()
                     : SwellSettings.fromConfig(config).nodePools();
-        } catch (InvalidConfiguration | ConfigException e) {
+        } catch (InvalidConfiguration | ConfigException _) {
             return List.of();
         }
     }

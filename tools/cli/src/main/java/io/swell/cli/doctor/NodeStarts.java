@@ -34,7 +34,7 @@ final class NodeStarts {
             try (FileSystem jar = FileSystems.newFileSystem(entry)) {
                 return isBelow(jar.getPath("/"));
             }
-        } catch (IOException | ProviderNotFoundException e) {
+        } catch (IOException | ProviderNotFoundException _) {
             return false;
         }
     }

@@ -124,7 +124,7 @@ public final class RunningCluster {
                 .map(Performance::cpuAdvice)
                 .filter(advice -> !advice.isEmpty())
                 .map(advice -> deployment.name() + ": " + advice);
-        return Stream.of(health(deployment), bottleneck(deployment).filter(any -> deployment.needsAttention()), cpu)
+        return Stream.of(health(deployment), bottleneck(deployment).filter(_ -> deployment.needsAttention()), cpu)
                 .flatMap(Optional::stream)
                 .toList();
     }

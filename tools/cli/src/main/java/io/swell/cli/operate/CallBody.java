@@ -69,7 +69,7 @@ public record CallBody(String contentType, byte[] bytes) {
             if (members.isObject() || members.isNull()) {
                 return members;
             }
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException _) {
             // refused below
         }
         throw BadInput.of("JSON", "must be an object with the other arguments beside --file", json);
@@ -82,7 +82,7 @@ public record CallBody(String contentType, byte[] bytes) {
                 throw BadInput.of("--file", "must have at most 8 MiB, together with the others", path);
             }
             return content;
-        } catch (IOException | InvalidPathException e) {
+        } catch (IOException | InvalidPathException _) {
             throw BadInput.of("--file", "must name a file that can be read", path);
         }
     }

@@ -58,7 +58,7 @@ final class MadeSteps {
     String takeBack(Step failed) throws JsonProcessingException {
         try {
             addIfMade(failed);
-        } catch (NotDone e) {
+        } catch (NotDone _) {
             return takeBackAll(failed.deployment(), false);
         }
         return takeBackAll(failed.deployment(), true);
@@ -78,7 +78,7 @@ final class MadeSteps {
         while (!isEmpty()) {
             try {
                 takeBack(made.element(), failed);
-            } catch (NotDone e) {
+            } catch (NotDone _) {
                 return "still applied, since they could not be taken back: " + this + unknown;
             }
             made.pop();

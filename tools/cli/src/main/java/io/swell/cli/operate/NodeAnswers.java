@@ -34,7 +34,7 @@ final class NodeAnswers {
     static Optional<String> warning(String json) {
         try {
             return Optional.ofNullable(READER.readTree(json).path("warning").textValue());
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException _) {
             return Optional.empty();
         }
     }

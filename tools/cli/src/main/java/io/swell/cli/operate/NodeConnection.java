@@ -66,7 +66,7 @@ public final class NodeConnection {
                     .ifPresent(age -> err.println("swell: no controller answers; this status is " + age + " s old"));
             NodeAnswers.withoutController(answer).ifPresent(words -> err.println("swell: " + words));
             printWarnings(err);
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException _) {
             throw unreadableAnswer();
         }
     }
@@ -88,7 +88,7 @@ public final class NodeConnection {
                                 .orElse("") + ": wait for a fail-over, or start a node with the role controller");
             }
             return NodeAnswers.read(answer, DeploymentsView.class);
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException _) {
             throw unreadableAnswer();
         }
     }
@@ -97,7 +97,7 @@ public final class NodeConnection {
     public FindingsView findings() throws NotDone {
         try {
             return NodeAnswers.read(send("GET", "/findings", ""), FindingsView.class);
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException _) {
             throw unreadableAnswer();
         }
     }
@@ -120,7 +120,7 @@ public final class NodeConnection {
                     return NodeAnswers.read(answer, result);
                 }
             }
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException _) {
             throw unreadableAnswer();
         }
     }
@@ -162,7 +162,7 @@ public final class NodeConnection {
             return NearestKey.near(named.group(1), names)
                     .map(name -> " (nearest: " + name + ")")
                     .orElse("");
-        } catch (NotDone e) {
+        } catch (NotDone _) {
             return ""; // the first refusal is the one to report
         }
     }
@@ -192,14 +192,14 @@ public final class NodeConnection {
         token.ifPresent(it -> request.header("Authorization", "Bearer " + it));
         try {
             return client.send(request.timeout(ANSWER_TIMEOUT).build(), reader);
-        } catch (HttpTimeoutException e) {
+        } catch (HttpTimeoutException _) {
             throw new NotDone(url + " did not answer in time");
-        } catch (ConnectException e) {
+        } catch (ConnectException _) {
             throw new NotDone(url + " cannot be reached; does a node run there, with swell.management.enabled = true?"
                     + " Choose another node with --url or --config.");
         } catch (IOException e) {
             throw new NotDone(url + " broke the connection: " + e.getMessage());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new NotDone(url + " was asked, but the wait was interrupted");
         }
@@ -208,7 +208,7 @@ public final class NodeConnection {
     private static String reason(HttpResponse<String> response) {
         try {
             return NodeAnswers.read(response.body(), ErrorView.class).error();
-        } catch (JsonProcessingException | IllegalArgumentException e) {
+        } catch (JsonProcessingException | IllegalArgumentException _) {
             return "status " + response.statusCode() + "; this is not a Swell endpoint";
         }
     }

@@ -67,7 +67,7 @@ public record OperatorCall(
             if (file != null) {
                 file.complete();
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw new NotDone(INCOMPLETE);
         }
     }
@@ -81,7 +81,7 @@ public record OperatorCall(
         JsonNode answer;
         try (BufferedReader lines = send("example", CallBody.of(""))) {
             answer = next(lines);
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw new NotDone(INCOMPLETE);
         }
         return wholeAnswer

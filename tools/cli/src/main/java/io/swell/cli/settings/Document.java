@@ -68,7 +68,7 @@ record Document(Path file, Map<String, Entry> entries) {
         Properties entry = new Properties();
         try {
             entry.load(new StringReader(text));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw BadInput.of(file + ":" + line, "must have valid escapes", text);
         }
         entry.forEach((name, value) -> put(name.toString(), value, line));

@@ -63,7 +63,7 @@ final class Placeholders {
                     .map(String::strip)
                     .filter(it -> !it.isEmpty())
                     .toList();
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw BadInput.of(name, "has a placeholder without a value", written);
         }
     }

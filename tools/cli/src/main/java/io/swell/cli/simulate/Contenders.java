@@ -103,7 +103,7 @@ public final class Contenders {
     private static void check(String key, String policy) {
         try {
             AutoscalingPolicy.named(policy);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             String rule = "must be one of " + String.join(", ", AutoscalingPolicy.names()) + " or a class of your own";
             throw BadInput.of(key, rule, policy);
         }

@@ -45,7 +45,7 @@ final class ContainerLines {
                             !text.endsWith("\n") && text.getBytes(StandardCharsets.UTF_8).length >= DOCKER_PART;
                     return join(fields.path("stream").asText().equals("stderr") ? "stderr" : "stdout", text, isPart);
                 }
-            } catch (JsonProcessingException e) {
+            } catch (JsonProcessingException _) {
                 // not Docker's, so the formats of servers get the line as it is
             }
         }

@@ -88,7 +88,7 @@ final class DateStyle {
         try {
             nanos(text);
             return true;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

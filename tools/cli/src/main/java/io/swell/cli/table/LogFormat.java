@@ -100,7 +100,7 @@ enum LogFormat {
     Optional<Line> read(String line) {
         try {
             return parse(line).filter(it -> it.seconds() >= 0 && it.seconds() <= ServiceLaw.LONGEST_SERVICE);
-        } catch (DateTimeException | NumberFormatException | JsonProcessingException e) {
+        } catch (DateTimeException | NumberFormatException | JsonProcessingException _) {
             return Optional.empty();
         }
     }

@@ -48,7 +48,7 @@ final class NumberStyle {
         try {
             parse(text);
             return true;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

@@ -150,7 +150,7 @@ public final class Table {
             List<CsvRecord> rows = new ArrayList<>();
             try {
                 csv(separator, new StringReader(text), true).forEach(rows::add);
-            } catch (CsvParseException e) {
+            } catch (CsvParseException _) {
                 return rows; // with another separator, or cut off within quotes
             }
             if (isCut && !rows.isEmpty()) {
@@ -243,7 +243,7 @@ public final class Table {
                 }
             }
             return null;
-        } catch (CsvParseException e) {
+        } catch (CsvParseException _) {
             throw text.hasLongCell()
                     ? BadInput.at(
                             source,

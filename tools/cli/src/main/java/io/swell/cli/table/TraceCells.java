@@ -169,7 +169,7 @@ final class TraceCells {
         List<String> examples = table.examples(column.index());
         Optional<Column> date = columns.all().stream()
                 .filter(each -> each.index() != column.index() && each.name().equalsIgnoreCase("date"))
-                .filter(each -> examples.stream().limit(1).anyMatch(text -> text.matches("\\d{1,2}:\\d{2}.*")))
+                .filter(_ -> examples.stream().limit(1).anyMatch(text -> text.matches("\\d{1,2}:\\d{2}.*")))
                 .findFirst();
         if (date.isPresent()) {
             int day = date.get().index();

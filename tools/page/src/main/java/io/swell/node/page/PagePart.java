@@ -141,7 +141,7 @@ public final class PagePart implements ManagementPart {
             try {
                 changes = Optional.ofNullable(
                         Json.MAPPER.readValue(body, new TypeReference<TreeMap<String, String>>() {}));
-            } catch (JsonProcessingException e) {
+            } catch (JsonProcessingException _) {
                 changes = Optional.empty();
             }
             return changes.filter(settings -> !settings.containsValue(null))

@@ -203,7 +203,7 @@ public final class Advisor {
     private boolean isValidChange(SettingChanges changes) {
         try {
             return !changes.applyTo(replayer.present()).autoscaling().equals(config);
-        } catch (InvalidConfiguration e) {
+        } catch (InvalidConfiguration _) {
             return false;
         }
     }

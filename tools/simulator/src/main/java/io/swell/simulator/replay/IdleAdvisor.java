@@ -51,7 +51,7 @@ public final class IdleAdvisor {
                     .filter(config -> config.autoscaling().minReplicas() == 1
                             && config.autoscaling().maxReplicas() > 1)
                     .map(TO_ZERO::applyTo);
-        } catch (InvalidConfiguration e) {
+        } catch (InvalidConfiguration _) {
             return Optional.empty(); // its other settings need the replica
         }
     }

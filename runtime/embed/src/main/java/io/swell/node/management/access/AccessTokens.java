@@ -106,7 +106,7 @@ public final class AccessTokens {
     private static boolean isDeployment(String name) {
         try {
             return new DeploymentId(name).name().equals(name);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

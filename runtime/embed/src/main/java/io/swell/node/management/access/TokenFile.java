@@ -124,7 +124,7 @@ public final class TokenFile {
                 throw invalid("must have at most " + MOST_BYTES + " bytes", file.toString());
             }
             return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw invalid("must be a file that can be read", file.toString());
         }
     }
