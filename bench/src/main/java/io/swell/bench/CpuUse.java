@@ -21,7 +21,7 @@ public record CpuUse(double micros, double seconds) {
                             - delta(before.get(i), after.get(i), "compilingNanos"))
                     / 1e3;
         }
-        return new CpuUse(micros, delta(before.get(0), after.get(0), "nanoTime") / 1e9);
+        return new CpuUse(micros, delta(before.getFirst(), after.getFirst(), "nanoTime") / 1e9);
     }
 
     /** What is left without that of idle JVMs in the same time. */

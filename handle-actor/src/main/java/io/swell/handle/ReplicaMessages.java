@@ -188,8 +188,8 @@ final class ReplicaMessages implements ReplicaSender {
     @Override
     public int pack(List<RoutedMessage> messages, ReplicaId replica) {
         ActorRef<ReplicaCommand> ref = routes.find(replica).orElseThrow();
-        boolean staysHere = isLocal(ref) && !(messages.get(0).content() instanceof Payload);
-        boolean isChecked = !staysHere && mayStay(messages.get(0));
+        boolean staysHere = isLocal(ref) && !(messages.getFirst().content() instanceof Payload);
+        boolean isChecked = !staysHere && mayStay(messages.getFirst());
         List<RoutedMessage> offered = isChecked ? readableFront(messages, ref) : messages;
         if (offered.isEmpty()) {
             return 1;

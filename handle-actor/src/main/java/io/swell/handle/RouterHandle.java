@@ -220,7 +220,7 @@ final class RouterHandle {
                 replyTo -> handedOver.add(new HandedOver(replyTo, its == null ? 0 : its.lastWithReplyId())));
         awaitingHandOver.clear();
         while (!handedOver.isEmpty()
-                && (its == null || !its.awaitsEndOf(handedOver.get(0).pieceId(), now))) {
+                && (its == null || !its.awaitsEndOf(handedOver.getFirst().pieceId(), now))) {
             handedOver.remove(0).replyTo().tell(Done.getInstance());
         }
         if (!handedOver.isEmpty()) {

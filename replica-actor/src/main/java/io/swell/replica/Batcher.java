@@ -154,7 +154,7 @@ public final class Batcher<Q, A> {
     @SuppressWarnings("unchecked") // the function has returned the key
     public static <K, Q, A> Batcher<Q, A> ofItemsByKey(
             ReplicaContext replica, Function<? super Q, ? extends K> key, EachItemOfKey<K, Q, A> work) {
-        return new Batcher<>(replica, key, items -> work.answer((K) items.get(0).key, items));
+        return new Batcher<>(replica, key, items -> work.answer((K) items.getFirst().key, items));
     }
 
     private static <Q, A> void answerAll(List<Item<Q, A>> items, AllAtOnce<Q, A> work) throws Exception {

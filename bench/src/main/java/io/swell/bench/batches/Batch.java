@@ -89,7 +89,7 @@ record Batch(
             double end = ends.get(i);
             double late = isStep() ? job.seconds(platform.usableCpu()) + LATE_SECONDS : 0;
             if (!job.isSteady() && end > job.at() + late) {
-                longest = Math.max(longest, end - (isStep() ? rounds.get(0) : job.at()));
+                longest = Math.max(longest, end - (isStep() ? rounds.getFirst() : job.at()));
             }
         }
         return longest;

@@ -127,7 +127,7 @@ final class BatchTables {
     private static String orders(Verdict it) {
         Map<Long, Long> bySecond = it.run().nodes().stream()
                 .collect(Collectors.groupingBy(
-                        node -> Math.round(node.ordered() - it.batch().rounds().get(0)),
+                        node -> Math.round(node.ordered() - it.batch().rounds().getFirst()),
                         TreeMap::new,
                         Collectors.counting()));
         return bySecond.isEmpty()

@@ -107,7 +107,7 @@ public final class JobNode {
                 Objects.requireNonNull(swell)
                         .status(STATUS_TIMEOUT)
                         .thenApply(
-                                status -> Timeline.status(status.deployments().get(0)))
+                                status -> Timeline.status(status.deployments().getFirst()))
                         .exceptionally(failure -> "no status: " + failure)
                         .toCompletableFuture()
                         .join());

@@ -45,7 +45,7 @@ final class Keda {
         Workers workers = new Workers(batch, platform);
         Deque<Workers.Worker> pool = new ArrayDeque<>();
         // On average, a batch comes in the middle between two syncs.
-        double firstSync = (batch.rounds().get(0) + Hpa.SYNC_SECONDS / 2.0) % Hpa.SYNC_SECONDS;
+        double firstSync = (batch.rounds().getFirst() + Hpa.SYNC_SECONDS / 2.0) % Hpa.SYNC_SECONDS;
         for (double now = firstSync; now < Batch.HORIZON_SECONDS; now += Hpa.SYNC_SECONDS) {
             workers.playUntil(now);
             int pods = 1 + pool.size();

@@ -94,7 +94,7 @@ final class RealBatch implements AutoCloseable {
     /** Waits until that count of the sender is 0, or has not fallen for too long. */
     private void awaitNone(String count) {
         double patience = SILENCE_SECONDS + SHARING_JOBS * batch.job().cpu() / Platform.CPU;
-        double lastRound = batch.rounds().get(batch.rounds().size() - 1);
+        double lastRound = batch.rounds().getLast();
         double changedAt = now();
         long before = -1;
         for (long left = poll(count); left > 0; left = poll(count)) {

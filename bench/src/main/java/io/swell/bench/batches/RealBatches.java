@@ -24,7 +24,7 @@ final class RealBatches {
         Semaphore places = new Semaphore(parallel);
         List<CompletableFuture<Verdict>> plays = new ArrayList<>();
         for (Batch batch : batches) {
-            boolean comesAtOnce = batch.rounds().get(0) == 0;
+            boolean comesAtOnce = batch.rounds().getFirst() == 0;
             if (comesAtOnce) {
                 places.acquireUninterruptibly();
             }

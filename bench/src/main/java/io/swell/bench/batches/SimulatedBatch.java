@@ -62,7 +62,7 @@ final class SimulatedBatch {
                         batch.way() == Way.SERVICE
                                 ? ActorUse.NONE
                                 : new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 0, true, 1));
-        DeploymentConfig deployment = settings.deployments().get(0);
+        DeploymentConfig deployment = settings.deployments().getFirst();
         Conditions conditions = Conditions.of(deployment, settings, trace, REPLICA_START, batch.sloWait())
                 .withWarmReplicas(1)
                 .withHeap(new Heap(OWN_HEAP, (double) batch.job().heapMib() / Platform.HEAP_MIB));

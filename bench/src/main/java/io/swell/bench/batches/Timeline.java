@@ -47,7 +47,7 @@ final class Timeline {
         for (Line line : lines) {
             if (!line.words.equals(before)) {
                 text.append(String.format(
-                        Locale.ROOT, "%7.1f %s%n", line.at - batch.rounds().get(0), line.words));
+                        Locale.ROOT, "%7.1f %s%n", line.at - batch.rounds().getFirst(), line.words));
             }
             before = line.words;
         }

@@ -67,7 +67,7 @@ final class Workers {
     void playUntil(double time) {
         while (ends.size() < batch.jobs().size()) {
             Job job = batch.jobs().get(ends.size());
-            Worker first = workers.get(0);
+            Worker first = workers.getFirst();
             for (Worker other : workers) {
                 first = other.beginOf(job) < first.beginOf(job) ? other : first;
             }

@@ -316,7 +316,7 @@ public final class Costs implements Bench {
     }
 
     private static void tabulate(String title, List<Row> rows, BenchReport report) {
-        Collection<Fleet> fleets = rows.get(0).fleets().keySet();
+        Collection<Fleet> fleets = rows.getFirst().fleets().keySet();
         report.line("")
                 .line(line("code | load", fleets, fleet -> fleet.title))
                 .line(line("--- | ---", fleets, fleet -> "--:"));

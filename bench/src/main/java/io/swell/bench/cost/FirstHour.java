@@ -188,7 +188,7 @@ public final class FirstHour implements Bench {
                         swell.deployments.shop { server = %b, max-ongoing-requests = auto, autoscaling { max-replicas = 500, slo.wait = 500ms } }
                         """.formatted(application.cores(), application.isServer()))
                         .withFallback(ConfigFactory.defaultReference()));
-        DeploymentConfig shop = settings.deployments().get(0);
+        DeploymentConfig shop = settings.deployments().getFirst();
         Trace trace = draw(shape, application);
         Conditions conditions = Conditions.of(
                         shop,
@@ -210,7 +210,7 @@ public final class FirstHour implements Bench {
                 own.nodes(),
                 own.launched(),
                 requireNonNull(own.pools().get("general")).paid().nodeSeconds(),
-                own.deployments().get(0).violationRate());
+                own.deployments().getFirst().violationRate());
         Result hpa = Result.of(
                 shape,
                 other.nodes(),

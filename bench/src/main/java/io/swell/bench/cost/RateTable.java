@@ -33,7 +33,7 @@ record RateTable(List<Window> windows) {
                     .lines()
                     .toList();
             BenchFailure.unless(
-                    lines.size() > 2 && lines.get(0).equals(HEADER),
+                    lines.size() > 2 && lines.getFirst().equals(HEADER),
                     file + " must have the header " + HEADER + ", and rows");
             for (String line : lines.subList(1, lines.size())) {
                 String[] row = line.split(",", -1);
@@ -63,7 +63,7 @@ record RateTable(List<Window> windows) {
     }
 
     private double windowSeconds() {
-        return windows.get(1).second() - windows.get(0).second();
+        return windows.get(1).second() - windows.getFirst().second();
     }
 
     /**

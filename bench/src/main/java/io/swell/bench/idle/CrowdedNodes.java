@@ -50,7 +50,7 @@ final class CrowdedNodes {
                     .toList();
             TextTable table =
                     new TextTable("idle actors hold", ">before", ">beside the neighbour", ">its first reply, s");
-            judge("heap", ofHeap, arrivals.get(0).join(), table, report);
+            judge("heap", ofHeap, arrivals.getFirst().join(), table, report);
             judge("reservation", ofReservation, arrivals.get(1).join(), table, report);
             both.forEach(node -> send(node, CROWD, 1));
             unanswered += both.stream().mapToInt(CrowdedNodes::awaitReplies).sum();

@@ -165,7 +165,7 @@ public final class Bottlenecks implements Bench {
         List<Pair> pairs = new ArrayList<>();
         for (Setting setting : settings) {
             Trace trace = setting.workload().trace(setting.seed());
-            Conditions usual = setting.conditions(trace, setting.slos().get(0));
+            Conditions usual = setting.conditions(trace, setting.slos().getFirst());
             Conditions conditions = setting.workload().name().equals("callers") ? usual.withWarmReplicas(1) : usual;
             pairs.add(new Pair(
                     new Run(policy, false, trace, conditions.withBackend(backend)),
@@ -218,7 +218,11 @@ public final class Bottlenecks implements Bench {
             SwellSettings settings = SwellSettings.fromConfig(
                     ConfigFactory.parseString(configuration).withFallback(ConfigFactory.defaultReference()));
             outcome = new SwellPolicy(
-                            policy, settings.deployments().get(0), settings.controller(), settings.metricsPusher(), 0.3)
+                            policy,
+                            settings.deployments().getFirst(),
+                            settings.controller(),
+                            settings.metricsPusher(),
+                            0.3)
                     .play(trace, conditions, this);
         }
 

@@ -29,7 +29,7 @@ public final class SloDeployment implements SloPolicy {
                 ConfigFactory.parseString(configuration(cell)).withFallback(ConfigFactory.defaultReference()));
         double phase = new SplittableRandom(31L * cell.place().hashCode() + cell.seed()).nextDouble();
         return new SwellPolicy(
-                policy, settings.deployments().get(0), settings.controller(), settings.metricsPusher(), phase);
+                policy, settings.deployments().getFirst(), settings.controller(), settings.metricsPusher(), phase);
     }
 
     private String configuration(Cell cell) {

@@ -22,7 +22,7 @@ final class Stage {
     Stage(Setting setting, Trace trace) {
         this.trace = trace;
         this.slos = setting.slos();
-        this.conditions = setting.conditions(trace, slos.get(0));
+        this.conditions = setting.conditions(trace, slos.getFirst());
         double last = trace.arrival(trace.size() - 1);
         this.hours = Math.ceil(last) / HOUR;
         this.leastCost = (1 - ROUNDING) * Math.max(trace.work() / setting.slots(), last);

@@ -56,7 +56,7 @@ final class Redis implements QueueKind {
         return Loops.start(queue.slots(), thread -> {
             var streams = redis.xreadGroup(GROUP, "loop-" + thread, one, unread);
             if (streams != null) {
-                StreamEntry entry = streams.get(0).getValue().get(0);
+                StreamEntry entry = streams.getFirst().getValue().getFirst();
                 task.run(job(entry));
                 redis.xack(queue.name(), GROUP, entry.getID());
             }

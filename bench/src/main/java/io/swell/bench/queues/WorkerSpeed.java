@@ -74,7 +74,7 @@ public final class WorkerSpeed implements Bench {
     private static void report(
             QueueKind kind, Load load, List<Samples> perSecond, TextTable table, BenchReport report) {
         String what = kind.name() + ", " + load.slots() + (load.slots() == 1 ? " slot" : " slots");
-        Samples swell = perSecond.get(0);
+        Samples swell = perSecond.getFirst();
         table.row(kind.name(), load.slots(), "Swell", swell.text("%,.0f"), "");
         report.variant(what + ", Swell").put("jobsPerSecond", swell.median());
         for (int i = 0; i < kind.rivals().size(); i++) {

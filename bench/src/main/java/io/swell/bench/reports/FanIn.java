@@ -79,7 +79,7 @@ public final class FanIn implements Bench {
                     }
                     off(rig, lengths);
                 }
-                measure(rig, cases.get(0), lengths); // the smallest cost, see above
+                measure(rig, cases.getFirst(), lengths); // the smallest cost, see above
                 Rig.sleep(WINDOWS_SETTLE);
                 off(rig, lengths);
             }

@@ -233,8 +233,8 @@ public final class Fleet implements Bench {
                     .expect(0, plan.jvms() - replaced, true)
                     .expect(plan.jvms(), replaced, false));
         }
-        handOver("controller-move", 3, rig.controller, moves.get(0), recovery);
-        handOver("second-controller-move", 2, moves.get(0).successor(), moves.get(1), recovery);
+        handOver("controller-move", 3, rig.controller, moves.getFirst(), recovery);
+        handOver("second-controller-move", 2, moves.getFirst().successor(), moves.get(1), recovery);
     }
 
     private void handOver(String name, int controllerNodes, ChildJvm leaver, ControllerMove move, Recovery recovery) {

@@ -95,9 +95,9 @@ final class LaneCallers {
         int asks = load.messages() / load.askEvery();
         Consumer<ActorRef<Worked>> sendMore = replyTo -> {
             for (int i = 1; i < load.askEvery(); i++) {
-                routers.get(0).tell(new Told(i, load.micros()));
+                routers.getFirst().tell(new Told(i, load.micros()));
             }
-            routers.get(0).tell(new Asked(sent.addAndGet(load.askEvery()), load.micros(), replyTo));
+            routers.getFirst().tell(new Asked(sent.addAndGet(load.askEvery()), load.micros(), replyTo));
         };
         open.set(asks);
         ActorRef<Worked> caller = Adapter.spawnAnonymous(system, Behaviors.<Worked>receive((context, reply) -> {

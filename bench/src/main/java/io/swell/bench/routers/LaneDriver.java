@@ -58,7 +58,7 @@ final class LaneDriver {
         jvms = new ArrayList<>(cluster.jvms());
         for (RouterLane lane : lanes) {
             int count = routers.applyAsInt(lane);
-            List<ChildJvm> own = count == 1 ? List.of(jvms.get(0)) : List.copyOf(jvms);
+            List<ChildJvm> own = count == 1 ? List.of(jvms.getFirst()) : List.copyOf(jvms);
             own.forEach(jvm -> jvm.ask("open", Map.of("lane", lane.name(), "routers", count / own.size())));
             callers.put(lane, own);
         }

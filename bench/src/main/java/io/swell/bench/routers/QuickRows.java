@@ -133,7 +133,7 @@ public final class QuickRows {
         for (Way way : ways) {
             List<Saturated> peers =
                     saturated.stream().filter(each -> each.way().equals(way)).toList();
-            Samples ofGroup = peers.get(0).micros();
+            Samples ofGroup = peers.getFirst().micros();
             for (Saturated each : peers) {
                 double times = each.micros().dividedBy(ofGroup).median();
                 table.add(

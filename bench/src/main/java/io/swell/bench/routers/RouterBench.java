@@ -32,7 +32,7 @@ public final class RouterBench implements Bench {
     public BenchReport run(BenchMain.Call call) {
         call.requireOnlyOf(ROWS);
         List<Integer> sizes = call.options().containsKey("--jvms") ? List.of(call.number("--jvms", 0)) : List.of(1, 3);
-        BenchFailure.unless(List.of(1, 3).containsAll(sizes), "--jvms must be 1 or 3, was: " + sizes.get(0));
+        BenchFailure.unless(List.of(1, 3).containsAll(sizes), "--jvms must be 1 or 3, was: " + sizes.getFirst());
         BenchReport report = new BenchReport(call.name());
         if (call.includes("cpu") || call.includes("rate")) {
             QuickRows.ofRouters(call, report).run();

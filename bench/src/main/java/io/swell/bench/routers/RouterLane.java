@@ -76,7 +76,7 @@ record RouterLane(String row, RouterKind peer, int seed, List<Integer> hosts, in
         return scales() || hosts.size() == 1
                 ? ""
                 : "swell { deployments.%1$s.resources.%1$s = 1, replica-host.resources.%1$s = %2$d }\n"
-                        .formatted(name(), actorsOn(hosts.get(0)));
+                        .formatted(name(), actorsOn(hosts.getFirst()));
     }
 
     private String deployment() {

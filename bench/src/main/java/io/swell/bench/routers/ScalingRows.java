@@ -95,7 +95,7 @@ final class ScalingRows {
             slowest.add(seconds.getMax());
         }
         String what = surge.name() + ", beside a fixed pool on " + LaneDriver.place(nodes);
-        report.must(Must.atMost(what, "s", SLOWER * slowest.get(0) + MORE_SECONDS, slowest.get(1))
+        report.must(Must.atMost(what, "s", SLOWER * slowest.getFirst() + MORE_SECONDS, slowest.get(1))
                 .promised());
     }
 

@@ -154,7 +154,7 @@ final class WaitRows {
                     waits.p99Millis(),
                     waits.latePercent(),
                     unanswered,
-                    lanes.actorsByNode(seeds.get(0)),
+                    lanes.actorsByNode(seeds.getFirst()),
                     cpus);
         }
         if (nodes > 1 && (story.equals(UNEVEN) || story.equals(SLOW))) {
@@ -168,7 +168,7 @@ final class WaitRows {
                             "step: mean wait, beside half the resizer's",
                             "ms",
                             ofResizer / 2,
-                            swellFirst.get(0).meanMillis())
+                            swellFirst.getFirst().meanMillis())
                     .promised());
         }
     }
@@ -179,13 +179,13 @@ final class WaitRows {
                         what + ", beside the best peer on three nodes",
                         "ms",
                         best,
-                        figure.applyAsDouble(swellFirst.get(0)))
+                        figure.applyAsDouble(swellFirst.getFirst()))
                 .promised());
     }
 
     private void reportKill(LaneDriver lanes) {
-        RouterLane swell = lanesOf(KILL, RouterKind.SWELL).get(0);
-        RouterLane group = lanesOf(KILL, RouterKind.GROUP).get(0);
+        RouterLane swell = lanesOf(KILL, RouterKind.SWELL).getFirst();
+        RouterLane group = lanesOf(KILL, RouterKind.GROUP).getFirst();
         for (RouterLane lane : lanesOf(List.of(KILL))) {
             double late = lanes.waits(List.of(lane)).latePercent();
             table.add(KILL.name(), lane.peer(), "-", "-", late, lanes.unanswered(lane), lanes.actorsByNode(lane), "-");

@@ -237,7 +237,7 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
         messages.forEach(controller::tell);
         traffic.messages.add(messages.size());
         parts.forEach(part -> traffic.entries.add(part.load().rows()));
-        lastSequence = parts.get(0).sequence();
+        lastSequence = parts.getFirst().sequence();
         last = messages;
     }
 

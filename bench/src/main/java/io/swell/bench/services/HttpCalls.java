@@ -142,8 +142,8 @@ public final class HttpCalls implements Bench {
             throws IOException {
         String plain = url(plainNode, "words");
         String swell = url(swellNode, "words");
-        warmUp(plainNode, script, List.of(plain + "blocking"), CONNECTIONS.get(0), isQuick);
-        warmUp(swellNode, script, List.of(swell + "blocking", swell + "async"), CONNECTIONS.get(0), isQuick);
+        warmUp(plainNode, script, List.of(plain + "blocking"), CONNECTIONS.getFirst(), isQuick);
+        warmUp(swellNode, script, List.of(swell + "blocking", swell + "async"), CONNECTIONS.getFirst(), isQuick);
         TextTable table = newTable();
         for (int connections : CONNECTIONS) {
             List<Variant> variants = List.of(
@@ -175,7 +175,7 @@ public final class HttpCalls implements Bench {
     /** @param variants the first is the one that the others are compared with */
     private static void addRows(
             BenchReport report, TextTable table, List<Variant> variants, int connections, OptionalDouble leastShare) {
-        Variant reference = variants.get(0);
+        Variant reference = variants.getFirst();
         for (Variant variant : variants) {
             Samples share = variant.perSecond().dividedBy(reference.perSecond());
             table.row(

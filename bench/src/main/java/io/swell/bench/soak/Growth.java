@@ -144,7 +144,7 @@ final class Growth {
 
     /** Names the threads that have become more, so that a miss can be explained without another hour. */
     private static void addGrownKinds(TextTable table, String node, List<JsonNode> all) {
-        all.get(all.size() - 1).get(KINDS).fieldNames().forEachRemaining(kind -> {
+        all.getLast().get(KINDS).fieldNames().forEachRemaining(kind -> {
             Function<JsonNode, JsonNode> count = sample -> sample.get(KINDS).path(kind);
             long second = lowest(all, 1, count);
             long last = lowest(all, 2, count);

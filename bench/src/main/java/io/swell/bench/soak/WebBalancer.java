@@ -83,7 +83,7 @@ final class WebBalancer {
     /** Makes the newest server leak its connections, and returns its name. */
     String leakConnections() throws IOException, InterruptedException {
         List<Note> servers = ready;
-        Note server = servers.get(servers.size() - 1);
+        Note server = servers.getLast();
         HttpRequest leak =
                 request(server, "/leak", TIMEOUT).POST(BodyPublishers.noBody()).build();
         BenchFailure.unless(http.send(leak, BodyHandlers.discarding()).statusCode() == 200, "cannot leak connections");

@@ -161,7 +161,7 @@ enum Routee {
                 }
                 if (message instanceof Flush || batch.size() == BATCH_SIZE) {
                     timers.cancelAll();
-                    Thread.sleep(batch.get(0).work().millis());
+                    Thread.sleep(batch.getFirst().work().millis());
                     batch.forEach(Begun::reply);
                     batch.clear();
                 } else if (batch.size() == 1) {

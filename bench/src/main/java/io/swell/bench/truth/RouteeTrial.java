@@ -75,7 +75,7 @@ final class RouteeTrial {
 
     private RouteeRow row(RouteeLoad load) {
         List<RouteeRow.Run> all = plays(load).map(runs::get).toList();
-        return new RouteeRow(load.name(), all.get(0), all.subList(1, all.size()));
+        return new RouteeRow(load.name(), all.getFirst(), all.subList(1, all.size()));
     }
 
     /** A round has all plays of one actor that waits, and one of an actor that computes. All at once would fill a CPU by their messages. */
@@ -97,7 +97,7 @@ final class RouteeTrial {
         System.err.printf(
                 Locale.ROOT,
                 "%s: judged in %d s, which is when a step comes; load average %.1f%n",
-                round.size() == 1 ? round.get(0).deployment().name() : round.size() + " deployments",
+                round.size() == 1 ? round.getFirst().deployment().name() : round.size() + " deployments",
                 LEAD_SECONDS,
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         round.forEach(each -> cluster.load(

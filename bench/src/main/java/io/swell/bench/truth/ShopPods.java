@@ -92,7 +92,7 @@ final class ShopPods implements AutoCloseable {
     CompletableFuture<Void> addNode(CompletableFuture<Void> earlier) throws IOException {
         int port = FreePorts.one();
         launchNode(port, 0, HEAP_MIB, Map.of());
-        int management = managementPorts.get(managementPorts.size() - 1);
+        int management = managementPorts.getLast();
         return earlier.thenRunAsync(() -> {
             await(() -> ask(management, "/ready").statusCode() == 200);
             ask(callersPort, "/add?" + port);
@@ -104,7 +104,7 @@ final class ShopPods implements AutoCloseable {
         ask(callersPort, "/remove");
         managementPorts.removeLast();
         Rig.sleep(Duration.ofSeconds(1)); // for requests on their way
-        Process node = processes.get(processes.size() - 1);
+        Process node = processes.getLast();
         node.destroy();
         node.onExit().join();
         processes.remove(node);
@@ -117,7 +117,7 @@ final class ShopPods implements AutoCloseable {
 
     /** The gauge that an HPA follows. */
     int wantedNodes() {
-        return ask(managementPorts.get(0), "/metrics")
+        return ask(managementPorts.getFirst(), "/metrics")
                 .body()
                 .lines()
                 .filter(line -> line.startsWith("swell_nodes_wanted"))
@@ -227,7 +227,8 @@ final class ShopPods implements AutoCloseable {
     JsonNode status() {
         try {
             return new ObjectMapper()
-                    .readTree(ask(managementPorts.get(0), "/deployments/shop").body());
+                    .readTree(
+                            ask(managementPorts.getFirst(), "/deployments/shop").body());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -190,7 +190,7 @@ public final class Truth implements Bench {
                         trial.ailment().isPresent()
                                 ? followed.cure(trial.name(), trial.ailment().get())
                                 : followed.verdict(trial.name()));
-                System.err.println(advice.get(advice.size() - 1));
+                System.err.println(advice.getLast());
             }
             return new Results(results, advice);
         } finally {

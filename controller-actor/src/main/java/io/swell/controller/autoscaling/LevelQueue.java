@@ -140,13 +140,13 @@ final class LevelQueue {
         if (now < settledAt) {
             samples.clear(); // new replicas have not ended a job yet
         }
-        if (samples.isEmpty() || samples.get(samples.size() - 1).ends != sample.ends) {
+        if (samples.isEmpty() || samples.getLast().ends != sample.ends) {
             samples.add(sample);
         }
         while (samples.size() > 1 && new Span(samples.get(1), sample).isEnough(times)) {
             samples.remove(0);
         }
-        return Optional.of(new Span(samples.get(0), sample))
+        return Optional.of(new Span(samples.getFirst(), sample))
                 .filter(span -> span.isEnough(times) && sample.replicas > 0);
     }
 
@@ -167,7 +167,8 @@ final class LevelQueue {
         } else if (sample.replicas >= Math.min(most, present.replicas) && span.isPresent()) {
             judge(present, span.get(), hasMoved, most);
         } else if (hasMoved
-                && (sample.replicas < present.replicas || now - samples.get(0).now > 2 * present.before.seconds())) {
+                && (sample.replicas < present.replicas
+                        || now - samples.getFirst().now > 2 * present.before.seconds())) {
             if (present.level.last.ready >= longest - 1) {
                 doubt(suspicion(present.level.last)); // the load has ended before the trial
             }

@@ -271,7 +271,8 @@ public final class DeploymentChanges {
         boolean isNowhere = !unable.isEmpty() && unable.size() == hosts.all().size();
         return new Verdict(
                 isNowhere && verdict.needsNewReplicas()
-                        ? answer.refused("no node can run it: " + unable.get(0).why())
+                        ? answer.refused(
+                                "no node can run it: " + unable.getFirst().why())
                         : answer,
                 verdict.configuration());
     }

@@ -217,7 +217,7 @@ public record FleetView(
         return flawed.isEmpty()
                 ? ""
                 : "replacing %d of its replicas: %s"
-                        .formatted(flawed.size(), flawed.get(0).flaw());
+                        .formatted(flawed.size(), flawed.getFirst().flaw());
     }
 
     private static List<Replica> flawed(DeploymentState deployment) {
@@ -232,7 +232,7 @@ public record FleetView(
                         .formatted(
                                 slow.size(),
                                 slow.size() == 1 ? "replica is" : "replicas are",
-                                (now - slow.get(0).knownSinceMicros()) / 1_000_000);
+                                (now - slow.getFirst().knownSinceMicros()) / 1_000_000);
     }
 
     /** Oldest first. */

@@ -280,7 +280,7 @@ public final class NodePlanner implements NodeSupply {
         }
         return names.isEmpty()
                 ? Optional.of("no pool has a node " + ProviderText.shortened(node))
-                : withOwnPool(names.get(0), pool -> order.apply(pool, pool.idOf(node)));
+                : withOwnPool(names.getFirst(), pool -> order.apply(pool, pool.idOf(node)));
     }
 
     private Optional<String> withOwnPool(String name, Function<Pool, Optional<String>> order) {

@@ -352,7 +352,7 @@ public final class NodeScaler {
         // A server that is alone has one number, in its status and here.
         boolean isAlone = servers.all().size() == 1
                 && specs.ids().size() == 1
-                && !autoscaler.of(servers.all().get(0).id()).isFrozen();
+                && !autoscaler.of(servers.all().getFirst().id()).isFrozen();
         int most = isAlone
                 ? Math.max(1, advised)
                 : budgets.values().stream()

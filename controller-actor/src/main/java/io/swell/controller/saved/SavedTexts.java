@@ -370,7 +370,7 @@ public final class SavedTexts {
             List<Change> changes,
             Replicator.WriteConsistency nodes,
             ActorRef<Replicator.UpdateResponse<LWWMap<String, String>>> replyTo) {
-        String key = changes.get(0).kind().key(changes.get(0).name());
+        String key = changes.getFirst().kind().key(changes.getFirst().name());
         return new Replicator.Update<>(LWWMapKey.create(key), LWWMap.empty(), nodes, replyTo, map -> {
             Map<String, String> present = map.getEntries();
             List<Change> allowed = changes.stream()

@@ -116,10 +116,10 @@ final class Backlog {
     void admit(List<RoutedMessage> newest, long now) {
         List<RoutedMessage> waiting = withdraw(newest);
         if (order.staying() > 0) {
-            order.stayingFrom(newest.get(0).number).forEach(it -> admitStaying(it, now));
+            order.stayingFrom(newest.getFirst().number).forEach(it -> admitStaying(it, now));
         }
         Attempt first = head();
-        if (first != null && first.call().number() >= newest.get(0).number) {
+        if (first != null && first.call().number() >= newest.getFirst().number) {
             RoutedMessage message = first.call().run().first();
             Rejected why = Admission.refusalOf(message, message.source.staying, ongoing, dispatcher.memory, now);
             if (why != null) {
@@ -290,7 +290,7 @@ final class Backlog {
     /** The next run of a backlog that is held and not empty. */
     List<RoutedMessage> front(int most, long now) {
         List<RoutedMessage> run = runFrom(poll(), most, now);
-        putBack(run.get(0));
+        putBack(run.getFirst());
         return run;
     }
 
@@ -321,7 +321,7 @@ final class Backlog {
     }
 
     Call callOf(List<RoutedMessage> messages) {
-        RoutedMessage.Own own = messages.get(0).own;
+        RoutedMessage.Own own = messages.getFirst().own;
         return Call.of(
                 new Run(messages, dispatcher.memory, ongoing.deployment),
                 own == null ? contexts.get() : own.context(),

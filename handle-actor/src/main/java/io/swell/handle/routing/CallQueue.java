@@ -72,7 +72,7 @@ final class CallQueue {
     @Nullable
     Attempt first() {
         Attempt next = next();
-        return next != null || size == 0 ? next : parked().get(0).first();
+        return next != null || size == 0 ? next : parked().getFirst().first();
     }
 
     /** Whether all waiting attempts are parked. */

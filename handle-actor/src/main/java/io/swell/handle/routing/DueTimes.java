@@ -58,11 +58,11 @@ final class DueTimes {
     /** The attempt that is due first; null if none is due. */
     @Nullable
     Attempt firstDue(long nowNanos) {
-        return heap.isEmpty() || heap.get(0).dueEntry.nanos - nowNanos > 0 ? null : heap.get(0);
+        return heap.isEmpty() || heap.getFirst().dueEntry.nanos - nowNanos > 0 ? null : heap.getFirst();
     }
 
     OptionalLong next() {
-        return heap.isEmpty() ? OptionalLong.empty() : OptionalLong.of(heap.get(0).dueEntry.nanos);
+        return heap.isEmpty() ? OptionalLong.empty() : OptionalLong.of(heap.getFirst().dueEntry.nanos);
     }
 
     /** Releases memory after many attempts have ended. */

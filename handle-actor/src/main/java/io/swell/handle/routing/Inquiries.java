@@ -99,13 +99,13 @@ final class Inquiries {
         if (atReplica.isEmpty()) {
             return;
         }
-        Attempt newest = atReplica.get(atReplica.size() - 1);
+        Attempt newest = atReplica.getLast();
         if (rounds % ROUNDS_FOR_ALL == 0 || withLosses.contains(newest.replica())) {
             atReplica.forEach(this::ask);
         } else if (rounds % ROUNDS_IN_SECOND == 0
                 || !newest.wasAsked()
                 || nowNanos - newest.sentNanos() < YOUNG_NANOS) {
-            ask(atReplica.get(0));
+            ask(atReplica.getFirst());
             if (atReplica.size() > 1) {
                 ask(newest);
             }

@@ -74,7 +74,7 @@ public final class MessageRouting {
         }
         credit = Math.min(MOST_CREDIT, credit + share);
         backlog.add(messages, nested, arrivedNanos, now);
-        RoutedMessage last = messages.get(messages.size() - 1);
+        RoutedMessage last = messages.getLast();
         lastInCycle = last.chain().spareSlots() > 0 ? last.number : lastInCycle;
         dispatcher.dispatch(now);
         advance(now);

@@ -22,7 +22,7 @@ public final class Run {
     }
 
     public RoutedMessage first() {
-        return messages.get(0);
+        return messages.getFirst();
     }
 
     void carry(List<RoutedMessage> others) {
@@ -41,7 +41,7 @@ public final class Run {
 
     /** Whether a later message of one of its routers has gone to any replica. */
     boolean isOvertaken() {
-        long last = messages.get(messages.size() - 1).number;
+        long last = messages.getLast().number;
         return messages.stream().anyMatch(message -> message.source.latestSent > last);
     }
 

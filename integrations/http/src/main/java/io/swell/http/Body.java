@@ -47,7 +47,7 @@ final class Body {
     Body(HttpRequest request, BodyMemory memory, Runnable wake) {
         HttpHeaders headers = request.headers();
         List<String> transfer = headers.getAll(HttpHeaderNames.TRANSFER_ENCODING);
-        if (transfer.size() > 1 || (transfer.size() == 1 && !transfer.get(0).equalsIgnoreCase("chunked"))) {
+        if (transfer.size() > 1 || (transfer.size() == 1 && !transfer.getFirst().equalsIgnoreCase("chunked"))) {
             throw Problem.refusal(400, "Transfer-Encoding", "must be chunked", String.join(", ", transfer));
         }
         this.memory = memory;

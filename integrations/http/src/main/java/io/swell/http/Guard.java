@@ -60,7 +60,7 @@ final class Guard {
         List<String> hosts = request.getAll(HOST);
         if (hosts.isEmpty()
                 ? head.protocolVersion().isKeepAliveDefault()
-                : hosts.size() > 1 || !HOST_NAME.matcher(hosts.get(0)).matches()) {
+                : hosts.size() > 1 || !HOST_NAME.matcher(hosts.getFirst()).matches()) {
             throw Problem.refusal(
                     400, "Host", "must be one name or address", hosts.isEmpty() ? null : String.join(", ", hosts));
         }

@@ -168,7 +168,7 @@ final class ConsumerSettings {
 
     AssignorKind assignor() {
         Object assignor = isClassic(parsed)
-                ? ((List<?>) parsed.getList(PARTITION_ASSIGNMENT_STRATEGY_CONFIG)).get(0)
+                ? ((List<?>) parsed.getList(PARTITION_ASSIGNMENT_STRATEGY_CONFIG)).getFirst()
                 : parsed.getString(GROUP_REMOTE_ASSIGNOR_CONFIG);
         return AssignorKind.by(assignor instanceof Class<?> type ? type.getName() : String.valueOf(assignor));
     }

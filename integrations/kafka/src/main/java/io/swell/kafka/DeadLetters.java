@@ -104,7 +104,7 @@ final class DeadLetters implements FetchedRecords.DeadLetterSink {
                 List<ConsumerRecord<byte[], byte[]>> first =
                         reader.poll(Duration.ofMillis(100)).records(partition);
                 if (!first.isEmpty()) {
-                    return first.get(0).offset() == offset ? first.get(0) : null;
+                    return first.getFirst().offset() == offset ? first.getFirst() : null;
                 }
             } catch (OffsetOutOfRangeException _) {
                 return null;

@@ -154,7 +154,7 @@ final class GroupLag {
         List<Partition> partitions = readPartitions(problems);
         skipToRecords(partitions);
         last = partitions.stream().collect(toMap(each -> each.id, each -> each));
-        String needsReplica = problems.isEmpty() ? "" : problems.get(0); // a consumer may create a missing topic
+        String needsReplica = problems.isEmpty() ? "" : problems.getFirst(); // a consumer may create a missing topic
         if (!commit(partitions)) {
             needsReplica = "group " + settings.group() + " lacks offsets that only a member can commit";
         }
@@ -185,7 +185,7 @@ final class GroupLag {
                 .problem(
                         problems.size() <= 1
                                 ? String.join("", problems)
-                                : problems.get(0) + " (and " + (problems.size() - 1) + " more)");
+                                : problems.getFirst() + " (and " + (problems.size() - 1) + " more)");
     }
 
     /** Searches only where the group stands still or a timestamp is needed, since a search fetches records. */

@@ -81,7 +81,7 @@ final class RecordProbe implements AutoCloseable {
                     var ofPartition = records.records(partition);
                     Position position = ofPartition.isEmpty()
                             ? new Position(reader.position(partition, LONGEST_SEARCH), false)
-                            : new Position(ofPartition.get(0).offset(), true, arrival(ofPartition.get(0)));
+                            : new Position(ofPartition.getFirst().offset(), true, arrival(ofPartition.getFirst()));
                     found.put(partition, position);
                     if (position.isRecord()
                             || position.offset()

@@ -92,7 +92,7 @@ record JobTable(String name, int oid, Map<String, Column> columns, boolean hasDu
                         INDEX_AND_TRIGGER,
                         row -> new JobTable(name, row.getInt(1), columns, row.getBoolean(2), row.getBoolean(3)),
                         name)
-                .get(0);
+                .getFirst();
     }
 
     private static List<String> problems(Map<String, Column> columns, List<String> wanted) {

@@ -104,7 +104,7 @@ final class TableBacklog {
         long begun = System.nanoTime();
         String sql = "SELECT count(*) FROM (SELECT FROM %s WHERE done_at IS NULL AND %s LIMIT %s) dead"
                 .formatted(table.name(), JobTable.DEAD, MOST_DEAD_COUNTED);
-        dead = connection.query(sql, row -> row.getLong(1)).get(0);
+        dead = connection.query(sql, row -> row.getLong(1)).getFirst();
         deadValidUntilNanos =
                 begun + Math.min(DEAD_COUNT_REUSE * (System.nanoTime() - begun), TimeUnit.SECONDS.toNanos(30));
     }
@@ -144,6 +144,6 @@ final class TableBacklog {
                                         ? null
                                         : List.of((String[]) row.getArray(2).getArray())),
                         bounds.toArray())
-                .get(0);
+                .getFirst();
     }
 }

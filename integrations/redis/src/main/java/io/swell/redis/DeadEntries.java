@@ -53,7 +53,7 @@ record DeadEntries(Group group) {
             for (Object each : entries) {
                 List<?> entry = (List<?>) each;
                 retry((List<?>) entry.get(1));
-                group.link().call(redis -> redis.xdel(dead, (byte[]) entry.get(0)));
+                group.link().call(redis -> redis.xdel(dead, (byte[]) entry.getFirst()));
             }
             retried += entries.size();
         }

@@ -32,7 +32,7 @@ record Group(Link link, String stream, String name) {
     void check() {
         for (String key : List.of(stream, deadStream())) {
             List<?> reply = (List<?>) link.run(Scripts.CHECK, key, List.of());
-            String type = text(reply.get(0));
+            String type = text(reply.getFirst());
             if (!type.equals("stream") && !type.equals("none")) {
                 throw new IllegalStateException("the key " + key + " must be a stream, was: " + type);
             }

@@ -236,7 +236,8 @@ public final class RedisQueue implements JobQueue<StreamEntry> {
         for (Object each : claimed) {
             List<?> entry = (List<?>) each;
             List<?> fields = (List<?>) entry.get(2);
-            Delivery job = new Delivery(new StreamEntryID(text(entry.get(0))), strings(fields), number(entry.get(1)));
+            Delivery job =
+                    new Delivery(new StreamEntryID(text(entry.getFirst())), strings(fields), number(entry.get(1)));
             if (fields.isEmpty()) {
                 LOG.warn(
                         "An entry was trimmed or deleted before it was done. Trim the stream less. job={}",
@@ -322,7 +323,7 @@ public final class RedisQueue implements JobQueue<StreamEntry> {
         long pause = backoff.after(attempt(job)).toMillis();
         List<?> last = group.list(Scripts.FAIL, consumer, job.getID(), attempt(job), maxAttempts, pause);
         if (!last.isEmpty()) {
-            List<?> fields = (List<?>) last.get(0);
+            List<?> fields = (List<?>) last.getFirst();
             giveUp(job, fields.isEmpty() ? bytes(job.getFields()) : fields, cause.toString());
         }
     }

@@ -33,7 +33,7 @@ final class StreamBacklog {
             unread = Math.min(length, counted.count((after, upTo) -> count(later(after, delivered), upTo)));
         }
         String dead = group.link().key(group.deadStream());
-        long again = number(state.get(0));
+        long again = number(state.getFirst());
         long ageMillis = number(state.get(5));
         Backlog backlog = Backlog.of(again + unread).dead(group.link().call(redis -> redis.xlen(dead)));
         // The id of an entry that runs again does not say since when it is due.
@@ -46,6 +46,6 @@ final class StreamBacklog {
 
     private Part<StreamEntryID> count(StreamEntryID after, @Nullable StreamEntryID upTo) {
         List<?> part = group.list(Scripts.COUNT, after, upTo == null ? "+" : upTo);
-        return new Part<>(number(part.get(0)), part.size() == 1 ? null : new StreamEntryID(text(part.get(1))));
+        return new Part<>(number(part.getFirst()), part.size() == 1 ? null : new StreamEntryID(text(part.get(1))));
     }
 }

@@ -66,7 +66,7 @@ final class Growth {
         List<Step> recent = steps.stream()
                 .filter(step -> now - step.second() <= lookAheadSeconds)
                 .toList();
-        Step first = recent.get(0);
+        Step first = recent.getFirst();
         long seconds = now - first.second();
         if (recent.size() < STEPS || seconds < STEADY_SECONDS) {
             return false;

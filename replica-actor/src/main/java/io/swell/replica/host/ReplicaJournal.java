@@ -81,7 +81,7 @@ final class ReplicaJournal {
     private static Optional<AbruptEnd> read(Path file, String address) {
         try {
             List<String> lines = Files.readAllLines(file);
-            Matcher header = HEADER.matcher(lines.isEmpty() ? "" : lines.get(0));
+            Matcher header = HEADER.matcher(lines.isEmpty() ? "" : lines.getFirst());
             Map<ReplicaId, Noted> left = new LinkedHashMap<>();
             lines.stream()
                     .map(LINE::matcher)

@@ -203,8 +203,7 @@ final class InnerQueue {
         request.ownEndNanos = request.begunNanos + Math.max(1, nowNanos - nestedNanos - request.begunNanos);
         while (candidates.size() <= Math.min(ahead.length, MOST_LANES - 1)) {
             candidates.add(new Lanes(
-                    candidates.size() + 1,
-                    candidates.get(candidates.size() - 1).unhindered.copy()));
+                    candidates.size() + 1, candidates.getLast().unhindered.copy()));
         }
         for (Lanes each : candidates) {
             each.add(request, at(ahead, each.count - 1));
@@ -235,13 +234,13 @@ final class InnerQueue {
 
     /** Whether replies have shown that a request need not wait for the one before it. */
     boolean hasSeenOverlaps() {
-        Lanes one = candidates.get(0);
+        Lanes one = candidates.getFirst();
         return one.spacing.samples() >= FEWEST_SAMPLES && !mayHaveOneLane();
     }
 
     /** Whether there were replies, and none speaks against that. */
     boolean mayHaveOneLane() {
-        Lanes one = candidates.get(0);
+        Lanes one = candidates.getFirst();
         return one.unhindered.samples() > 0
                 && one.score >= 0
                 && (one.spacing.samples() == 0 || one.spacing.value() >= TOO_CLOSE);
@@ -249,7 +248,7 @@ final class InnerQueue {
 
     /** Whether a reply has waited for the one before it, and none speaks against that. */
     boolean seemsSerial() {
-        return mayHaveOneLane() && candidates.get(0).score > 0;
+        return mayHaveOneLane() && candidates.getFirst().score > 0;
     }
 
     /** As {@link #requestNanos}, but also measured while no lane is ever free. */

@@ -86,7 +86,7 @@ public final class ControlGroup {
         if (groups.isEmpty()) {
             return false;
         }
-        Path top = groups.get(groups.size() - 1);
+        Path top = groups.getLast();
         return Files.exists(top.resolve("cgroup.events"))
                 || (Files.exists(top.resolve("cpu.shares")) && !Files.exists(top.resolve("release_agent")));
     }
@@ -95,7 +95,8 @@ public final class ControlGroup {
     public String weight() {
         return groups.isEmpty()
                 ? ""
-                : text(groups.get(0).resolve("cpu.weight")) + text(groups.get(0).resolve("cpu.shares"));
+                : text(groups.getFirst().resolve("cpu.weight"))
+                        + text(groups.getFirst().resolve("cpu.shares"));
     }
 
     private static String text(Path file) {

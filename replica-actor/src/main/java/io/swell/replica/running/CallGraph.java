@@ -58,7 +58,7 @@ final class CallGraph implements Extension {
                 edges.incrementAndGet();
             }
         }
-        String cycle = cycleOf(callers.get(callers.size() - 1), called);
+        String cycle = cycleOf(callers.getLast(), called);
         return cycle.isEmpty() ? chain : chain.withCycle(cycle);
     }
 

@@ -164,7 +164,7 @@ final class ChildMarkers {
                         ? null
                         : new Line(List.copyOf(line.tasks.subList(1, line.tasks.size())), nowNanos));
         if (rest != null) {
-            rest.tasks.get(0).begins(nowNanos);
+            rest.tasks.getFirst().begins(nowNanos);
         }
         ActorRef next = workerBelow(worker);
         if (next == null) {

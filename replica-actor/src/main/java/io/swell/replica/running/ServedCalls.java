@@ -530,7 +530,7 @@ final class ServedCalls implements Work {
         }
         List<ActiveRequest> unfinished = requests.endAll();
         if (!unfinished.isEmpty()) {
-            log.requestsGivenUp(unfinished.get(0).requestId(), unfinished.size() - 1, why);
+            log.requestsGivenUp(unfinished.getFirst().requestId(), unfinished.size() - 1, why);
         }
         for (ActiveRequest request : unfinished) {
             answers.stopped(request.execute(), "replica " + replica + " " + why, crashed);

@@ -71,7 +71,7 @@ public final class Joining {
         Toolkit.requireOwnSettings(config);
         List<String> seeds = config.getStringList("akka.cluster.seed-nodes");
         if (!seeds.isEmpty() && seeds.stream().noneMatch(seed -> systemOf(seed).equals(name))) {
-            String first = seeds.get(0);
+            String first = seeds.getFirst();
             throw new InvalidConfiguration(List.of(new ConfigProblem(
                     "akka.cluster.seed-nodes",
                     "must have the name of this actor system, " + name + ", as all nodes of a cluster do: write "

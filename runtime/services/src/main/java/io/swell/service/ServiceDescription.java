@@ -139,7 +139,7 @@ public final class ServiceDescription<S> {
         if (called.isEmpty()) {
             return;
         }
-        ServiceMethod method = called.get(0);
+        ServiceMethod method = called.getFirst();
         if (called.stream().map(ServiceDescription::signature).distinct().count() > 1) {
             problems.add(method + " is overloaded; rename one, or make it a default method that calls the other");
         } else if (method.method().getTypeParameters().length > 0) {

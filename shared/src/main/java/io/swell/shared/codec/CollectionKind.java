@@ -138,7 +138,7 @@ record CollectionKind(
         from(list, "synchronizedList", (List<?> it) -> Collections.synchronizedList(it), 0, null);
         from(list, "asList", (List<?> it) -> Arrays.asList(it.toArray()), 0, null);
         from(list, "emptyList", _ -> Collections.emptyList(), 0, null);
-        from(list, "singletonList", (List<?> it) -> Collections.singletonList(it.get(0)), 1, null);
+        from(list, "singletonList", (List<?> it) -> Collections.singletonList(it.getFirst()), 1, null);
         from(list, "List12", (List<?> it) -> List.copyOf(it), 1, null);
         from(list, "ListN", (List<?> it) -> it.stream().toList(), 0, null);
 

@@ -175,7 +175,7 @@ final class ExceptionCodec implements Codec {
                 return copy;
             }
         }
-        throw KnownClasses.unknown(form.classes.get(0));
+        throw KnownClasses.unknown(form.classes.getFirst());
     }
 
     /** A class may add to the message that it was given, or ignore it. Null if it cannot do without a field. */

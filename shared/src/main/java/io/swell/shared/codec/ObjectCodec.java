@@ -255,7 +255,7 @@ final class ObjectCodec implements Codec {
         }
         Object resolved = complete(object, values, in, mark);
         if (constants != null && !constant.isEmpty()) {
-            resolved = constants.resolve(constant.get(0), resolved);
+            resolved = constants.resolve(constant.getFirst(), resolved);
         }
         in.end(number, resolved);
         return resolved;

@@ -131,7 +131,7 @@ public final class DeploymentText {
         if (read.size() != 1 || !problems.isEmpty()) {
             throw new InvalidConfiguration(problems);
         }
-        return read.get(0);
+        return read.getFirst();
     }
 
     /**
@@ -147,7 +147,7 @@ public final class DeploymentText {
         Map<String, Object> declared = new HashMap<>();
         alike.forEach((json, ids) -> {
             try {
-                declared.put(ids.get(0).name(), parse(json).unwrapped());
+                declared.put(ids.getFirst().name(), parse(json).unwrapped());
             } catch (InvalidConfiguration _) {
                 // leaves out a text that cannot be read
             }

@@ -79,7 +79,7 @@ public final class PoolGauge {
                     pool.setting.key(),
                     pool.setting.part().words(),
                     pool.setting.ofDatabase(),
-                    samples.get(samples.size() - 1).size(),
+                    samples.getLast().size(),
                     samples.stream().mapToInt(PoolUse::busy).average().orElseThrow(),
                     samples.stream().mapToInt(PoolUse::waiting).average().orElseThrow(),
                     pool.isTimed

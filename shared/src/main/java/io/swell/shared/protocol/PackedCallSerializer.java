@@ -91,7 +91,7 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
             do {
                 messages.add(read(in.message(), manifest));
             } while (in.hasMore());
-            return messages.size() == 1 ? messages.get(0) : new PackedCalls.Arrived(messages);
+            return messages.size() == 1 ? messages.getFirst() : new PackedCalls.Arrived(messages);
         } catch (IllegalArgumentException e) {
             throw new NotSerializableException("a call's message cannot be read: " + e.getMessage());
         }

@@ -178,10 +178,10 @@ public final class RecordingWriter implements Closeable {
         }
         byte[] block = encoder.take();
         if (channel.position() + block.length > mostBytes) {
-            write(RecordingFrames.endMark(pending.get(0).fromMillis()));
+            write(RecordingFrames.endMark(pending.getFirst().fromMillis()));
             roll();
             begin(new RecordingHeader(
-                    current.startMillis(), current.process(), pending.get(0).fromMillis()));
+                    current.startMillis(), current.process(), pending.getFirst().fromMillis()));
             pending.forEach(encoder::add); // names are written again
             block = encoder.take();
         }

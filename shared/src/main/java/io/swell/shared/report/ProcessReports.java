@@ -111,7 +111,7 @@ public final class ProcessReports {
         session.include(waiting);
         if (!waiting.isEmpty() && !schedule.isFullDue(nowNanos) && session.hasBaseFor(waiting)) {
             parts = session.collectOnly(waiting, routing, nowNanos);
-            shortSequence = parts.get(0).sequence();
+            shortSequence = parts.getFirst().sequence();
             schedule.sentShort(nowNanos);
         } else {
             parts = session.collect(meters, routing, isUrgent, nowNanos);

@@ -74,7 +74,7 @@ final class LargeMessages {
     private void onReply(LargeMessage.ReplyEnvelope envelope, ActorContext<Object> context) {
         incoming.end(envelope.id()).ifPresent(arrays -> {
             Try<Object> reply = SerializationExtension.get(context.getSystem())
-                    .deserialize(arrays.get(0), ReplySerializer.IDENTIFIER, envelope.manifest());
+                    .deserialize(arrays.getFirst(), ReplySerializer.IDENTIFIER, envelope.manifest());
             if (reply.isFailure()) {
                 LOG.warn(
                         "A large reply cannot be read: {}", reply.failed().get().getMessage());

@@ -525,7 +525,7 @@ public final class PayloadChannel implements Extension {
                 .toList();
         // Artery connects on first use, in each direction. With this question and its answer, no call has to wait for
         // that.
-        Patterns.ask(ordinary.get(0), new Identify("connect"), LONGEST_TIMEOUT);
+        Patterns.ask(ordinary.getFirst(), new Identify("connect"), LONGEST_TIMEOUT);
         List<akka.actor.ActorRef> large = List.of(actor(address + PATH));
         List<akka.actor.ActorRef> pieces = own.hasLarge() ? List.of(actor(address + ORDINARY_PATH)) : large;
         // Pieces on the ordinary connection share its queue, and must leave a quarter of it to the program.

@@ -60,8 +60,8 @@ public final class SampleCall {
         response(JsonCall.Reply.of(text));
         DeclaredType type = PayloadFormat.get(system).text();
         ServiceCall call = (ServiceCall) request(new ServiceCall("echo", List.of(type.of(text))));
-        Returned answer =
-                (Returned) response(new Returned(type.of(call.arguments().get(0).as(type))));
+        Returned answer = (Returned)
+                response(new Returned(type.of(call.arguments().getFirst().as(type))));
         return answer.result().as(type);
     }
 

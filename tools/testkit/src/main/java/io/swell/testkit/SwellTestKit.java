@@ -96,12 +96,12 @@ public final class SwellTestKit implements AutoCloseable {
                 "swell-test",
                 config.withValue("swell.start-with-routers", ConfigValueFactory.fromAnyRef(false)));
         systems.add(system);
-        PayloadFormat.get(systems.get(0)).modules().forEach(PayloadFormat.get(system)::register);
+        PayloadFormat.get(systems.getFirst()).modules().forEach(PayloadFormat.get(system)::register);
         return Swell.node(system);
     }
 
     private Config ofCaller(Config config) {
-        return ConfigFactory.parseString(CALLER.formatted(systems.get(0).address()))
+        return ConfigFactory.parseString(CALLER.formatted(systems.getFirst().address()))
                 .withFallback(config);
     }
 
@@ -177,7 +177,7 @@ public final class SwellTestKit implements AutoCloseable {
 
     /** The system of {@link #swell}. */
     public ActorSystem<Void> system() {
-        return systems.get(systems.size() - 1);
+        return systems.getLast();
     }
 
     /** The node that the test calls from. */

@@ -67,7 +67,7 @@ public final class TestDeployment {
                                 .withFallback(ConfigFactory.defaultReference())
                                 .resolve())
                         .deployments()
-                        .get(0));
+                        .getFirst());
     }
 
     public DeploymentConfig config() {

@@ -126,7 +126,8 @@ public final class CrashSearch {
         List<Resident> guess = likeliest(loss.residents().stream()
                 .filter(each -> !seenBefore.contains(each.version()))
                 .toList());
-        Activity activity = guess.isEmpty() ? Activity.RUNNING : guess.get(0).activity();
+        Activity activity =
+                guess.isEmpty() ? Activity.RUNNING : guess.getFirst().activity();
         if (!loss.isCrash() && activity != Activity.FIRST_START && activity != Activity.CANARY) {
             count(loss);
         } else if (again.isEmpty() || activity.isUnproven()) {
@@ -160,7 +161,7 @@ public final class CrashSearch {
 
     private CrashCase open(NodeLoss loss) {
         cases.removeIf(each -> each.includes(loss.process()));
-        int number = cases.isEmpty() ? 1 : cases.get(cases.size() - 1).number + 1;
+        int number = cases.isEmpty() ? 1 : cases.getLast().number + 1;
         CrashCase opened = new CrashCase(number, NodeLoss.versions(loss.residents()), loss.atMicros());
         cases.add(opened);
         return opened;

@@ -89,7 +89,7 @@ public final class IdleActors {
                 || room(deployment) > 0) {
             return false;
         }
-        Host crowded = present(deployment).get(0).host();
+        Host crowded = present(deployment).getFirst().host();
         return ActorFloor.candidates(deployment, hosts).anyMatch(host -> !host.equals(crowded));
     }
 

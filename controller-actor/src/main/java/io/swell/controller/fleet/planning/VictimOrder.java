@@ -72,7 +72,7 @@ final class VictimOrder {
     /** The same order, except that the two replicas that go last are on different hosts, if sound replicas allow that. */
     static List<Replica> keepingTwoHosts(List<Replica> ranked) {
         List<Replica> order = new ArrayList<>(ranked);
-        Host last = order.get(order.size() - 1).host();
+        Host last = order.getLast().host();
         for (int i = order.size() - 2; i >= 0; i--) {
             Host host = order.get(i).host();
             if (!host.equals(last)

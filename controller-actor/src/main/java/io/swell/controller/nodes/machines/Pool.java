@@ -88,7 +88,7 @@ public final class Pool {
 
     /** The pool that these nodes of one size would be, if another autoscaler sized it. */
     public static Pool impliedBy(List<HostState> members, long now) {
-        HostState first = members.get(0);
+        HostState first = members.getFirst();
         Duration unused = Duration.ofMinutes(1);
         Pool pool = new Pool(new NodePoolConfig(
                 first.node().pool(),

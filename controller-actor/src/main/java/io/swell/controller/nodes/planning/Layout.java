@@ -298,7 +298,7 @@ public final class Layout {
             long count = group.stream()
                     .mapToLong(demand -> demand.missing() - kept.getOrDefault(demand.deployment(), 0))
                     .sum();
-            String names = group.get(0).deployment() + (group.size() > 1 ? " and others" : "");
+            String names = group.getFirst().deployment() + (group.size() > 1 ? " and others" : "");
             StayReason purpose = new StayReason(Cause.FOR_REPLICAS, names);
             Missing missing = new Missing(kind.shape(), kind.code(), (int) Math.min(Integer.MAX_VALUE, count), purpose);
             List<Pool> pools = poolsFor(kind.shape(), kind.code());

@@ -68,7 +68,7 @@ public record NodeDemand(int present, int wanted) {
             bySize.computeIfAbsent(host.resources(), first -> new ArrayList<>()).add(member);
         }
         Map<String, Pool> pools = new LinkedHashMap<>();
-        bySize.values().forEach(members -> pools.put(members.get(0).node().pool(), Pool.impliedBy(members, now)));
+        bySize.values().forEach(members -> pools.put(members.getFirst().node().pool(), Pool.impliedBy(members, now)));
 
         Layout layout = new Layout(new FleetSnapshot(hosts, fleet.deployments(), true), pools, now);
         // A further node would lack a handler that all present ones lack.

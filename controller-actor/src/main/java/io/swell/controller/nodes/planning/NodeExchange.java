@@ -205,7 +205,7 @@ public final class NodeExchange {
             return groups;
         }
         Map<Room, Double> prices = new HashMap<>();
-        candidates.forEach(room -> prices.put(room, room.pricePerHour() / load(room, candidates.get(0), layout)));
+        candidates.forEach(room -> prices.put(room, room.pricePerHour() / load(room, candidates.getFirst(), layout)));
         List<Room> worstFirst = candidates.stream()
                 .sorted(Comparator.comparing(prices::get, Comparator.reverseOrder()))
                 .toList();

@@ -75,7 +75,7 @@ final class Relocation {
                 }
             }
         }
-        Room scale = from.get(0);
+        Room scale = from.getFirst();
         left.sort(Comparator.comparingDouble(mover -> -scale.shareOf(mover.shape())));
     }
 
@@ -172,7 +172,7 @@ final class Relocation {
     /** What a new node would take of the replicas that are left, in shares of the node that they come from. */
     private double worthOnOneNode(Pool pool) {
         Room room = layout.emptyNode(pool);
-        Room scale = left.get(0).from();
+        Room scale = left.getFirst().from();
         double worth = 0;
         for (Mover mover : left) {
             if (suits(mover, room) && room.roomFor(mover.shape()) >= 1 && accepts(room, mover)) {

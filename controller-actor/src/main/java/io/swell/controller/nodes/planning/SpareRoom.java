@@ -123,7 +123,7 @@ public final class SpareRoom {
                         .toList();
                 Pool home = homeOf(layout, demand, homes).orElse(null);
                 if (home != null && able.size() < 2) {
-                    Room first = able.isEmpty() ? layout.growth(home).sample : able.get(0);
+                    Room first = able.isEmpty() ? layout.growth(home).sample : able.getFirst();
                     if (filled.merge(home, demand.redundant() * first.shareOf(shape), Double::sum) > 1 + 1e-9
                             && home.fewestNodes() < 2 - able.size()) {
                         home.keep(2 - able.size(), Optional.of(new StayReason(Cause.REDUNDANCY, demand.deployment())));

@@ -142,8 +142,8 @@ public final class StateFile {
         }
         List<String> lines =
                 new String(bytes, 0, end, StandardCharsets.UTF_8).lines().toList();
-        if (!lines.get(0).equals(TITLE + VERSION)) {
-            throw new DamagedState("has no version: " + lines.get(0));
+        if (!lines.getFirst().equals(TITLE + VERSION)) {
+            throw new DamagedState("has no version: " + lines.getFirst());
         }
         List<SavedEntry> entries = new ArrayList<>(lines.size() - 1);
         for (String line : lines.subList(1, lines.size())) {

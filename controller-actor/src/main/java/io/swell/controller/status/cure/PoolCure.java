@@ -158,7 +158,7 @@ record PoolCure(
 
     /** @param pools the limit, and those that would be the next */
     private Remedy larger(List<PoolLoad> pools) {
-        PoolLoad pool = pools.get(0);
+        PoolLoad pool = pools.getFirst();
         int nodes = nodesAfter(pool);
         Map<String, String> settings = new LinkedHashMap<>();
         pools.forEach(each -> settings.putAll(recent.settingsFor(each, sizeFor(each, nodes))));

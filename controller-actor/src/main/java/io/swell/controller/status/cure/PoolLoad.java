@@ -50,7 +50,7 @@ record PoolLoad(
         loads.forEach(load ->
                 load.routes.forEach(holds -> routes.merge(holds.route(), holds.times(1.0 / count), Holds::plus)));
         return new PoolLoad(
-                loads.get(0).setting,
+                loads.getFirst().setting,
                 loads.stream().mapToInt(PoolLoad::size).min().orElseThrow(),
                 loads.stream().mapToDouble(PoolLoad::total).sum() / count,
                 loads.stream().mapToDouble(PoolLoad::busy).sum() / count,

@@ -97,6 +97,6 @@ public record Excess(List<OutcomeStep> steps, double share) {
     }
 
     public int seconds() {
-        return Math.max(SHORT_SECONDS, steps.get(steps.size() - 1).ageSeconds());
+        return Math.max(SHORT_SECONDS, steps.getLast().ageSeconds());
     }
 }

@@ -79,7 +79,7 @@ final class ShadowPool {
                 .filter(node -> now - node.lastJustified < HOLD_SECONDS)
                 .count();
         nodes.subList(0, wanted).forEach(node -> node.lastWanted = now);
-        while (nodes.size() > wanted && now - nodes.get(nodes.size() - 1).lastWanted >= follower.keepSeconds(terms)) {
+        while (nodes.size() > wanted && now - nodes.getLast().lastWanted >= follower.keepSeconds(terms)) {
             nodes.remove(nodes.size() - 1);
             drainEnds.add(now + follower.drainSeconds);
         }

@@ -68,7 +68,7 @@ final class Components {
                     .collect(Collectors.groupingBy(id -> folded(name(id, shown)), TreeMap::new, Collectors.toList()));
             sharing.forEach((name, ids) -> {
                 if (ids.size() == 1 && taken.add(name)) {
-                    names.put(ids.get(0), name(ids.get(0), shown));
+                    names.put(ids.getFirst(), name(ids.getFirst(), shown));
                 } else if (shown == MOST_PARTS) {
                     ids.forEach(id -> names.put(id, numbered(name(id, 1), taken)));
                 }

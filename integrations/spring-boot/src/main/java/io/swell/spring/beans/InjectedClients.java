@@ -66,7 +66,7 @@ public final class InjectedClients {
                 .filter(name -> !beans.isCurrentlyInCreation(name))
                 .toList();
         if (names.contains(deployment) || names.size() == 1) {
-            return beans.getBean(names.size() == 1 ? names.get(0) : deployment);
+            return beans.getBean(names.size() == 1 ? names.getFirst() : deployment);
         }
         throw new StartRefused("@SwellClient(\"" + deployment + "\") has no node to call, since this is a test slice or"
                 + " swell.enabled is false; add a bean or a @MockitoBean of the type " + type

@@ -82,7 +82,7 @@ public final class InjectionPoints {
                 .filter(constructor -> !constructor.isSynthetic())
                 .toList();
         return all.size() == 1
-                ? Optional.of(all.get(0))
+                ? Optional.of(all.getFirst())
                 : all.stream()
                         .filter(constructor -> isInjected(constructor) && isRequired(constructor))
                         .findFirst()

@@ -118,7 +118,7 @@ final class UserPropagation implements CallInterceptor, RequestInterceptor {
         String name = texts.get(2);
         List<GrantedAuthority> authorities = AuthorityUtils.createAuthorityList(texts.subList(3, texts.size()));
         Object principal = texts.get(1).equals(DETAILS) ? new User(name, "", authorities) : name;
-        return switch (texts.get(0)) {
+        return switch (texts.getFirst()) {
             case ANONYMOUS -> new AnonymousAuthenticationToken(KEY, principal, authorities);
             case REMEMBERED -> new RememberMeAuthenticationToken(KEY, principal, authorities);
             default -> UsernamePasswordAuthenticationToken.authenticated(principal, null, authorities);

@@ -169,10 +169,10 @@ final class RabbitQueues {
         }
         declareAgain();
         if (failures.size() == names.size()) {
-            throw failures.get(0);
+            throw failures.getFirst();
         }
         String problem = "a queue cannot be read ("
-                + NestedExceptionUtils.getMostSpecificCause(failures.get(0)).getMessage() + ")";
+                + NestedExceptionUtils.getMostSpecificCause(failures.getFirst()).getMessage() + ")";
         return Backlog.of(waiting).problem(problem).needsReplica(problem);
     }
 

@@ -144,7 +144,7 @@ public record NodeSettings(Config given, Config properties, Optional<Config> out
         Config expected = get();
         return properties.entrySet().stream()
                 .filter(property ->
-                        ConfigUtil.splitPath(property.getKey()).get(0).equals("swell"))
+                        ConfigUtil.splitPath(property.getKey()).getFirst().equals("swell"))
                 .filter(property -> !property.getValue().origin().description().equals(TEST_SOURCE))
                 .filter(property -> !valueOf(expected, property.getKey()).equals(valueOf(system, property.getKey())))
                 .map(property -> new ConfigProblem(

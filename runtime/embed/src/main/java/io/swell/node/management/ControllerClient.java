@@ -107,7 +107,7 @@ public final class ControllerClient {
                     Stream.concat(known.stream(), answer.hosts().stream()).toList();
             return answer.last() || answer.hosts().isEmpty()
                     ? CompletableFuture.completedFuture(all)
-                    : hostsAfter(all.get(all.size() - 1).address(), inquiry, all);
+                    : hostsAfter(all.getLast().address(), inquiry, all);
         });
     }
 

@@ -64,10 +64,10 @@ final class PoolRoutes {
     CompletionStage<HttpResponse> answer(HttpRequest request, Visitor visitor) {
         List<String> path = new ArrayList<>();
         request.getUri().pathSegments().forEach(path::add); // decoded, since the id of a node may have any character
-        if (path.size() == 2 && path.get(0).equals(POOLS)) {
+        if (path.size() == 2 && path.getFirst().equals(POOLS)) {
             return change(request, visitor, pool(path.get(1)));
         }
-        Action action = path.size() == 3 ? ORDERS.get(path.get(0) + "/" + path.get(2)) : null;
+        Action action = path.size() == 3 ? ORDERS.get(path.getFirst() + "/" + path.get(2)) : null;
         if (action == null) {
             throw new Refusal(
                     StatusCodes.NOT_FOUND,

@@ -48,7 +48,7 @@ public final class IndispensableNodes {
         List<String> controllers = addresses(members.stream()
                 .filter(member -> member.hasRole(ControllerSingleton.ROLE))
                 .toList());
-        return members.size() > 1 && controllers.size() == 1 ? Optional.of(controllers.get(0)) : Optional.empty();
+        return members.size() > 1 && controllers.size() == 1 ? Optional.of(controllers.getFirst()) : Optional.empty();
     }
 
     /** @param members in order of address */
@@ -69,7 +69,7 @@ public final class IndispensableNodes {
         List<Member> voters = withRole.isEmpty() ? members : withRole;
         return switch (strategy) {
             case "keep-majority" ->
-                voters.size() <= 2 ? List.of(voters.get(0)) : List.of(); // the lower address wins a tie
+                voters.size() <= 2 ? List.of(voters.getFirst()) : List.of(); // the lower address wins a tie
             case "keep-oldest" ->
                 voters.size() > 2 && resolver.getBoolean("keep-oldest.down-if-alone")
                         ? List.of()

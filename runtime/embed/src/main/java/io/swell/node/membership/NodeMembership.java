@@ -161,7 +161,7 @@ final class NodeMembership {
     private boolean choosesItsWayIn() {
         return !hasJoined
                 && !settings.seeds().isEmpty()
-                && (settings.isSwells() || !settings.seeds().get(0).equals(self.address()));
+                && (settings.isSwells() || !settings.seeds().getFirst().equals(self.address()));
     }
 
     /** Joins as soon as a member answers, where Akka would try again only after 5 s. */

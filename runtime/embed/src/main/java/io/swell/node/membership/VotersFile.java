@@ -54,9 +54,9 @@ final class VotersFile {
             List<String> lines = Files.readAllLines(file);
             int last = lines.size() - 1;
             if (last > 0
-                    && (lines.get(0).equals(TITLE) || OLDER_TITLES.contains(lines.get(0)))
+                    && (lines.getFirst().equals(TITLE) || OLDER_TITLES.contains(lines.getFirst()))
                     && lines.get(last).equals(END)) {
-                return parse(lines.subList(1, last), !lines.get(0).equals(TITLE), self);
+                return parse(lines.subList(1, last), !lines.getFirst().equals(TITLE), self);
             }
             LOG.warn(
                     "Ignored an incomplete file: the members of this node's last cluster. No action is needed; the node writes it again once it has joined. file={}",
@@ -80,14 +80,14 @@ final class VotersFile {
             List<String> words = List.of(parts[0].split(" ", -1));
             if (line.startsWith(LOST)) {
                 lost.add(MembershipSettings.nameOf(line.substring(LOST.length())));
-            } else if (words.get(0).matches(".+:\\d+")) {
+            } else if (words.getFirst().matches(".+:\\d+")) {
                 Profile profile = Profile.of(
                         isOlder || words.contains("controller"),
                         words.contains("replica"),
                         parts.length > 1 ? parts[1] : "");
                 profile = words.contains("singletons") ? profile.withSingletons() : profile;
                 profile = words.contains("stopped") ? profile.with(Stop.BEGUN) : profile;
-                members.put(MembershipSettings.nameOf(words.get(0)), profile);
+                members.put(MembershipSettings.nameOf(words.getFirst()), profile);
             }
         }
         boolean hadOtherAddress = members.remove(self) == null && isOlder;

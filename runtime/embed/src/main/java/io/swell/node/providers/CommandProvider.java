@@ -48,7 +48,7 @@ public final class CommandProvider implements NodeProvider {
         this.program = ProviderSection.read(pool, section -> {
             List<String> words = section.read("program", ProviderSection.WORDS);
             section.require(
-                    !words.isEmpty() && !words.get(0).isBlank(),
+                    !words.isEmpty() && !words.getFirst().isBlank(),
                     "program",
                     "must name a program and its first arguments, as in [\"/opt/pool\", \"my-group\"]");
             return words;
@@ -166,7 +166,7 @@ public final class CommandProvider implements NodeProvider {
     private String run(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of(arguments));
-        String call = program.get(0) + " " + String.join(" ", arguments);
+        String call = program.getFirst() + " " + String.join(" ", arguments);
         Path out = Files.createTempFile("swell-command-", ".out");
         Path err = Files.createTempFile("swell-command-", ".err");
         try {

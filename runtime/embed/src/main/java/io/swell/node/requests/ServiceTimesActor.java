@@ -55,7 +55,7 @@ public final class ServiceTimesActor {
         List<Member> hosts = ControllerHosts.inOrder(system);
         for (int from = 0; from < times.size() && !hosts.isEmpty(); from += DEPLOYMENTS_PER_MESSAGE) {
             List<ServiceTimes> part = times.subList(from, Math.min(times.size(), from + DEPLOYMENTS_PER_MESSAGE));
-            ControllerHosts.history(system, hosts.get(0))
+            ControllerHosts.history(system, hosts.getFirst())
                     .tell(new HistoryCommand.KeepCopy(
                             List.of(), List.of(), List.of(new HistoryCommand.Served(millis, part))));
         }

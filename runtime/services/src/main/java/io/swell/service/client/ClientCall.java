@@ -157,7 +157,7 @@ record ClientCall(
     private RequestFailure undeclared(Thrown thrown) {
         return new RequestFailure(new HandlerFailed(
                 handle.deployment(),
-                thrown.classes().get(0),
+                thrown.classes().getFirst(),
                 thrown.message().orElse("no message"),
                 Optional.of(thrown.standIn())));
     }

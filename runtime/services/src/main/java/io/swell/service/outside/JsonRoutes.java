@@ -76,7 +76,7 @@ final class JsonRoutes {
         return description
                 .get()
                 .flatMap(service -> method.isEmpty() && service.methods().size() == 1
-                        ? Optional.of(service.methods().get(0))
+                        ? Optional.of(service.methods().getFirst())
                         : service.method(method));
     }
 

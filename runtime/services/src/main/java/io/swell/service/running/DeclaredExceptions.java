@@ -134,7 +134,7 @@ public final class DeclaredExceptions {
     private Stream<Class<?>> rethrown(String name, Thrown thrown) {
         return policies.stream()
                 .<Class<?>>flatMap(policy -> policy.rethrown(name).stream())
-                .filter(type -> name.equals(thrown.classes().get(0)) || !ExceptionRules.TOO_GENERAL.contains(type));
+                .filter(type -> name.equals(thrown.classes().getFirst()) || !ExceptionRules.TOO_GENERAL.contains(type));
     }
 
     private Optional<Conversion> conversionOf(Class<?> type) {

@@ -166,7 +166,7 @@ public final class ExceptionRules {
     /** The part of a package's name that its authors own: {@code com.acme}, {@code io.github.acme} or {@code shop}. */
     static String organisationOf(String packageName) {
         List<String> parts = List.of(packageName.split("\\.", -1));
-        int length = parts.size() == 1 || parts.get(0).length() > LONGEST_TOP_LEVEL_DOMAIN
+        int length = parts.size() == 1 || parts.getFirst().length() > LONGEST_TOP_LEVEL_DOMAIN
                 ? 1
                 : SHARED_DOMAINS.contains(parts.get(1)) ? 3 : 2;
         return String.join(".", parts.subList(0, Math.min(length, parts.size())));

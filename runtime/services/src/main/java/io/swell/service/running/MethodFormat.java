@@ -194,7 +194,7 @@ public final class MethodFormat {
 
     /** Returns the exception that the client throws. Warns once if the method has thrown another class, since that skips a {@code catch}. */
     public Throwable inPlaceOf(Thrown original, Throwable arriving) {
-        String thrown = original.classes().get(0);
+        String thrown = original.classes().getFirst();
         if (!thrown.equals(arriving.getClass().getName()) && warned.size() < MOST_WARNINGS && warned.add(thrown)) {
             LOG.warn(
                     "An exception reaches its caller as another class, so a catch of its own class is skipped; add it to the"

@@ -265,7 +265,7 @@ public final class BlockingWorker<J> implements QueueWorker<J> {
                 .toList();
         if (!causes.isEmpty()) {
             return new WorkerHealth(
-                    0, causes.size() >= slotCount ? 1 : 0, "jobs cannot be acknowledged (" + causes.get(0) + ")");
+                    0, causes.size() >= slotCount ? 1 : 0, "jobs cannot be acknowledged (" + causes.getFirst() + ")");
         }
         return WorkerHealth.NONE.with(leases.whyNotRenewed()
                 .map(cause -> "leases cannot be renewed (" + cause + ")")

@@ -76,7 +76,7 @@ final class FormJson {
 
     /** The value of the only slot, whatever the names of the fields. */
     String value(List<Item> items) {
-        return Objects.requireNonNullElse(valueOf(slots.get(0), items), "null");
+        return Objects.requireNonNullElse(valueOf(slots.getFirst(), items), "null");
     }
 
     /** An object with a member for each name. An item without a name belongs to the only slot for files. */
@@ -136,8 +136,8 @@ final class FormJson {
                 .map(item -> slot.isFile() ? file(item, slot) : text(item, slot))
                 .toList();
         boolean isWhole = !slot.isList()
-                || (values.size() == 1 && values.get(0).stripLeading().startsWith("["));
-        return isWhole ? values.get(0) : "[" + String.join(",", values) + "]";
+                || (values.size() == 1 && values.getFirst().stripLeading().startsWith("["));
+        return isWhole ? values.getFirst() : "[" + String.join(",", values) + "]";
     }
 
     /** A browser also sends the inputs that have not been filled in. */

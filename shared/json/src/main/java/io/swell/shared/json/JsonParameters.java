@@ -117,7 +117,8 @@ public final class JsonParameters {
     }
 
     private List<Argument> arguments(PayloadJson reader, String request, List<byte[]> files) {
-        Map<String, String> given = inputs.size() == 1 ? Map.of(names.get(0), request) : reader.members(request, names);
+        Map<String, String> given =
+                inputs.size() == 1 ? Map.of(names.getFirst(), request) : reader.members(request, names);
         List<Argument> arguments = new ArrayList<>(inputs.size());
         List<String> problems = new ArrayList<>(0);
         for (int i = 0; i < inputs.size(); i++) {
@@ -151,14 +152,14 @@ public final class JsonParameters {
 
     /** If the only parameter is an object, the fields of a form are its properties. */
     private Optional<List<Slot>> propertiesOfOnlyParameter() {
-        if (parameters.size() != 1 || parameters.get(0).isFile()) {
+        if (parameters.size() != 1 || parameters.getFirst().isFile()) {
             return Optional.empty();
         }
         ObjectMapper mapper = json.strict().mapper();
         try {
             JsonDeserializer<?> reader = ((DefaultDeserializationContext) mapper.getDeserializationContext())
                     .createDummyInstance(mapper.getDeserializationConfig())
-                    .findContextualValueDeserializer(parameters.get(0).type(), null);
+                    .findContextualValueDeserializer(parameters.getFirst().type(), null);
             if (!(reader instanceof BeanDeserializerBase bean)) {
                 return Optional.empty();
             }

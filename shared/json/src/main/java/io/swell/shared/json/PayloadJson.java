@@ -126,7 +126,7 @@ public final class PayloadJson implements Extension {
             JsonProblems.requireWithinLimits(json, REQUEST);
             return problems.malformed(json, REQUEST);
         } catch (BadInput e) {
-            return Optional.of(e.problems().get(0));
+            return Optional.of(e.problems().getFirst());
         }
     }
 

@@ -77,10 +77,10 @@ final class RealConstructors extends NopAnnotationIntrospector {
                 || type.isRecord()
                 || type.isEnum()
                 || !KnownClasses.isOfApplication(type)
-                || Stream.of(constructors.get(0).getParameters()).anyMatch(it -> it.isNamePresent())) {
+                || Stream.of(constructors.getFirst().getParameters()).anyMatch(it -> it.isNamePresent())) {
             return List.of();
         }
-        List<Class<?>> parameters = List.of(constructors.get(0).getParameterTypes());
+        List<Class<?>> parameters = List.of(constructors.getFirst().getParameterTypes());
         List<Field> all = DataClasses.fieldsOf(type).toList();
         return Stream.of(
                         all,

@@ -78,7 +78,10 @@ public final class Kind {
         List<String> names =
                 List.of(new String(bytes, from + 1, length - 1, StandardCharsets.UTF_8).split(SEPARATOR, -1));
         Kind kind = new Kind(
-                Shape.values()[bytes[from] / 2], bytes[from] % 2 == 1, names.get(0), names.subList(1, names.size()));
+                Shape.values()[bytes[from] / 2],
+                bytes[from] % 2 == 1,
+                names.getFirst(),
+                names.subList(1, names.size()));
         if (length <= LONGEST_RECENT) {
             RECENT[slot] = kind;
         }

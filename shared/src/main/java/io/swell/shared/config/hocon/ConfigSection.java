@@ -271,7 +271,8 @@ public final class ConfigSection {
     }
 
     private void add(String key, String rule, List<String> involved, String otherwise) {
-        String was = find(effective, involved.get(0)).map(ConfigSection::shown).orElse(otherwise);
+        String was =
+                find(effective, involved.getFirst()).map(ConfigSection::shown).orElse(otherwise);
         problems.add(new ConfigProblem(key, rule, was, originOf(involved)));
     }
 

@@ -70,7 +70,7 @@ public record KnownKeys(
 
     KnownKeys below(String key) {
         if (value instanceof ConfigList list) {
-            return new KnownKeys(root, path + ".*", list.isEmpty() ? null : list.get(0));
+            return new KnownKeys(root, path + ".*", list.isEmpty() ? null : list.getFirst());
         }
         ConfigValue own = value instanceof ConfigObject object ? object.get(key) : null;
         if (!NAMES.matcher(path).matches()) {

@@ -31,7 +31,7 @@ public record Property(List<String> words, Object value, ConfigOrigin origin, bo
     public static Optional<Property> of(
             String name, boolean isVariable, Supplier<Object> value, Supplier<ConfigOrigin> origin) {
         List<String> words = isVariable ? wordsOfVariable(name) : words(name);
-        if (words.size() < 2 || !ROOTS.contains(words.get(0).toLowerCase(Locale.ROOT))) {
+        if (words.size() < 2 || !ROOTS.contains(words.getFirst().toLowerCase(Locale.ROOT))) {
             return Optional.empty();
         }
         return Optional.of(new Property(words, value.get(), origin.get(), isVariable))

@@ -85,7 +85,7 @@ public final class PropertyTree {
             set(property);
             return;
         }
-        String word = words.get(0);
+        String word = words.getFirst();
         boolean isIndex = INDEX.matcher(word).matches()
                 || (NUMBER.matcher(word).matches() && (known.isList() || listSource != null));
         if (isIndex ? !source.equals(listSource) : listSource != null) {
@@ -117,9 +117,9 @@ public final class PropertyTree {
         List<String> keys =
                 Stream.concat(known.keys().stream(), children.keySet().stream()).toList();
         if (isVariable) {
-            return longestMatch(words, keys).orElse(new Match(words.get(0), rest));
+            return longestMatch(words, keys).orElse(new Match(words.getFirst(), rest));
         }
-        String word = words.get(0);
+        String word = words.getFirst();
         // In a section of the user's, Accept and accept may be two keys.
         return keys.contains(word) || known.isUsers()
                 ? new Match(word, rest)

@@ -56,7 +56,8 @@ public final class HostReportParts {
     /** Splits a report; all messages but the last are full. */
     public static List<HostReport> split(HostReport report) {
         List<Share> shares = new ArrayList<>(List.of(new Share()));
-        shares.get(0).bytes = report.handlers().map(RegisteredHandlers::bytes).orElse(0);
+        shares.getFirst().bytes =
+                report.handlers().map(RegisteredHandlers::bytes).orElse(0);
         for (HostedReplica replica : report.replicas()) {
             shareFor(bytes(replica), shares).replicas.add(replica);
         }
@@ -107,7 +108,7 @@ public final class HostReportParts {
 
     /** The last message if it has room for these bytes, or else a new one. */
     private static Share shareFor(int bytes, List<Share> shares) {
-        Share last = shares.get(shares.size() - 1);
+        Share last = shares.getLast();
         if (last.isFullFor(bytes)) {
             last = new Share();
             shares.add(last);

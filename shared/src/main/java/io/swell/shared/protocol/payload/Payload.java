@@ -120,7 +120,7 @@ public final class Payload {
     public Payload withArrays(List<byte[]> arrays) {
         Encoded old = toWire();
         return fromWire(new Encoded(
-                old.serializerId(), old.manifest(), arrays.get(0), old.reads(), arrays.subList(1, arrays.size())));
+                old.serializerId(), old.manifest(), arrays.getFirst(), old.reads(), arrays.subList(1, arrays.size())));
     }
 
     /** Whether it is encoded with {@link Attachments}. */

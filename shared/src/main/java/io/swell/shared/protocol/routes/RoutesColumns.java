@@ -97,7 +97,7 @@ record RoutesColumns(
         if (replicas.isEmpty()) {
             return "";
         }
-        String first = replicas.get(0).replica().suffix();
+        String first = replicas.getFirst().replica().suffix();
         int length = first.length();
         for (Located replica : replicas) {
             String suffix = replica.replica().suffix();

@@ -21,7 +21,7 @@ public record SplitJson(String text, List<byte[]> binaries, BinaryKind kind, Str
 
     /** The content of a file. */
     public byte[] bytes() {
-        return binaries.get(0);
+        return binaries.getFirst();
     }
 
     /** The whole value, with Base64 in the gaps. */

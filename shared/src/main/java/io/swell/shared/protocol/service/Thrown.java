@@ -65,7 +65,7 @@ public record Thrown(
         private StandIn(Thrown thrown) {
             super(thrown.message.orElse(null), thrown.cause.map(StandIn::new).orElse(null));
             this.thrown = thrown;
-            this.type = thrown.classes.get(0);
+            this.type = thrown.classes.getFirst();
             setStackTrace(thrown.frames.stream()
                     .map(frame -> new StackTraceElement(frame.type, frame.method, frame.file.orElse(null), frame.line))
                     .toArray(StackTraceElement[]::new));

@@ -81,7 +81,7 @@ final class CheckedFiles {
     static DeploymentConfig choose(Path file, @Nullable String wanted, PrintStream err) {
         List<DeploymentConfig> deployments = deploymentsWithoutHandlers(file, err);
         if (wanted == null && deployments.size() == 1) {
-            return deployments.get(0);
+            return deployments.getFirst();
         }
         String names = deployments.stream().map(each -> each.id().name()).collect(Collectors.joining(", "));
         return deployments.stream()

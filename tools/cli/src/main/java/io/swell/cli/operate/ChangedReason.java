@@ -20,7 +20,7 @@ final class ChangedReason {
         for (String clause : clauses(reason)) {
             if (!known.contains(clause)) {
                 kept.add(clause);
-            } else if (kept.isEmpty() || !kept.get(kept.size() - 1).equals(GAP)) {
+            } else if (kept.isEmpty() || !kept.getLast().equals(GAP)) {
                 kept.add(GAP);
             }
         }

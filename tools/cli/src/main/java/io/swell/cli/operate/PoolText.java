@@ -99,7 +99,7 @@ final class PoolText {
             lines.addAll(table(nodes.outside(), withReplicas));
         }
         nodes.troubles().forEach(trouble -> lines.add(printable(trouble)));
-        return lines.get(lines.size() - 1).isEmpty() ? lines.subList(0, lines.size() - 1) : lines;
+        return lines.getLast().isEmpty() ? lines.subList(0, lines.size() - 1) : lines;
     }
 
     private static String size(PoolStatus pool) {

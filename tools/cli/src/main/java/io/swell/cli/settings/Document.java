@@ -58,7 +58,7 @@ record Document(Path file, Map<String, Entry> entries) {
                         && lines.get(next - 1).replace("\\\\", "").endsWith("\\")) {
                     next++;
                 }
-                all.get(all.size() - 1).load(String.join("\n", lines.subList(first, next)), first + 1);
+                all.getLast().load(String.join("\n", lines.subList(first, next)), first + 1);
             }
         }
         return all;

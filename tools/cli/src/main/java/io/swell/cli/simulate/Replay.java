@@ -104,7 +104,7 @@ public record Replay(
             RecordedLoad counts = first.counts().get();
             return seed -> counts.trace(service, RequestLimit.ofProcess(), new SplittableRandom(seed));
         }
-        if (first.hasService() || !Files.isRegularFile(files.get(0))) {
+        if (first.hasService() || !Files.isRegularFile(files.getFirst())) {
             return seed -> first.trace(); // nothing to draw, or a pipe, which can be read only once
         }
         return seed -> TraceFiles.read(files, options, new SplittableRandom(seed), repeated -> {})

@@ -166,14 +166,14 @@ final class DateStyle {
             return 0;
         }
         if (words.size() == 2 && words.get(1).startsWith("day")) {
-            return Long.parseLong(words.get(0)); // "2 days 18:17:03", as pandas writes durations
+            return Long.parseLong(words.getFirst()); // "2 days 18:17:03", as pandas writes durations
         }
         if (words.size() != 3) {
             throw new DateTimeException("not a date");
         }
-        boolean isYearFirst = words.get(0).length() == 4;
+        boolean isYearFirst = words.getFirst().length() == 4;
         boolean isMonthFirst =
-                !isYearFirst && (isMonth(words.get(0)) || (!isMonth(words.get(1)) && isMonthFirst(text)));
+                !isYearFirst && (isMonth(words.getFirst()) || (!isMonth(words.get(1)) && isMonthFirst(text)));
         return LocalDate.of(
                         year(words.get(isYearFirst ? 0 : 2)),
                         month(words.get(isMonthFirst ? 0 : 1)),

@@ -162,7 +162,7 @@ final class RecordingFiles {
                 shape(all),
                 found.values().stream().map(RecordingFiles::cpu).reduce(RecordedCpu.NONE, RecordedCpu::plus),
                 actor.usual());
-        long untilMillis = Math.max(endMillis, all.get(all.size() - 1).toMillis());
+        long untilMillis = Math.max(endMillis, all.getLast().toMillis());
         Optional<RealRun> ran = ran(all, untilMillis);
         // Format 1 does not say when it ended.
         double horizon = ran.isPresent() || endMillis != Long.MIN_VALUE ? seconds(untilMillis) : 0;
@@ -218,7 +218,7 @@ final class RecordingFiles {
         if (known.isEmpty() || parts.keySet().stream().anyMatch(part -> part.version() == 1)) {
             return Optional.empty();
         }
-        int warm = known.get(0).row().replicas();
+        int warm = known.getFirst().row().replicas();
         int replicas = warm;
         int starts = 0;
         double replicaSeconds = warm * seconds(untilMillis);

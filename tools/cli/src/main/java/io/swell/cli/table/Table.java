@@ -118,7 +118,7 @@ public final class Table {
     /** A header may be written as a comment, "# time value" or "#Fields: date time"; its mark names no column. */
     private static List<String> names(CsvRecord row) {
         List<String> names = row.getFields().stream().map(String::strip).toList();
-        return names.size() > 1 && names.get(0).matches("#(\\w+:)?") ? names.subList(1, names.size()) : names;
+        return names.size() > 1 && names.getFirst().matches("#(\\w+:)?") ? names.subList(1, names.size()) : names;
     }
 
     /**
@@ -266,7 +266,7 @@ public final class Table {
     /** An error of a spreadsheet, such as #DIV/0!, is no comment. */
     private boolean isData(CsvRecord record) {
         List<String> cells = record.getFields();
-        return (!cells.get(0).startsWith("#") || cells.size() == header.size())
+        return (!cells.getFirst().startsWith("#") || cells.size() == header.size())
                 && cells.stream().anyMatch(cell -> cell.chars().anyMatch(Character::isDigit));
     }
 

@@ -46,10 +46,10 @@ final class TimeStyle {
         this.name = column.name();
         this.dates = DateStyle.of(column, examples);
         this.areDates = !examples.isEmpty()
-                && (numbers.isNumber(examples.get(0))
+                && (numbers.isNumber(examples.getFirst())
                         ? column.unit().isEmpty()
                                 && examples.stream().filter(numbers::isNumber).allMatch(dates::isDate)
-                        : examples.get(0).indexOf(':') >= 0 || dates.isDate(examples.get(0)));
+                        : examples.getFirst().indexOf(':') >= 0 || dates.isDate(examples.getFirst()));
         this.mayBeDays = column.unit().isEmpty()
                 && examples.stream().limit(1).anyMatch(example -> example.matches("[345]\\d{4}[.,]\\d{5,}"));
         boolean areSpreadsheetDays = column.unit().startsWith("day")

@@ -119,7 +119,7 @@ final class TraceColumns {
                 .map(Column::meaning)
                 .anyMatch(EnumSet.of(Meaning.START, Meaning.END, Meaning.LOGGED)::contains);
         if (!hasTime
-                && header.get(0)
+                && header.getFirst()
                         .equals("Label")) { // CloudWatch names the row of labels, not the column of times below it
             columns.add(new Column(0, "Label", Meaning.START, "", DASHBOARD_RANK));
         }
@@ -142,7 +142,7 @@ final class TraceColumns {
                         .split("[^\\p{L}\\p{N}]+"))
                 .filter(word -> !word.isEmpty() && !word.equals("utc"))
                 .toList();
-        if (words.size() > 2 && words.get(1).equals("per") && words.get(0).equals("timestamp")) {
+        if (words.size() > 2 && words.get(1).equals("per") && words.getFirst().equals("timestamp")) {
             return Optional.of(
                     new Column(index, name, Meaning.START, "", DASHBOARD_RANK)); // "@timestamp per 30 seconds"
         }
@@ -156,7 +156,7 @@ final class TraceColumns {
         words.removeAll(FILLERS);
         boolean isMean = words.removeAll(MEAN_WORDS);
         boolean isSum = words.removeAll(SUM_WORDS);
-        String last = words.isEmpty() ? "" : words.get(words.size() - 1);
+        String last = words.isEmpty() ? "" : words.getLast();
         if ((last.equals("rpm") || last.equals("rps"))
                 && (words.size() == 1
                         || column(index, name, words.subList(0, words.size() - 1))
@@ -178,7 +178,7 @@ final class TraceColumns {
 
     private static Optional<Column> column(int index, String name, List<String> all) {
         List<String> words = new ArrayList<>(all);
-        String last = words.isEmpty() ? "" : words.get(words.size() - 1);
+        String last = words.isEmpty() ? "" : words.getLast();
         if (words.size() == 1 && secondsOf(last) > 0) {
             return Optional.of(new Column(index, name, Meaning.START, last, PERIOD)); // "second", "minute"
         }

@@ -30,7 +30,7 @@ public final class TextTable {
 
     /** A table of the headings, as above, and the rows below them. */
     public static TextTable ofRows(List<List<String>> rows) {
-        TextTable table = new TextTable(rows.get(0).toArray(String[]::new));
+        TextTable table = new TextTable(rows.getFirst().toArray(String[]::new));
         rows.subList(1, rows.size()).forEach(row -> table.row(row.toArray()));
         return table;
     }

@@ -51,7 +51,7 @@ final class HistoryClient {
             return CompletableFuture.failedFuture(new TimeoutException("no node may run the controller"));
         }
         return AskPattern.<HistoryCommand, HistoryAnswer>ask(
-                        ControllerHosts.history(system, hosts.get(0)), question::apply, TIMEOUT, system.scheduler())
+                        ControllerHosts.history(system, hosts.getFirst()), question::apply, TIMEOUT, system.scheduler())
                 .thenApplyAsync(answer -> answer, SameThread.INSTANCE);
     }
 
@@ -78,7 +78,7 @@ final class HistoryClient {
             int stepMillis,
             int steps,
             List<DeploymentHistory> found) {
-        DeploymentId last = latest.get(latest.size() - 1).deployment();
+        DeploymentId last = latest.getLast().deployment();
         List<DeploymentId> rest = deployments.subList(deployments.indexOf(last) + 1, deployments.size());
         return collect(rest, last.name(), stepMillis, steps, found);
     }

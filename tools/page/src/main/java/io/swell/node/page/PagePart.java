@@ -88,7 +88,7 @@ public final class PagePart implements ManagementPart {
             if (path.equals(List.of(""))) {
                 return PageFiles.response("index.html").map(CompletableFuture::completedFuture);
             }
-            if (path.size() != 2 || !path.get(0).equals("page")) {
+            if (path.size() != 2 || !path.getFirst().equals("page")) {
                 return Optional.empty();
             }
             return switch (path.get(1)) {

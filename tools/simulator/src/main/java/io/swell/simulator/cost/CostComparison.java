@@ -75,7 +75,7 @@ public record CostComparison(
         }
         Bill controllers = NodeShare.of(CONTROLLER, pools)
                 .map(each -> Bill.of(each.share() * seconds, each.pool().pricePerHour()))
-                .orElseGet(() -> Bill.of(seconds, pools.get(0).pricePerHour())); // a whole node is too small
+                .orElseGet(() -> Bill.of(seconds, pools.getFirst().pricePerHour())); // a whole node is too small
         NodeSeries workOverTime = new NodeSeries(seconds);
         Map<String, Double> work = new TreeMap<>();
         loads.forEach(each -> work.put(each.name(), addWork(each, workOverTime)));

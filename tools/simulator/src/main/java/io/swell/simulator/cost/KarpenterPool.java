@@ -186,7 +186,7 @@ final class KarpenterPool {
                 open.add(new Machine(config, agenda, now == 0 ? 0 : now + machineStartSeconds));
                 launched += now == 0 ? 0 : 1;
                 planned.add(NodeShare.emptyNode(config));
-                footprint.take(planned.get(planned.size() - 1), 1);
+                footprint.take(planned.getLast(), 1);
             }
         }
     }

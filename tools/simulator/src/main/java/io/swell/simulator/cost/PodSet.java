@@ -56,7 +56,7 @@ final class PodSet {
 
     /** As a ReplicaSet chooses: pending, then not ready, then from the node with most pods of the set, then the newest. */
     private Pod victim() {
-        Pod victim = pods.get(0);
+        Pod victim = pods.getFirst();
         int highest = -1;
         for (Pod pod : pods) {
             int rank = 0;

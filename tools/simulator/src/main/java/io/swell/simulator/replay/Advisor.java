@@ -94,12 +94,12 @@ public final class Advisor {
      * @throws io.swell.shared.input.BadInput if no request came, or too many
      */
     public Advice advise() {
-        Played today = confirm(List.of(NO_CHANGE)).get(0);
+        Played today = confirm(List.of(NO_CHANGE)).getFirst();
         Comparison present = replayer.comparison(today.estimate(), today.estimate(), replayer.lateAfter(), "");
         if (!Objects.requireNonNull(present.trust()).allowsAdvice()) {
             return new Advice(present, List.of(), List.of());
         }
-        Played base = screen(List.of(NO_CHANGE)).get(0);
+        Played base = screen(List.of(NO_CHANGE)).getFirst();
         List<Played> tried = new ArrayList<>(screen(singleChanges()));
         tried.addAll(screen(pairs(tried, base)));
         List<Played> best = best(tried, base, today, Played::beats);

@@ -68,7 +68,7 @@ public final class IdleAdvisor {
             return Optional.empty();
         }
         List<Estimate> played = replayer.play(List.of(replayer.present(), atZero), replayer.lateAfter(), 0, 1);
-        Estimate present = played.get(0);
+        Estimate present = played.getFirst();
         Estimate changed = played.get(1);
         double asleep = Math.min(1, (present.replicaSeconds() - changed.replicaSeconds()) / load.seconds());
         boolean keepsPromise = changed.late() <= atZero.autoscaling().slo().violations();
@@ -100,7 +100,7 @@ public final class IdleAdvisor {
                 .map(Found::sleeper)
                 .sorted(Comparator.comparingDouble(each -> -each.freedNodes()))
                 .toList();
-        FreedNodes nodes = found.get(0).nodes();
+        FreedNodes nodes = found.getFirst().nodes();
         return new OfPool(
                 nodes.pool().name(),
                 nodes.freesANode(found.stream()

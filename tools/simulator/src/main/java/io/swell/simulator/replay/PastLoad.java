@@ -42,6 +42,6 @@ public record PastLoad(
     }
 
     double end() {
-        return periods.isEmpty() ? 0 : periods.get(periods.size() - 1).to();
+        return periods.isEmpty() ? 0 : periods.getLast().to();
     }
 }

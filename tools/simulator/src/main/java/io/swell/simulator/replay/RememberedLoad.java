@@ -68,7 +68,7 @@ public final class RememberedLoad {
                 .toList();
         // Not the start of the first step, which moves when steps become coarse: adaptive would learn from the idle
         // time.
-        this.startMillis = steps.isEmpty() ? knownMillis : steps.get(0).watchedFromMillis(knownMillis);
+        this.startMillis = steps.isEmpty() ? knownMillis : steps.getFirst().watchedFromMillis(knownMillis);
         float[] none = {};
         this.fine = history.replays().stream()
                 .findFirst()
@@ -158,7 +158,7 @@ public final class RememberedLoad {
     /** Requests that reached a replica are the accepted ones less the growth of the queue. */
     private List<RecordedSpan> estimatedService() {
         List<RecordedSpan> spans = new ArrayList<>();
-        double queued = steps.isEmpty() ? 0 : steps.get(0).mean(Measure.QUEUED);
+        double queued = steps.isEmpty() ? 0 : steps.getFirst().mean(Measure.QUEUED);
         for (Step step : steps) {
             double growth = step.mean(Measure.QUEUED) - queued;
             queued += growth;
@@ -172,7 +172,7 @@ public final class RememberedLoad {
     /** Without measured starts: replica-seconds spent on starting, divided by the replicas that were added. */
     private Optional<Duration> coldStart() {
         if (!fine.starts().isEmpty()) {
-            return Optional.of(Duration.ofMillis(fine.starts().get(0).millis()));
+            return Optional.of(Duration.ofMillis(fine.starts().getFirst().millis()));
         }
         double started = IntStream.range(1, steps.size())
                 .mapToDouble(i -> Math.max(
@@ -185,7 +185,7 @@ public final class RememberedLoad {
 
     private RealRun ran() {
         return new RealRun(
-                steps.isEmpty() ? 0 : firstTarget(steps.get(0)),
+                steps.isEmpty() ? 0 : firstTarget(steps.getFirst()),
                 total(Measure.RUNNING) + total(Measure.STARTING) + total(Measure.DRAINING),
                 Math.min(1, total(Measure.LATE) / Math.max(1, total(Measure.ARRIVALS))),
                 0);

@@ -82,7 +82,7 @@ public record Replayer(
                 lateAfter,
                 0,
                 load.requests() <= SMALL_LOAD ? DRAWS_OF_SMALL_LOAD : draws());
-        return comparison(played.get(0), played.get(1), lateAfter, configuration);
+        return comparison(played.getFirst(), played.get(1), lateAfter, configuration);
     }
 
     Comparison comparison(Estimate configured, Estimate changed, Duration lateAfter, String configuration) {

@@ -201,7 +201,7 @@ public final class ClusterSimulation {
             controller.setSkipsQuietPlans(end > LONG_SECONDS && seconds() < end - 1);
             cycle();
             if (cycles % CYCLES_PER_SECOND == 0) {
-                packed += packedTargets(settings.nodePools().get(0));
+                packed += packedTargets(settings.nodePools().getFirst());
                 nodes.add(seconds() - 1, seconds(), controller.nodes());
                 eachSecond.accept(cycles / CYCLES_PER_SECOND);
                 progress.accept(Math.min(1, seconds() / end));

@@ -23,9 +23,9 @@ public final class FedHpa {
 
     private FedHpa(SwellSettings settings, List<Load> servers, double phase) {
         this.loads = servers.stream().map(FedHpa::advised).toList();
-        this.pool = settings.nodePools().get(0);
+        this.pool = settings.nodePools().getFirst();
         this.simulation = new ClusterSimulation(settings, loads, phase);
-        Conditions bounds = loads.get(0).conditions().withBounds(pool.minNodes(), pool.maxNodes());
+        Conditions bounds = loads.getFirst().conditions().withBounds(pool.minNodes(), pool.maxNodes());
         this.hpa = new Hpa(Hpa.Behavior.FOLLOWING, bounds, simulation.controller.nodes());
     }
 

@@ -90,7 +90,7 @@ public final class PoolSimulation {
                         .filter(node -> node.joinsMicros <= second * 1_000_000 && !node.isEnding())
                         .map(PlayedNode::use)
                         .toList(),
-                cluster.controller.deploymentStatuses().get(0));
+                cluster.controller.deploymentStatuses().getFirst());
     }
 
     private Node lifeOf(PlayedNode node) {

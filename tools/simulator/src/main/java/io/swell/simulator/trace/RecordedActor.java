@@ -24,7 +24,7 @@ public final class RecordedActor {
                 .values()
                 .stream()
                 .max(Comparator.comparing(
-                                (List<ActorUse> ofKind) -> ofKind.get(0).showsItsKind())
+                                (List<ActorUse> ofKind) -> ofKind.getFirst().showsItsKind())
                         .thenComparingInt(List::size))
                 .orElse(List.of(ActorUse.NONE));
         this.usual = ofUsualKind.get(ofUsualKind.size() / 2);

@@ -37,7 +37,7 @@ final class Html {
      * @param swatches whether each row begins with the colour of its number
      */
     static String table(List<List<String>> rows, boolean swatches) {
-        List<String> headings = rows.get(0);
+        List<String> headings = rows.getFirst();
         StringBuilder html = new StringBuilder("<table><thead><tr>");
         for (String heading : headings) {
             html.append(heading.startsWith(">") ? "<th class=\"number\">" : "<th>")

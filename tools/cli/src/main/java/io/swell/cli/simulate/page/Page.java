@@ -34,7 +34,7 @@ public final class Page {
                         "outcomes", tables.outcomes(),
                         "frontier", tables.frontier(),
                         "decisions", tables.decisions()));
-        write(file, report.files().get(0), body, new PageData(report, load, runs).text(), "deployment.js");
+        write(file, report.files().getFirst(), body, new PageData(report, load, runs).text(), "deployment.js");
     }
 
     /**

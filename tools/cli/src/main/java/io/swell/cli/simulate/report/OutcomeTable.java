@@ -15,7 +15,7 @@ public final class OutcomeTable {
     public static List<List<String>> rows(Report report) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(headings(report));
-        double first = report.outcomes().get(0).replicaSeconds();
+        double first = report.outcomes().getFirst().replicaSeconds();
         for (Outcome outcome : report.outcomes()) {
             List<String> row = new ArrayList<>(List.of(
                     outcome.policy(),

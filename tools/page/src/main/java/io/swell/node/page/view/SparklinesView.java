@@ -68,7 +68,7 @@ public record SparklinesView(int seconds, List<Line> lines) {
         }
         int seconds = histories.isEmpty()
                 ? 0
-                : histories.get(0).stepMillis() * histories.get(0).steps() / 1_000;
+                : histories.getFirst().stepMillis() * histories.getFirst().steps() / 1_000;
         return new SparklinesView(seconds, lines);
     }
 
