@@ -41,7 +41,6 @@ final class FaultCluster implements AutoCloseable {
             FreePorts.several(MOST_NODES).stream().sorted().toList();
 
     private final List<NodeProcess> nodes = new ArrayList<>();
-    private final List<NodeProcess> ofPresentVersion = new ArrayList<>();
     private final NodeClassArchive archive = new NodeClassArchive();
     private int seedNodes;
     private boolean hasShippedTimeouts;
@@ -76,7 +75,7 @@ final class FaultCluster implements AutoCloseable {
         settings += "\n" + more;
     }
 
-    /** Runs the next nodes from this class path, as of another version. */
+    /** Runs the next nodes from this class path, as with another release of the user's code. */
     void runFrom(String other) {
         classPath = other;
     }
@@ -107,7 +106,6 @@ final class FaultCluster implements AutoCloseable {
     }
 
     private NodeProcess start(String name, String roles, int number) {
-        boolean isPresent = classPath.equals(ForkedJvmCommand.testsClassPath());
         String config = """
                 akka.remote.artery.canonical { hostname = "%s", port = %d }
                 akka.cluster { seed-nodes = [%s], roles = [%s] }
@@ -133,7 +131,7 @@ final class FaultCluster implements AutoCloseable {
                         ports.get(number),
                         seeds(number),
                         roles,
-                        hasShippedTimeouts ? "" : timeouts(isPresent),
+                        hasShippedTimeouts ? "" : timeouts(),
                         FaultNode.DEPLOYMENT,
                         TimedHandler.class.getName(),
                         settings);
@@ -144,27 +142,21 @@ final class FaultCluster implements AutoCloseable {
                 .jvmFlags(nameFlags.toArray(String[]::new))
                 .classPath(classPath)
                 .through(hosts == null ? new String[0] : hosts.through(number));
-        if (isPresent) {
+        if (classPath.equals(ForkedJvmCommand.testsClassPath())) {
             archive.addTo(command);
         }
         NodeProcess node = new NodeProcess(name, address(number), command.start(name));
         nodes.add(node);
-        if (isPresent) {
-            ofPresentVersion.add(node);
-        }
         return node;
     }
 
-    private static String timeouts(boolean isPresent) {
-        String ofVersion = isPresent
-                ? "swell.cluster.remove-after.dead = 2s"
-                : "akka.cluster { split-brain-resolver { stable-after = 2s, down-all-when-unstable = 60s }, shutdown-after-unsuccessful-join-seed-nodes = 5m }";
+    private static String timeouts() {
         return """
                 # Artery quarantines a seed node that starts just as this time ends, and no supervisor restarts it here.
                 akka.remote.artery.advanced.handshake-timeout = 10m
                 akka.cluster { failure-detector.implementation-class = "%s", seed-node-timeout = 2s }
-                %s
-                """.formatted(PortDetector.class.getName(), ofVersion);
+                swell.cluster.remove-after.dead = 2s
+                """.formatted(PortDetector.class.getName());
     }
 
     private String host(int number) {
@@ -202,9 +194,7 @@ final class FaultCluster implements AutoCloseable {
                     "status in which " + node.name() + " reports",
                     LONG,
                     status -> "reporting".equals(status.processes().get(node.address())));
-            if (ofPresentVersion.contains(node)) {
-                node.jvm().awaitLine(FaultNode.JOINED, LONG);
-            }
+            node.jvm().awaitLine(FaultNode.JOINED, LONG);
         }
     }
 
