@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
 import io.swell.node.RemovalExit;
+import io.swell.node.membership.VersionCheck;
 import io.swell.shared.config.ResourceAmounts;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,10 +68,11 @@ record ProcessConfig(String system, String mainClass, List<String> arguments, Co
         return ConfigFactory.parseMap(own).withValue(RESOURCES, ConfigValueFactory.fromMap(resources));
     }
 
-    /** The configuration of a process. It shares no file with the node that starts it. */
+    /** The configuration of a process. It shares no file with the node that starts it, and its jars may be newer. */
     static Config merge(Config parent, Config own) {
         return own.withFallback(RemovalExit.turnedOn(parent)
                 .withoutPath(RESOURCES)
+                .withoutPath(VersionCheck.VERSION)
                 .withValue("swell.cluster.state-folder", ConfigValueFactory.fromAnyRef(null))
                 .withValue("swell.recorder.file", ConfigValueFactory.fromAnyRef(null)));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
+import io.swell.node.membership.VersionCheck;
 import io.swell.shared.config.SwellSettings;
 import java.io.IOException;
 import java.net.URL;
@@ -54,6 +55,9 @@ class ProcessStartTest {
         assertThat(child.getInt("akka.remote.artery.canonical.port")).isZero();
         assertThat(child.getString("akka.remote.artery.bind.port")).isEmpty();
         assertThat(child.hasPath("swell.cluster.state-folder")).isFalse();
+        assertThat(child.hasPath(VersionCheck.VERSION))
+                .as("the version, which its own jars tell")
+                .isFalse();
         SwellSettings settings = SwellSettings.fromConfig(child);
         assertThat(settings.management().enabled()).isFalse();
         assertThat(child.getBoolean("swell.http.enabled")).isFalse();
