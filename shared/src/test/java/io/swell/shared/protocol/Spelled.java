@@ -41,7 +41,7 @@ public final class Spelled {
             return out(thread.toWire());
         }
         if (value instanceof RoutesPiece piece) {
-            return out(piece.content());
+            return out(piece.columns());
         }
         if (value instanceof PackedLoad load) {
             return rows(load.unpacked());

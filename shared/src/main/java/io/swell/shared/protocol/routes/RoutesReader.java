@@ -7,6 +7,7 @@ import io.swell.shared.protocol.DirectoryCommand.ReplicaAddress;
 import io.swell.shared.protocol.DirectoryCommand.RoutingUpdate;
 import io.swell.shared.protocol.routes.ReplicaPlace.Parent;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +32,12 @@ public final class RoutesReader {
             paths.put(parent.number(), parent.path());
         }
         return update.pieces().stream()
-                .map(piece -> routes(piece.content(), paths))
+                .map(piece -> routes(piece.columns(), paths))
                 .toList();
     }
 
-    private DeploymentRoutes routes(RoutesPiece.Content content, Map<Integer, String> paths) {
-        RoutesColumns columns = content.columns();
+    private DeploymentRoutes routes(RoutesColumns columns, Map<Integer, String> paths) {
+        BitSet warming = BitSet.valueOf(columns.warming());
         List<ReplicaAddress> added = new ArrayList<>();
         for (int row = 0; row < columns.added().length; row++) {
             String path = paths.get(columns.parents()[row]);
@@ -45,8 +46,7 @@ public final class RoutesReader {
             }
             ReplicaId replica = columns.replica(row);
             String ref = ReplicaPlace.ref(replica, path, columns.names()[row], columns.uids()[row]);
-            added.add(new ReplicaAddress(
-                    replica, resolver.resolveActorRef(ref), content.warming().get(row)));
+            added.add(new ReplicaAddress(replica, resolver.resolveActorRef(ref), warming.get(row)));
         }
         List<ReplicaId> removed = new ArrayList<>();
         for (String suffix : columns.removed()) {
@@ -56,7 +56,7 @@ public final class RoutesReader {
                 columns.deployment(),
                 columns.availability(),
                 columns.detail(),
-                content.limits(),
+                columns.limits(),
                 columns.complete(),
                 added,
                 removed);

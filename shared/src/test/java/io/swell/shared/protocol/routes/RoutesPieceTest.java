@@ -9,6 +9,7 @@ import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
 import io.swell.shared.protocol.routes.ReplicaPlace.Located;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -38,8 +39,8 @@ class RoutesPieceTest {
 
     @Test
     void carriesTheRouting() {
-        assertThat(piece(ROUTING).content().limits().routing()).isEqualTo(ROUTING);
-        assertThat(piece(RoutingConfig.DEFAULT).content().limits().routing()).isEqualTo(RoutingConfig.DEFAULT);
+        assertThat(piece(ROUTING).columns().limits().routing()).isEqualTo(ROUTING);
+        assertThat(piece(RoutingConfig.DEFAULT).columns().limits().routing()).isEqualTo(RoutingConfig.DEFAULT);
     }
 
     @Test
@@ -51,7 +52,7 @@ class RoutesPieceTest {
         RoutesPiece piece =
                 RoutesPiece.of(new DeploymentId("echo"), Availability.DEPLOYED, "", limits, true, List.of(), List.of());
 
-        assertThat(piece.content().limits()).isEqualTo(limits);
+        assertThat(piece.columns().limits()).isEqualTo(limits);
     }
 
     @Test
@@ -69,6 +70,6 @@ class RoutesPieceTest {
                         new Located(new ReplicaId(echo, "b"), place, true)),
                 List.of());
 
-        assertThat(piece.content().warming().stream()).containsExactly(1);
+        assertThat(BitSet.valueOf(piece.columns().warming()).stream()).containsExactly(1);
     }
 }
