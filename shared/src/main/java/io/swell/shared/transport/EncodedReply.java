@@ -1,6 +1,5 @@
 package io.swell.shared.transport;
 
-import akka.actor.ActorRef;
 import akka.actor.Status;
 import akka.pattern.StatusReply;
 import io.swell.shared.id.DeploymentId;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * any actor or ask.
  *
  * @param cause null unless the content is a failure, of whose exception Akka sends only the text
- * @param recipient null unless it is too large for that, and the {@link LargeMessages} of a node of 0.11 passes it on
  * @param ticket 0 unless it is too large for that, and {@link LargeMessages} parks it for the {@link ReplyTicket} with this id
  */
 public record EncodedReply(
@@ -22,7 +20,6 @@ public record EncodedReply(
         Wrapper wrapper,
         Encoded content,
         @Nullable Encoded cause,
-        @Nullable ActorRef recipient,
         long ticket) {
 
     /** Akka's classes around a result. Messages contain these names. */
@@ -55,13 +52,6 @@ public record EncodedReply(
         }
     }
 
-    /** What one with a recipient is read as. */
-    record Addressed(Object reply, ActorRef recipient) {
-        void deliver(ActorRef sender) {
-            recipient.tell(reply, sender);
-        }
-    }
-
     public static EncodedReply of(Object reply, DeploymentId deployment, PayloadFormat format)
             throws NotSerializableException {
         return of(reply, format.encode(Wrapper.of(reply).open(reply)), deployment, format);
@@ -76,8 +66,7 @@ public record EncodedReply(
     private static EncodedReply of(Object reply, Encoded content, DeploymentId deployment, PayloadFormat format)
             throws NotSerializableException {
         Throwable cause = causeOf(reply);
-        return new EncodedReply(
-                deployment, Wrapper.of(reply), content, cause == null ? null : format.encode(cause), null, 0);
+        return new EncodedReply(deployment, Wrapper.of(reply), content, cause == null ? null : format.encode(cause), 0);
     }
 
     /** The exception in one of Akka's classes for a failure; null for any other reply, and for a mere text. */
@@ -97,11 +86,7 @@ public record EncodedReply(
         return content.bytes().length + (cause == null ? 0 : cause.bytes().length);
     }
 
-    EncodedReply addressedTo(ActorRef actor) {
-        return new EncodedReply(deployment, wrapper, content, cause, actor, 0);
-    }
-
     EncodedReply aheadOf(ReplyTicket later) {
-        return new EncodedReply(deployment, wrapper, content, cause, null, later.id());
+        return new EncodedReply(deployment, wrapper, content, cause, later.id());
     }
 }

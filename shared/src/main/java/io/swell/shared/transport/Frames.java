@@ -7,15 +7,14 @@ import com.typesafe.config.Config;
  * connection on which a longer frame than its own arrives.
  *
  * @param large 0 without the connection for large messages
- * @param areTold whether the process tells these sizes, which one of version 0.11 does not
  */
-record Frames(long ordinary, long large, boolean areTold) {
+record Frames(long ordinary, long large) {
 
     /** Bytes of a frame for everything but the payload: recipient, class names, field names. */
     static final long OVERHEAD = 4_096;
 
     /** What every process takes. Classic remoting refuses a lower setting, and Artery one below 32 KiB. */
-    static final Frames SMALLEST = new Frames(32_000, 0, false);
+    static final Frames SMALLEST = new Frames(32_000, 0);
 
     /** Begins the name of the actor by which a process tells its sizes. */
     static final String SIGN = "swell-frames-";
@@ -35,14 +34,13 @@ record Frames(long ordinary, long large, boolean areTold) {
                     .mapToLong(key -> config.hasPath(key) ? config.getBytes(key) : SMALLEST.ordinary)
                     .min()
                     .orElse(SMALLEST.ordinary);
-            return new Frames(classic, 0, true);
+            return new Frames(classic, 0);
         }
         boolean hasLarge =
                 config.getStringList(ARTERY + "large-message-destinations").contains(PayloadChannel.PATH);
         return new Frames(
                 config.getBytes(ARTERY + "advanced.maximum-frame-size"),
-                hasLarge ? config.getBytes(ARTERY + "advanced.maximum-large-frame-size") : 0,
-                true);
+                hasLarge ? config.getBytes(ARTERY + "advanced.maximum-large-frame-size") : 0);
     }
 
     /** The name of an actor that tells these sizes. */
@@ -53,13 +51,12 @@ record Frames(long ordinary, long large, boolean areTold) {
     /** What can be used with the process that has this {@link #sign}. */
     Frames sharedWith(String sign) {
         String[] sizes = sign.substring(SIGN.length()).split("-", -1);
-        return new Frames(
-                Math.min(ordinary, Long.parseLong(sizes[0])), Math.min(large, Long.parseLong(sizes[1])), true);
+        return new Frames(Math.min(ordinary, Long.parseLong(sizes[0])), Math.min(large, Long.parseLong(sizes[1])));
     }
 
-    /** What is assumed of a process that tells no sizes. */
-    Frames sharedWithUntold(boolean hasLarge) {
-        return new Frames(Math.min(ordinary, USUAL), hasLarge ? large : 0, false);
+    /** What is assumed of a process that does not answer, or in which Swell has not started yet. */
+    Frames sharedWithSilent() {
+        return new Frames(Math.min(ordinary, USUAL), 0);
     }
 
     boolean hasLarge() {

@@ -4,7 +4,6 @@ import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.serialization.SerializationExtension;
 import io.swell.shared.protocol.LargeMessage;
@@ -55,9 +54,7 @@ final class LargeMessages {
                     ParkedReplies.of(context.getSystem()),
                     isGone);
             return Behaviors.receiveMessage(message -> {
-                if (message instanceof EncodedReply.Addressed large) {
-                    large.deliver(Adapter.toClassic(context).sender());
-                } else if (message instanceof LargeMessage.ReplyEnvelope envelope) {
+                if (message instanceof LargeMessage.ReplyEnvelope envelope) {
                     actor.onReply(envelope, context);
                 } else {
                     actor.onMessage(message);
@@ -78,8 +75,6 @@ final class LargeMessages {
             if (reply.isFailure()) {
                 LOG.warn(
                         "A large reply cannot be read: {}", reply.failed().get().getMessage());
-            } else if (reply.get() instanceof EncodedReply.Addressed addressed) {
-                addressed.deliver(Adapter.toClassic(context).sender());
             } else {
                 onMessage(reply.get());
             }

@@ -61,7 +61,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>First contact.</b> A frame beyond the receiver's limit resets the connection, so this process first asks the other for its
  * {@link Frames}. The answer is the name of an actor, found with {@code Identify}. Until it comes, only frames are sent that every
- * process takes. A node of 0.11 has no such actor, and is assumed to have at least Artery's default.
+ * process takes.
  *
  * <p><b>Three ways.</b> A small message takes the ordinary connection. One above 64 KiB goes to the other side's {@link LargeMessages}, on
  * Artery's connection for large messages if both have that, so that it delays no small ones. What fits no shared frame goes in pieces.
@@ -88,8 +88,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Replies.</b> Each reply of a router's actor passes its {@link ReplyOutbox}, and reaches the recipient on the ordinary connection,
  * which keeps the order. One that fits no ordinary frame is sent ahead, and parked on the other side. Once a mark confirms that, a
- * {@link ReplyTicket} takes its place in the line, and is read as the reply. Later replies to that recipient wait behind the ticket. A node
- * of 0.11 knows no tickets, so it gets the large reply directly, perhaps before earlier ones.
+ * {@link ReplyTicket} takes its place in the line, and is read as the reply. Later replies to that recipient wait behind the ticket.
  *
  * <p><b>Back-pressure.</b> No thread blocks. A handle sends nothing while the window is closed, and a replica keeps the slot of an answer
  * that waits. Replies cannot be refused so easily, since the actor has already made them: {@link UnsentReplies} counts them, pauses the
@@ -126,9 +125,6 @@ public final class PayloadChannel implements Extension {
 
     /** The same actor on the ordinary connection, since Artery chooses the connection by the path as it is written. */
     private static final String ORDINARY_PATH = "/system/.." + PATH;
-
-    /** Exists only in a process without the connection for large messages. Nodes of 0.11 know no other sign. */
-    private static final String NO_LARGE = "swell-no-large-connection";
 
     /** Bytes of one reply, as of a large frame. Many actors may reply before any of them pauses, so it is less than for values. */
     private static final long LONGEST_REPLY = 8_196 * 1_024;
@@ -194,10 +190,6 @@ public final class PayloadChannel implements Extension {
         this.transfers = new OutgoingTransfers(this::longestPiece, this::sendStep);
         this.replyLosses = new ReplyLosses(system, this::after);
         typed.systemActorOf(ArrivedReplies.answering(), ArrivedReplies.NAME, Props.empty());
-        typed.systemActorOf(Behaviors.ignore(), own.sign(), Props.empty());
-        if (!own.hasLarge()) {
-            typed.systemActorOf(Behaviors.ignore(), NO_LARGE, Props.empty());
-        }
         this.largeMessages = typed.systemActorOf(
                 LargeMessages.create(
                         transfers,
@@ -205,6 +197,8 @@ public final class PayloadChannel implements Extension {
                         this::isGone),
                 NAME,
                 Props.empty());
+        // Other processes take the sign to mean that the actors above exist.
+        typed.systemActorOf(Behaviors.ignore(), own.sign(), Props.empty());
         CoordinatedShutdown.get(system)
                 .addTask(CoordinatedShutdown.PhaseBeforeClusterShutdown(), "swell-large-replies", this::repliesSent);
         DroppedMessages.sendAgain(typed, this::isGone);
@@ -427,36 +421,38 @@ public final class PayloadChannel implements Extension {
 
     /**
      * Sends a reply ahead if it fits no ordinary frame. Completes with what must then be sent to the recipient: the reply if it fits, or else
-     * its ticket; for a node of 0.11, nothing.
+     * its ticket.
      */
-    CompletionStage<Optional<Object>> sendAhead(
-            EncodedReply reply, akka.actor.ActorRef recipient, akka.actor.@Nullable ActorRef sender) {
+    CompletionStage<Object> sendAhead(EncodedReply reply, akka.actor.ActorRef recipient) {
         ActorRef<Object> typed = Adapter.toTyped(recipient);
         Peer peer = Objects.requireNonNull(peerOf(typed));
         return peer.frames()
                 .answer()
-                .exceptionally(silence -> own.sharedWithUntold(false))
+                .exceptionally(silence -> own.sharedWithSilent())
                 .thenCompose(frames -> {
                     if (frames.fitsOrdinary(reply.size())) {
-                        return CompletableFuture.completedFuture(Optional.of(reply));
+                        return CompletableFuture.completedFuture(reply);
                     }
                     ReplyTicket ticket = new ReplyTicket(
                             reply.deployment(), ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
-                    EncodedReply ahead = frames.areTold() ? reply.aheadOf(ticket) : reply.addressedTo(recipient);
-                    CompletableFuture<Optional<Object>> rest = new CompletableFuture<>();
-                    Runnable whenOver = () -> rest.complete(frames.areTold() ? Optional.of(ticket) : Optional.empty());
+                    EncodedReply ahead = reply.aheadOf(ticket);
+                    CompletableFuture<Object> rest = new CompletableFuture<>();
+                    Runnable whenOver = () -> rest.complete(ticket);
                     if (frames.fitsLarge(reply.size())) {
                         akka.actor.ActorRef relay = Adapter.toClassic(largeMessagesAt(typed));
-                        peer.large().sendWithReceipt(reply.size(), () -> relay.tell(ahead, sender), whenOver);
+                        peer.large()
+                                .sendWithReceipt(
+                                        reply.size(),
+                                        () -> relay.tell(ahead, akka.actor.ActorRef.noSender()),
+                                        whenOver);
                     } else {
-                        replyInPieces(ahead, typed, sender, whenOver);
+                        replyInPieces(ahead, typed, whenOver);
                     }
                     return rest;
                 });
     }
 
-    private void replyInPieces(
-            EncodedReply reply, ActorRef<?> recipient, akka.actor.@Nullable ActorRef sender, Runnable whenOver) {
+    private void replyInPieces(EncodedReply reply, ActorRef<?> recipient, Runnable whenOver) {
         ReplySerializer serializer = new ReplySerializer((ExtendedActorSystem) system);
         String manifest = serializer.manifest(reply);
         DeploymentId deployment = reply.deployment();
@@ -472,7 +468,10 @@ public final class PayloadChannel implements Extension {
                             Route route = routeTo(largeMessagesAt(recipient));
                             LargeMessage envelope = new LargeMessage.ReplyEnvelope(id, manifest);
                             route.outlet()
-                                    .sendWithReceipt(0, () -> route.relay().tell(envelope, sender), whenOver);
+                                    .sendWithReceipt(
+                                            0,
+                                            () -> route.relay().tell(envelope, akka.actor.ActorRef.noSender()),
+                                            whenOver);
                         },
                         lost,
                         () -> lost.accept("was not fetched by its recipient's node")));
@@ -545,21 +544,12 @@ public final class PayloadChannel implements Extension {
                 open);
     }
 
-    /** Fails while Swell has not started there, since a sign's absence says nothing then. */
+    /** Fails while Swell has not started there. A selection always takes the ordinary connection. */
     private CompletionStage<Frames> askForFrames(Address address) {
-        return find(address + PATH)
-                .thenApply(Optional::orElseThrow)
-                .thenCompose(started -> find(address + "/system/" + Frames.SIGN + "*"))
-                .thenCompose(sign -> sign.isPresent()
-                        ? CompletableFuture.completedFuture(
-                                own.sharedWith(sign.get().path().name()))
-                        : find(address + "/system/" + NO_LARGE).thenApply(it -> own.sharedWithUntold(it.isEmpty())));
-    }
-
-    /** A selection always takes the ordinary connection. */
-    private CompletionStage<Optional<akka.actor.ActorRef>> find(String path) {
-        return Patterns.ask(system.actorSelection(path), new Identify(path), LONGEST_TIMEOUT)
-                .thenApply(answer -> ((ActorIdentity) answer).getActorRef());
+        String signs = address + "/system/" + Frames.SIGN + "*";
+        return Patterns.ask(system.actorSelection(signs), new Identify(signs), LONGEST_TIMEOUT)
+                .thenApply(answer -> ((ActorIdentity) answer).getActorRef().orElseThrow())
+                .thenApply(sign -> own.sharedWith(sign.path().name()));
     }
 
     /** 0 if it is no member. */

@@ -42,7 +42,7 @@ final class ReplyLosses {
         UniqueAddress node = recipient.path().elements().head().equals("temp")
                 ? null
                 : callerAt(recipient.path().address());
-        if (node == null || !peer.frames().known().areTold()) {
+        if (node == null) {
             return null;
         }
         Key key = new Key(deployment, node);

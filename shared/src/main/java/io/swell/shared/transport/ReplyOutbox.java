@@ -24,7 +24,7 @@ public final class ReplyOutbox {
     /** Bytes that a waiting reply takes beside its content. */
     private static final int OVERHEAD = 256;
 
-    /** @param message that takes the reply's place on the ordinary connection; empty if there is nothing left to send */
+    /** @param message that takes the reply's place on the ordinary connection; empty if sending it ahead has failed */
     private record Waiting(
             CompletableFuture<Optional<Object>> message,
             int bytes,
@@ -105,10 +105,10 @@ public final class ReplyOutbox {
         }
         if (large != null) {
             // An outlet completes the stage under its own lock, which is otherwise taken after this one.
-            var _ = channel.sendAhead(large, recipient, sender)
+            var _ = channel.sendAhead(large, recipient)
                     .whenCompleteAsync(
                             (message, failure) -> {
-                                waiting.message().complete(failure == null ? message : Optional.empty());
+                                waiting.message().complete(Optional.ofNullable(message));
                                 moveUp(recipient);
                             },
                             executor);

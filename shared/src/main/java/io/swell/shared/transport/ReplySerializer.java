@@ -1,8 +1,6 @@
 package io.swell.shared.transport;
 
-import akka.actor.ActorRef;
 import akka.actor.ExtendedActorSystem;
-import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import akka.serialization.Serializer;
 import akka.serialization.SerializerWithStringManifest;
@@ -24,7 +22,6 @@ import java.util.function.BiConsumer;
  */
 public final class ReplySerializer extends SerializerWithStringManifest {
 
-    /** Must never change, since each message contains it. */
     static final int IDENTIFIER = 7307;
 
     private static final int EXPECTED_HEAD_BYTES = 128;
@@ -32,9 +29,6 @@ public final class ReplySerializer extends SerializerWithStringManifest {
     private static final String TICKET = "TICKET";
     private static final String COUNTED = "COUNTED";
     private static final String QUESTION = "QUESTION";
-
-    /** Begins the id of a ticket, where the recipient's path would be. */
-    private static final String AHEAD_OF = "#";
 
     private static final class Listener {
         volatile BiConsumer<DeploymentId, String> onUnreadable = (deployment, why) -> {};
@@ -84,18 +78,13 @@ public final class ReplySerializer extends SerializerWithStringManifest {
         if (message instanceof ReplyTicket ticket) {
             PackedOutput out = new PackedOutput(EXPECTED_HEAD_BYTES);
             out.text(ticket.deployment().name());
-            out.text(AHEAD_OF + ticket.id());
+            out.number(ticket.id());
             return out.toBytes();
         }
         EncodedReply reply = (EncodedReply) message;
-        ActorRef recipient = reply.recipient();
         PackedOutput out = new PackedOutput(EXPECTED_HEAD_BYTES + reply.size());
         out.text(reply.deployment().name());
-        if (reply.ticket() != 0) {
-            out.text(AHEAD_OF + reply.ticket());
-        } else {
-            out.text(recipient == null ? "" : Serialization.serializedActorPath(recipient));
-        }
+        out.number(reply.ticket());
         write(reply.content(), out);
         if (reply.cause() != null) {
             write(reply.cause(), out);
@@ -151,8 +140,7 @@ public final class ReplySerializer extends SerializerWithStringManifest {
             return readCounted(in);
         }
         String deployment = in.text();
-        String recipient = in.text();
-        long ticket = recipient.startsWith(AHEAD_OF) ? Long.parseLong(recipient.substring(AHEAD_OF.length())) : 0;
+        long ticket = in.number();
         if (manifest.equals(TICKET)) {
             return redeem(deployment, ticket);
         }
@@ -163,12 +151,7 @@ public final class ReplySerializer extends SerializerWithStringManifest {
             if (in.hasMore()) {
                 reply = withCause(reply, read(in));
             }
-            if (ticket != 0) {
-                return new Parked(ticket, reply, "");
-            }
-            return recipient.isEmpty()
-                    ? reply
-                    : new EncodedReply.Addressed(reply, system.provider().resolveActorRef(recipient));
+            return ticket == 0 ? reply : new Parked(ticket, reply, "");
         } catch (NotSerializableException | LinkageError e) { // Akka would end the process for an error
             String why = String.valueOf(e.getMessage());
             if (ticket != 0) {

@@ -9,12 +9,11 @@ class FramesTest {
 
     @Test
     void twoProcessesShareTheSmallerOfEachFrame() {
-        Frames own = new Frames(1 << 20, 2 << 20, true);
+        Frames own = new Frames(1 << 20, 2 << 20);
 
-        assertThat(own.sharedWith(new Frames(40_000, 8 << 20, true).sign()))
-                .isEqualTo(new Frames(40_000, 2 << 20, true));
-        assertThat(own.sharedWith(new Frames(4 << 20, 0, true).sign())).isEqualTo(new Frames(1 << 20, 0, true));
-        assertThat(own.sharedWithUntold(true)).isEqualTo(new Frames(256 << 10, 2 << 20, false));
+        assertThat(own.sharedWith(new Frames(40_000, 8 << 20).sign())).isEqualTo(new Frames(40_000, 2 << 20));
+        assertThat(own.sharedWith(new Frames(4 << 20, 0).sign())).isEqualTo(new Frames(1 << 20, 0));
+        assertThat(own.sharedWithSilent()).isEqualTo(new Frames(256 << 10, 0));
     }
 
     @Test
@@ -26,6 +25,6 @@ class FramesTest {
                 """;
 
         assertThat(Frames.of(ConfigFactory.parseString(settings).withFallback(ConfigFactory.load())))
-                .isEqualTo(new Frames(100_000, 0, true));
+                .isEqualTo(new Frames(100_000, 0));
     }
 }
