@@ -138,7 +138,6 @@ public record OperatorRequest(String path, Optional<String> order, AnswerText te
         return JsonNodeFactory.instance.objectNode();
     }
 
-    /** Adds only fields that are set, since older nodes know fewer. */
     private static ObjectNode with(ObjectNode fields, Optional<String> time, Optional<String> reason) {
         time.ifPresent(it -> fields.put("for", it));
         reason.ifPresent(it -> fields.put("reason", it));

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Formats the results of a replay: what really happened, and what the present and other settings would have done. */
 public final class ReplayText {
@@ -63,9 +62,9 @@ public final class ReplayText {
     }
 
     static List<String> lines(Comparison played) {
-        List<String> lines =
-                new ArrayList<>(table(played, allowsFigures(played) ? Map.of("proposed", played.changed()) : Map.of()));
-        if (allowsFigures(played) && !played.nodes().isEmpty()) {
+        List<String> lines = new ArrayList<>(
+                table(played, played.trust().allowsFigures() ? Map.of("proposed", played.changed()) : Map.of()));
+        if (played.trust().allowsFigures() && !played.nodes().isEmpty()) {
             lines.add(played.nodes());
         }
         return lines;
@@ -82,9 +81,9 @@ public final class ReplayText {
                     each.estimate());
         }
         List<String> lines = new ArrayList<>(table(advice.present(), rows));
-        if (advice.tried().isEmpty() && allowsFigures(advice.present())) {
+        if (advice.tried().isEmpty() && advice.present().trust().allowsFigures()) {
             lines.addAll(List.of("", "No advice: the replay is too far from what really ran."));
-        } else if (allowsFigures(advice.present())) {
+        } else if (advice.present().trust().allowsFigures()) {
             String tried = advice.tried().size() + " other settings";
             lines.add("");
             lines.add(
@@ -164,10 +163,6 @@ public final class ReplayText {
         return "replicas start in " + Figures.seconds(load.coldStart().toNanos() / 1e9) + " (--cold-start)";
     }
 
-    private static boolean allowsFigures(Comparison played) {
-        return played.trust() == null || played.trust().allowsFigures();
-    }
-
     private static List<String> table(Comparison played, Map<String, Estimate> others) {
         TextTable table = new TextTable(
                 "", ">late", ">range", ">wait p99", ">replica-seconds", ">range", ">of present", ">changes", ">most");
@@ -181,22 +176,20 @@ public final class ReplayText {
         lines.add("replayed " + Figures.whole(played.seconds()) + " s; a request is late after "
                 + Figures.seconds(played.lateAfter()));
         lines.addAll(table.lines());
-        if (played.trust() != null) {
-            lines.add(played.trust().sentence());
-        }
+        lines.add(played.trust().sentence());
         return lines;
     }
 
     private static void row(TextTable table, String name, Estimate run, Estimate present) {
-        Estimate.@Nullable Range late = run.lateRange();
-        Estimate.@Nullable Range cost = run.replicaSecondsRange();
+        Estimate.Range late = run.lateRange();
+        Estimate.Range cost = run.replicaSecondsRange();
         table.row(
                 name,
                 Figures.percent(run.late()),
-                late == null ? "-" : String.format(Locale.ROOT, "%.1f-%.1f", 100 * late.low(), 100 * late.high()),
+                String.format(Locale.ROOT, "%.1f-%.1f", 100 * late.low(), 100 * late.high()),
                 Figures.seconds(run.waitP99()),
                 Figures.whole(run.replicaSeconds()),
-                cost == null ? "-" : Figures.whole(cost.low()) + "-" + Figures.whole(cost.high()),
+                Figures.whole(cost.low()) + "-" + Figures.whole(cost.high()),
                 Figures.ratio(run.replicaSeconds(), present.replicaSeconds()),
                 run.changes(),
                 run.peak());

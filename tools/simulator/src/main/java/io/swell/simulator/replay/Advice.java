@@ -24,12 +24,7 @@ public record Advice(Comparison present, List<Suggestion> suggestions, List<Poin
      * @param configuration the same as HOCON
      * @param nodes as in {@link Comparison#nodes}
      */
-    public record Suggestion(Map<String, String> changes, String configuration, Estimate estimate, String nodes) {
-
-        public Suggestion {
-            nodes = Objects.requireNonNullElse(nodes, ""); // absent in answers of earlier versions
-        }
-    }
+    public record Suggestion(Map<String, String> changes, String configuration, Estimate estimate, String nodes) {}
 
     /** Cost and share of late requests of a setting. */
     public record Point(Map<String, String> changes, double replicaSeconds, double late) {}

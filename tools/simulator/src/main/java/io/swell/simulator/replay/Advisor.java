@@ -15,7 +15,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
@@ -67,7 +66,7 @@ public final class Advisor {
         }
 
         double highestCost() {
-            return Objects.requireNonNull(estimate.replicaSecondsRange()).high();
+            return estimate.replicaSecondsRange().high();
         }
 
         /** A setting that is cheap in most draws and much dearer in some is no gain. */
@@ -96,7 +95,7 @@ public final class Advisor {
     public Advice advise() {
         Played today = confirm(List.of(NO_CHANGE)).getFirst();
         Comparison present = replayer.comparison(today.estimate(), today.estimate(), replayer.lateAfter(), "");
-        if (!Objects.requireNonNull(present.trust()).allowsAdvice()) {
+        if (!present.trust().allowsAdvice()) {
             return new Advice(present, List.of(), List.of());
         }
         Played base = screen(List.of(NO_CHANGE)).getFirst();

@@ -1,7 +1,6 @@
 package io.swell.simulator.replay;
 
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param ranLate real share of late requests; null also without {@code slo.wait}, since it was not measured
  * @param at when each period of {@link Estimate#replicas} begins, in seconds since 1970
  * @param configuration the change as HOCON
- * @param trust null from nodes of older versions
  * @param nodes whether the change frees nodes, in a sentence; empty without a node pool, or unless it has fewer replicas
  */
 public record Comparison(
@@ -25,10 +23,5 @@ public record Comparison(
         Estimate changed,
         List<Long> at,
         String configuration,
-        @Nullable Trust trust,
-        String nodes) {
-
-    public Comparison {
-        nodes = Objects.requireNonNullElse(nodes, ""); // absent in answers of earlier versions
-    }
-}
+        Trust trust,
+        String nodes) {}

@@ -4,7 +4,6 @@ import io.swell.simulator.Outcome;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The simulated cost and late requests of one configuration: the median of each figure over several random draws.
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param late share of requests
  * @param waitP99 seconds that 99 % of the requests did not wait longer than
  * @param replicas on average within each period
- * @param replicaSecondsRange over all draws; null from nodes of older versions
+ * @param replicaSecondsRange over all draws
  * @param lateRange likewise
  */
 public record Estimate(
@@ -22,8 +21,8 @@ public record Estimate(
         int peak,
         int changes,
         List<Double> replicas,
-        @Nullable Range replicaSecondsRange,
-        @Nullable Range lateRange) {
+        Range replicaSecondsRange,
+        Range lateRange) {
 
     /** The lowest and the highest value. */
     public record Range(double low, double high) {}

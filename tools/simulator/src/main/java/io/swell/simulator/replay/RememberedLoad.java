@@ -22,12 +22,9 @@ import java.util.stream.IntStream;
 
 /**
  * Turns the history that a controller keeps into load for a replay. Arrivals and service times come from the {@link ReplayHistory}.
- * Where that has none, as with nodes of an older version, they are estimated from the steps of the charts.
+ * Until that has a service time, it is estimated from the steps of the charts.
  */
 public final class RememberedLoad {
-
-    /** In seconds: the charts never have a request this far from where the counts per second have it. */
-    private static final int NEARBY = 20;
 
     /** A step of the charts in which a controller was running. */
     private record Step(DeploymentHistory part, int index) {
@@ -84,7 +81,6 @@ public final class RememberedLoad {
     /** The load; drawing it fails if there is no request, or more than the limit. */
     public PastLoad load(RequestLimit limit) {
         List<RecordedSpan> spans = new ArrayList<>(RecordedSpan.withJumps(countedArrivals()));
-        spans.addAll(RecordedSpan.withJumps(estimatedArrivals()));
         List<RecordedSpan> measured = measuredService();
         spans.addAll(measured.isEmpty() ? estimatedService() : measured);
         double[] weights = IntStream.range(0, fine.serviceWeights().length)
@@ -121,26 +117,6 @@ public final class RememberedLoad {
             }
         }
         return spans;
-    }
-
-    private List<RecordedSpan> estimatedArrivals() {
-        List<RecordedSpan> spans = new ArrayList<>();
-        double came = 0; // fractions of requests add up
-        for (Step step : steps) {
-            if (!isCounted(step)) {
-                long before = Math.round(came);
-                came += step.amount(Measure.ARRIVALS);
-                spans.add(new RecordedSpan(from(step), to(step), Math.round(came) - before, 0, 0));
-            }
-        }
-        return spans;
-    }
-
-    private boolean isCounted(Step step) {
-        int first = (int) (from(step) - seconds(fine.startMillis())) - NEARBY;
-        int end = (int) (to(step) - seconds(fine.startMillis())) + NEARBY;
-        return IntStream.range(Math.max(0, first), Math.min(fine.arrivals().length, end))
-                .anyMatch(second -> fine.arrivals()[second] > 0);
     }
 
     private List<RecordedSpan> measuredService() {

@@ -3,7 +3,6 @@ package io.swell.simulator.replay;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.simulator.Conditions;
 import java.util.Locale;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +68,7 @@ public record Trust(String level, String sentence) {
                     100 * costError,
                     start);
         }
-        Estimate.Range range = Objects.requireNonNull(replayed.lateRange());
+        Estimate.Range range = replayed.lateRange();
         boolean missesLate = Math.max(ranLate - range.high(), range.low() - ranLate) > USELESS_LATE;
         if (isUnchanged && missesLate) {
             return say(

@@ -98,6 +98,7 @@ class FreedNodesTest {
     }
 
     private static Estimate run(double replicas) {
-        return new Estimate(100 * replicas, 0, 0, 0, 0, List.of(replicas), null, null);
+        Estimate.Range any = new Estimate.Range(0, 0);
+        return new Estimate(100 * replicas, 0, 0, 0, 0, List.of(replicas), any, any);
     }
 }

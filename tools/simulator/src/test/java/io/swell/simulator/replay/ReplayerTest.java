@@ -195,19 +195,6 @@ class ReplayerTest {
     }
 
     @Test
-    void estimatesTheLoadFromTheChartsOfAnOlderController() {
-        HistoryAnswer full = history(SECONDS, 0);
-
-        Trace trace = replayer(new HistoryAnswer(full.knownMillis(), START, START, full.found(), true, List.of()), true)
-                .load()
-                .draws()
-                .apply(0);
-
-        assertThat(trace.size()).isEqualTo(BURSTS.size());
-        assertThat(trace.work()).isCloseTo(BURSTS.work(), withinPercentage(6));
-    }
-
-    @Test
     void promisesNothingAtABottleneck() {
         Replayer replayer = after(SECONDS).withBottleneck("throughput stayed at 77/s");
 
