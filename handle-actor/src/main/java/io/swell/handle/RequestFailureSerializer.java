@@ -29,7 +29,6 @@ import java.util.Optional;
  */
 final class RequestFailureSerializer extends SerializerWithStringManifest {
 
-    /** Must never change, since each message contains it. */
     private static final int IDENTIFIER = 7304;
 
     private final ExtendedActorSystem system;

@@ -227,7 +227,7 @@ public final class CanaryTrials {
     }
 
     private TryReplicas order(DeploymentId id, long version, double share, List<ReplicaAddress> replicas) {
-        return new TryReplicas(term, id, version, share, replicas, context.getSelf());
+        return new TryReplicas(term, id, version, share, replicas);
     }
 
     private List<ReplicaAddress> addresses(DeploymentId id) {

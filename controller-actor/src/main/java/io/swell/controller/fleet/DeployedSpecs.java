@@ -161,7 +161,7 @@ public final class DeployedSpecs {
         return version(config, config.handlerConfig());
     }
 
-    /** Empty for the default, so that versions stay those that older controllers compute. */
+    /** Empty for the default, so that a version keeps the hash under which suspicions of crashes are stored. */
     private static Optional<BatchConfig> batch(DeploymentConfig config) {
         return Optional.of(config.routing().batch()).filter(it -> !it.equals(BatchConfig.DEFAULT));
     }

@@ -43,10 +43,10 @@ public final class SavedTexts {
     /** An applied entry that belongs to no deployment: the names of those have no dot. */
     private static final String INTERVAL = "metrics-pusher.interval";
 
-    /** Begins the name of a pool's applied entry. Nodes of version 0.3 keep it without reading. */
+    /** Begins the name of a pool's applied entry. */
     private static final String POOL = "node-pools.";
 
-    /** What was measured of the node pools is saved like the state of a policy, which nodes of version 0.2 keep without reading. */
+    /** What was measured of the node pools is saved like the state of a policy. */
     static final String NODE_POOLS = "swell-node-pools";
 
     /** The suspects of crashes are saved in the same way. */

@@ -111,14 +111,6 @@ class LastNodesTest {
     }
 
     @Test
-    void aNodeOfVersion07IsNotCountedOnOnceItIsSealed() {
-        PooledCluster cluster = running(1, 2);
-        sealOneOfTwo(cluster).hasLease = false;
-
-        assertThat(cluster.scale("web", 2).run(20).running("web")).isEqualTo(2);
-    }
-
-    @Test
     void aNodeWithoutItsOwnWorkServesUntilItIsReplaced() {
         PooledCluster cluster = running(1, 2);
         SimulatedHost host = sealOneOfTwo(cluster);

@@ -58,9 +58,6 @@ final class SimulatedHost {
     boolean servesCallers;
     boolean lacksOwnWork;
 
-    /** False for a node of version 0.7. */
-    boolean hasLease = true;
-
     /** When the last call ends that has entered here. */
     long callEndsMicros;
 
@@ -80,7 +77,6 @@ final class SimulatedHost {
     Optional<AbruptEnd> predecessor = Optional.empty();
     Optional<ProcessId> rejoinedFrom = Optional.empty();
 
-    /** Empty for a node of version 0.8. */
     Optional<RegisteredHandlers> handlers = Optional.empty();
 
     private final Set<ReplicaId> stopped = new HashSet<>();
@@ -117,7 +113,7 @@ final class SimulatedHost {
 
     void seal(NodeCommand.Seal seal) {
         staysReady = seal.staysReady();
-        sealed = replicas.isEmpty() && !(seal.reopens() && hasLease);
+        sealed = replicas.isEmpty() && !seal.reopens();
         leaseEndsMicros = latestMicros + Times.micros(SealHost.LEASE);
     }
 
@@ -127,7 +123,7 @@ final class SimulatedHost {
 
     void advance(long now) {
         latestMicros = now;
-        staysReady |= hasLease && now >= leaseEndsMicros;
+        staysReady |= now >= leaseEndsMicros;
         replicas.forEach((replica, hosted) -> {
             if (hosted.phase == ReplicaPhase.STARTING && now >= hosted.readyMicros) {
                 hosted.phase = isSick || hosted.version.equals(lacksClassOf)
@@ -182,7 +178,7 @@ final class SimulatedHost {
                 leaving,
                 observed,
                 List.of(),
-                Optional.of((hasLease ? node.reopenable(lacksOwnWork) : node)
+                Optional.of(node.withLacksOwnWork(lacksOwnWork)
                         .with(heap, predecessor)
                         .withRejoinedFrom(rejoinedFrom)),
                 handlers);

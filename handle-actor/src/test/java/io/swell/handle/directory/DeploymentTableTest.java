@@ -10,7 +10,6 @@ import io.swell.handle.routing.ReplicaLoad;
 import io.swell.handle.routing.RunningReplicas;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
-import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.DirectoryCommand.Availability;
 import io.swell.shared.protocol.DirectoryCommand.DeploymentRoutes;
 import io.swell.shared.protocol.DirectoryCommand.ReplicaAddress;
@@ -119,13 +118,7 @@ class DeploymentTableTest {
     }
 
     private TryReplicas trial(ReplicaAddress... replicas) {
-        return new TryReplicas(
-                new Term(1, 1),
-                DEPLOYMENT,
-                3,
-                0.1,
-                List.of(replicas),
-                kit.<ControllerCommand>createTestProbe().getRef());
+        return new TryReplicas(new Term(1, 1), DEPLOYMENT, 3, 0.1, List.of(replicas));
     }
 
     private RunningReplicas latest() {

@@ -19,7 +19,6 @@ import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.probes.NodeState;
 import io.swell.shared.protocol.CanaryReading;
-import io.swell.shared.protocol.ControllerCommand;
 import io.swell.shared.protocol.ControllerCommand.Calls;
 import io.swell.shared.protocol.ControllerCommand.CanaryCounts;
 import io.swell.shared.protocol.DirectoryCommand;
@@ -336,7 +335,6 @@ class ReplicaDirectoryActorTest {
 
     @Test
     void reportsTheCallsOfACanaryTrialAndEndsItIfTheControllerIsSilent() {
-        TestProbe<ControllerCommand> controller = kit.createTestProbe();
         TestProbe<CanaryReading> pusher = kit.createTestProbe();
         Adapter.toClassic(kit.system())
                 .eventStream()
@@ -345,7 +343,7 @@ class ReplicaDirectoryActorTest {
         tell(1, 1, true, whole(ECHO, List.of(r1)));
         table();
         TryReplicas order =
-                new TryReplicas(term(1), ECHO, 3, 0.5, whole(ECHO, List.of(r2)).added(), controller.getRef());
+                new TryReplicas(term(1), ECHO, 3, 0.5, whole(ECHO, List.of(r2)).added());
         directory.tell(order);
         Routes trial = table();
         assertThat(routable(trial)).containsExactly("r1");
@@ -358,7 +356,6 @@ class ReplicaDirectoryActorTest {
             pusher.expectMessage(new CanaryReading(
                     new CanaryCounts(directory, ECHO, 3, Calls.NONE, Calls.NONE), order.fingerprint()));
         }
-        controller.expectNoMessage(Duration.ZERO);
         handle.expectNoMessage(Duration.ZERO);
 
         time.timePasses(Duration.ofSeconds(15));

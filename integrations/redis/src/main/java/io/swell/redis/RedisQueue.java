@@ -338,7 +338,7 @@ public final class RedisQueue implements JobQueue<StreamEntry> {
     /** Ends the lease, and takes the attempt back. */
     @Override
     public void release(StreamEntry job) {
-        group.run(Scripts.RELEASE, consumer, job.getID(), attempt(job), lease.toMillis());
+        group.run(Scripts.RELEASE, consumer, job.getID(), attempt(job));
     }
 
     /** Removes the consumer from its group, unless pending entries would be lost with it. */

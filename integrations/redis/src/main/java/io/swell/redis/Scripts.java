@@ -146,11 +146,11 @@ final class Scripts {
             return {}
             """;
 
-    /** Arguments: consumer, id, attempt, lease. The idle time is for consumers of version 0.2. */
+    /** Arguments: consumer, id, attempt. */
     static final String RELEASE = BEGIN + OWNERSHIP + """
             local owned, attempt = ownership(ARGV[3], ARGV[4])
             if owned == 1 then
-              redis.call('XCLAIM', stream, group, 'swell-retry-0', 0, ARGV[3], 'IDLE', ARGV[5], 'RETRYCOUNT', attempt - 1, 'JUSTID')
+              redis.call('XCLAIM', stream, group, 'swell-retry-0', 0, ARGV[3], 'RETRYCOUNT', attempt - 1, 'JUSTID')
             end
             """;
 

@@ -54,7 +54,7 @@ public final class LateRequests {
                 + URLEncoder.encode(replica.suffix(), StandardCharsets.UTF_8)
                 + SEPARATOR
                 + number
-                + WireFormat.PACKED_MARK;
+                + WireFormat.MARK;
     }
 
     private static ReplicaId replicaNamed(String name) {

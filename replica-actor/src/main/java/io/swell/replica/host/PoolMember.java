@@ -94,7 +94,7 @@ final class PoolMember {
                         Optional.empty(),
                         Optional.empty(),
                         reportedOwnWork)
-                .reopenable(reportedLack);
+                .withLacksOwnWork(reportedLack);
     }
 
     private Optional<String> awaitedOwnWork() {

@@ -79,7 +79,7 @@ final class ReplicaHostPoolTest {
 
     @Test
     void anEmptyHostSealsItselfAndStartsNothingAfterwards() {
-        assertThat(seal().node()).contains(new HostNode("general", "pod-1", true, false, 0).reopenable(false));
+        assertThat(seal().node()).contains(new HostNode("general", "pod-1", true, false, 0));
 
         fixture.start(A);
 
@@ -93,12 +93,11 @@ final class ReplicaHostPoolTest {
         fixture.acknowledge(fixture.nextReport());
         HostReport sealed = seal();
         fixture.acknowledge(sealed);
-        assertThat(sealed.node()).contains(new HostNode("general", "pod-1", true, false, 2).reopenable(false));
+        assertThat(sealed.node()).contains(new HostNode("general", "pod-1", true, false, 2));
 
         fixture.host.tell(new ReplicaHostActor.CallsInTransit(0));
 
-        assertThat(fixture.nextReport().node())
-                .contains(new HostNode("general", "pod-1", true, false, 0).reopenable(false));
+        assertThat(fixture.nextReport().node()).contains(new HostNode("general", "pod-1", true, false, 0));
     }
 
     @Test
@@ -115,8 +114,7 @@ final class ReplicaHostPoolTest {
         export.countDown();
         work.finish().toCompletableFuture().join();
         fixture.host.tell(new ReplicaHostActor.CallsInTransit(0));
-        assertThat(fixture.nextReport().node())
-                .contains(new HostNode("general", "pod-1", true, false, 0).reopenable(false));
+        assertThat(fixture.nextReport().node()).contains(new HostNode("general", "pod-1", true, false, 0));
     }
 
     @Test
@@ -194,7 +192,7 @@ final class ReplicaHostPoolTest {
         }));
         work.finish().toCompletableFuture().join();
 
-        assertThat(seal().node()).contains(new HostNode("general", "pod-1", true, false, 0).reopenable(false));
+        assertThat(seal().node()).contains(new HostNode("general", "pod-1", true, false, 0));
     }
 
     @Test

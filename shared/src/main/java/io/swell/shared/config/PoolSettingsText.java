@@ -35,9 +35,7 @@ public final class PoolSettingsText {
     private PoolSettingsText() {}
 
     public static String of(NodePoolConfig pool) {
-        Map<String, Object> values = values(pool);
-        values.remove("start-time", AUTO); // 0.11 refuses the word, and has a default for the key
-        return ConfigValueFactory.fromMap(values).render(ConfigRenderOptions.concise());
+        return ConfigValueFactory.fromMap(values(pool)).render(ConfigRenderOptions.concise());
     }
 
     /**

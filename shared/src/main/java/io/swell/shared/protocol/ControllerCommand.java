@@ -135,7 +135,7 @@ public sealed interface ControllerCommand {
      * @param findings about its actor's messages; empty if there are none
      * @param ofRouters whether its actor takes the messages of routers
      * @param hasWindowForCalls as {@code hasWindow}, for the actor of handles
-     * @param routee of a router's actor; empty if it is plain, and from a host of 0.11
+     * @param routee of a router's actor; empty if it is plain
      */
     record HostedReplica(
             ReplicaId replica,

@@ -41,15 +41,8 @@ public sealed interface DirectoryCommand {
      * @param version of the change on trial
      * @param share of the calls that they get
      * @param replicas all of them; none once the trial is over
-     * @param controller unused, but part of the message that nodes of 0.11 read
      */
-    record TryReplicas(
-            Term term,
-            DeploymentId deployment,
-            long version,
-            double share,
-            List<ReplicaAddress> replicas,
-            ActorRef<ControllerCommand> controller)
+    record TryReplicas(Term term, DeploymentId deployment, long version, double share, List<ReplicaAddress> replicas)
             implements DirectoryCommand, WireMessage {
 
         /** A hash of the command that is equal in all JVMs, which those of records and actor references need not be. */

@@ -49,7 +49,7 @@ public sealed interface HostCommand {
 
     /**
      * So many long computing jobs of the deployment may share a core from now on; 0 for any number. Only for a host that reports another
-     * number, which one of 0.11 does not.
+     * number.
      */
     record SetJobsPerCore(Term term, DeploymentId deployment, int jobsPerCore) implements HostCommand, WireMessage {}
 
@@ -58,7 +58,7 @@ public sealed interface HostCommand {
      *
      * @param withoutDeadline whether {@code graceful-shutdown-timeout} begins only if the node has to end
      * @param awaitsCalls whether each call may run until its own timeout, even beyond {@code graceful-shutdown-timeout}
-     * @param reason in words, for the host's log; empty from a controller of 0.11
+     * @param reason in words, for the host's log; may be empty
      */
     record DrainReplica(
             Term term,
@@ -79,7 +79,7 @@ public sealed interface HostCommand {
      * a host that has named its pool. It is repeated until the node is removed; after {@link #LEASE} without it, the node is ready again.
      *
      * @param staysReady whether the node passes its readiness probe and does its own work for now
-     * @param reopens lifts the seal instead; only for a host that reports that it can
+     * @param reopens lifts the seal instead
      */
     record SealHost(Term term, boolean staysReady, boolean reopens) implements HostCommand, WireMessage {
 

@@ -24,12 +24,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the two messages of a successful call, for which Jackson takes a fifth of the call's CPU time. A new field goes to the end of its
- * message, also if it belongs to an inner record; see {@link PackedOutput}.
+ * Writes the two messages of a successful call, for which Jackson takes a fifth of the call's CPU time.
  */
 final class PackedCallSerializer extends SerializerWithStringManifest implements ByteBufferSerializer {
 
-    /** Must never change, since each message contains it. */
     private static final int IDENTIFIER = 7305;
 
     private static final String REQUEST = "q";
@@ -70,9 +68,9 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         PackedOutput out = new PackedOutput(MESSAGE_BYTES * messages.size());
         for (WireMessage message : messages) {
             if (message instanceof Execute request) {
-                out.message(() -> writeRequest(request, out));
+                writeRequest(request, out);
             } else {
-                out.message(() -> writeResponse((RequestCompleted) message, out));
+                writeResponse((RequestCompleted) message, out);
             }
         }
         return out;
@@ -89,7 +87,7 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
             PackedInput in = new PackedInput(buffer);
             List<WireMessage> messages = new ArrayList<>();
             do {
-                messages.add(read(in.message(), manifest));
+                messages.add(read(in, manifest));
             } while (in.hasMore());
             return messages.size() == 1 ? messages.getFirst() : new PackedCalls.Arrived(messages);
         } catch (IllegalArgumentException e) {
@@ -126,7 +124,6 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         out.flag(request.routed().isPresent());
         request.routed().ifPresent(routed -> writeRouted(routed, out));
         out.textsByName(request.thread().toWire());
-        out.flag(request.readsPace());
     }
 
     private Execute readRequest(PackedInput in) {
@@ -149,8 +146,7 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
                 /* callerName= */ in.text(),
                 /* callerHeaders= */ in.textsByName(),
                 /* routed= */ in.flag() ? Optional.of(readRouted(in)) : Optional.empty(),
-                /* thread= */ ThreadContext.fromWire(in.textsByName()),
-                /* readsPace= */ in.flag());
+                /* thread= */ ThreadContext.fromWire(in.textsByName()));
     }
 
     private void writeRouted(Routed routed, PackedOutput out) {
@@ -221,7 +217,7 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         List<RunReceipt.FailedMessage> failures =
                 in.list(() -> new RunReceipt.FailedMessage((int) in.number(), in.text(), in.text()));
         int cap = (int) in.number();
-        boolean occupied = in.hasMore() && in.flag();
+        boolean occupied = in.flag();
         return new RunReceipt(
                 new ReplicaPace(state, turnNanos, lanes, replies, false, cap, occupied), heldNanos, taken, failures);
     }

@@ -19,10 +19,9 @@ import java.util.Arrays;
  * Encodes {@link PushMetrics}, which each process sends in each interval, directly in the transport's buffers.
  *
  * <pre>
- * version       1 byte
  * pusher        as text
  * directory     as text
- * readings      only in version 2: their length, then CBOR
+ * readings      their length, then CBOR; empty for none
  * report        {@link ReportFormat}
  * </pre>
  *
@@ -30,19 +29,15 @@ import java.util.Arrays;
  * which gets no answer, sends another one.
  *
  * <p>As CBOR, a row costs 24 to 52 bytes; here about 7. Differences to the previous report would save 3 more, but make
- * a lost report dearer, and compressed CBOR is no faster. The serializer's identifier must never change. Unknown
- * versions are refused, so a new one needs a flag in the acknowledgement.
+ * a lost report dearer, and compressed CBOR is no faster.
  */
 final class PushMetricsSerializer extends SerializerWithStringManifest implements ByteBufferSerializer {
 
-    /** Must never change, since each message contains it. */
     private static final int IDENTIFIER = 7301;
 
     private static final String MANIFEST = "report";
-    private static final byte LOAD_ONLY = 1;
-    private static final byte WITH_READINGS = 2;
 
-    /** Usual size of version, two refs, process and numbers. */
+    /** Usual size of two refs, process and numbers. */
     private static final int HEAD_BYTES = 128;
 
     private final ExtendedActorSystem system;
@@ -93,12 +88,9 @@ final class PushMetricsSerializer extends SerializerWithStringManifest implement
         ByteOrder before = buffer.order();
         buffer.order(ByteOrder.LITTLE_ENDIAN);
         try {
-            buffer.put(readings.length == 0 ? LOAD_ONLY : WITH_READINGS);
             ReportFormat.writeText(text(push.pusher()), buffer);
             ReportFormat.writeText(text(push.directory()), buffer);
-            if (readings.length > 0) {
-                ReportFormat.writeBytes(readings, buffer);
-            }
+            ReportFormat.writeBytes(readings, buffer);
             ReportFormat.write(push.report(), buffer);
         } finally {
             buffer.order(before);
@@ -129,18 +121,16 @@ final class PushMetricsSerializer extends SerializerWithStringManifest implement
     }
 
     private PushMetrics read(ByteBuffer in) {
-        byte version = in.get();
-        if (version != LOAD_ONLY && version != WITH_READINGS) {
-            throw new IllegalArgumentException("its version must be 1 or 2, was: " + version);
-        }
         ActorRef<PusherCommand> pusher = ref(ReportFormat.readText(in));
         ActorRef<DirectoryCommand> directory = ref(ReportFormat.readText(in));
-        Readings readings =
-                version == LOAD_ONLY ? Readings.NONE : decode(ReportFormat.readBytes(in, "bytes of the readings"));
+        Readings readings = decode(ReportFormat.readBytes(in, "bytes of the readings"));
         return new PushMetrics(ReportFormat.read(in), pusher, directory, readings);
     }
 
     private Readings decode(byte[] bytes) {
+        if (bytes.length == 0) {
+            return Readings.NONE;
+        }
         var read = SerializationExtension.get(system).deserialize(bytes, Readings.class);
         if (read.isFailure()) {
             throw new IllegalArgumentException(

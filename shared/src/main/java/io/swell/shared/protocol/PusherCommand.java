@@ -14,24 +14,16 @@ public sealed interface PusherCommand {
      * Acknowledges a report.
      *
      * @param nextInterval time until the next report
-     * @param takesNewNumbers always true; part of the message that nodes of 0.11 read
-     * @param takesReadings likewise
      */
     record ReportAcknowledged(
             Term term,
             long sequence,
             Duration nextInterval,
-            boolean takesNewNumbers,
-            boolean takesReadings,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<BacklogChanges> backlogs)
             implements PusherCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         public ReportAcknowledged {}
-
-        public ReportAcknowledged(Term term, long sequence, Duration nextInterval, Optional<BacklogChanges> backlogs) {
-            this(term, sequence, nextInterval, true, true, backlogs);
-        }
 
         /** Without changes to backlogs. */
         public ReportAcknowledged(Term term, long sequence, Duration nextInterval) {

@@ -35,7 +35,6 @@ public sealed interface ReplicaCommand {
      * @param nextWaitedMicros how long the next request of the process has waited; 0 if none waits
      * @param callId the id for people, see {@link CallContext#requestId()}
      * @param routed empty unless it is a router's message
-     * @param readsPace true from every handle; a replica of 0.11 tells no pace otherwise
      */
     record Execute(
             long requestId,
@@ -78,9 +77,7 @@ public sealed interface ReplicaCommand {
             @JsonInclude(Include.NON_ABSENT) Optional<Routed> routed,
 
             @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            ThreadContext thread,
-
-            @JsonInclude(Include.NON_DEFAULT) boolean readsPace)
+            ThreadContext thread)
             implements ReplicaCommand, WireMessage {
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES) // without it, Jackson 2.13 and 2.14 ignore nulls = AS_EMPTY
@@ -139,8 +136,7 @@ public sealed interface ReplicaCommand {
                     context.caller().name(),
                     context.caller().headers(),
                     routed,
-                    context.thread(),
-                    true);
+                    context.thread());
         }
 
         /** The caller's context. */
@@ -179,8 +175,7 @@ public sealed interface ReplicaCommand {
                     callerName,
                     callerHeaders,
                     routed,
-                    thread,
-                    readsPace);
+                    thread);
         }
     }
 

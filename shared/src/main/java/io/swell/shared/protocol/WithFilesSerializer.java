@@ -24,7 +24,6 @@ import java.util.Optional;
  */
 final class WithFilesSerializer extends SerializerWithStringManifest implements ByteBufferSerializer {
 
-    /** Must never change, since each message contains it. */
     private static final int IDENTIFIER = 7303;
 
     private static final String REQUEST = "request";

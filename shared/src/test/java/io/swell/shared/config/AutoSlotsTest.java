@@ -32,7 +32,7 @@ class AutoSlotsTest {
     }
 
     @Test
-    void theTextOfAFixedNumberHasNoKeyThatOlderNodesLack() {
+    void theTextOfAFixedNumberHasNoKeyOfMeasuredSlots() {
         assertThat(DeploymentText.of(read("max-ongoing-requests = 9"))).doesNotContain("max-auto", "measures");
     }
 

@@ -42,7 +42,6 @@ final class NodePoolConfigTest {
 
         assertThat(guessed.guessesStartTime()).isTrue();
         assertThat(guessed.startTime()).isEqualTo(written.startTime());
-        assertThat(PoolSettingsText.of(guessed)).as("what 0.11 must read").doesNotContain("\"start-time\"");
         assertThat(PoolSettingsText.read(written, PoolSettingsText.of(guessed))).isEqualTo(guessed);
         assertThat(PoolSettingsText.read(guessed, PoolSettingsText.of(written))).isEqualTo(written);
     }

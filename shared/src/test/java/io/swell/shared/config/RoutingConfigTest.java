@@ -14,7 +14,6 @@ class RoutingConfigTest {
                 .get(0);
     }
 
-    /** Older nodes refuse keys that they do not know. */
     @Test
     void theTextOfAConfigurationWithDefaultRoutingHasNoneOfItsKeys() {
         assertThat(read("").routing()).isEqualTo(RoutingConfig.DEFAULT);

@@ -113,10 +113,7 @@ class PushMetricsSerializerTest {
     }
 
     @Test
-    void anotherVersionIsRefusedByItsNumber() {
-        byte[] newer = bytes.clone();
-        newer[0] = 3;
-        assertRefused(newer, "a report cannot be read: its version must be 1 or 2, was: 3");
+    void anotherManifestIsRefused() {
         assertThatThrownBy(() -> serializer.fromBinary(bytes, "other"))
                 .isInstanceOf(NotSerializableException.class)
                 .hasMessage("manifest of a report must be report, was: other");

@@ -10,6 +10,7 @@ import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import akka.serialization.Serializer;
 import akka.serialization.Serializers;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -23,10 +24,8 @@ import io.swell.shared.protocol.service.BinaryKind;
 import io.swell.shared.protocol.service.SplitJson;
 import java.io.NotSerializableException;
 import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +33,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every message between JVMs arrives as it was sent, with the serialization that a node has by default. */
 class WireRoundTripTest {
@@ -69,44 +66,6 @@ class WireRoundTripTest {
     static void stop() {
         KIT.shutdownTestKit();
     }
-
-    /** Parts that version 0.1 does not send. */
-    private static final Map<Class<?>, List<String>> NEWER = Map.ofEntries(
-            Map.entry(ControllerCommand.HostMetrics.class, List.of("use")),
-            Map.entry(PusherCommand.ReportAcknowledged.class, List.of("takesReadings", "backlogs")),
-            Map.entry(HistoryAnswer.class, List.of("replays")),
-            Map.entry(HistoryCommand.KeepCopy.class, List.of("replays", "served")),
-            Map.entry(HandleCommand.RequestCompleted.class, List.of("inLine", "streaming", "nodeLoad", "receipt")),
-            Map.entry(HandleCommand.RequestFailed.class, List.of("inLine", "crashed", "thrown")),
-            Map.entry(HandleCommand.RequestRefused.class, List.of("inLine")),
-            Map.entry(
-                    ReplicaCommand.Execute.class,
-                    List.of(
-                            "waitedMicros",
-                            "nextWaitedMicros",
-                            "callId",
-                            "traceparent",
-                            "tracestate",
-                            "baggage",
-                            "callerName",
-                            "callerHeaders",
-                            "method",
-                            "callers",
-                            "cycle",
-                            "repeated",
-                            "priority",
-                            "routed",
-                            "thread")),
-            Map.entry(ReplicaCommand.Abandon.class, List.of("superseded")),
-            Map.entry(NotableRequests.class, List.of("waits", "counts")),
-            Map.entry(ControllerCommand.HostReport.class, List.of("node", "handlers")),
-            Map.entry(HostCommand.DrainReplica.class, List.of("withoutDeadline", "awaitsCalls", "reason")),
-            Map.entry(ChangeAnswer.class, List.of("storage", "warning")),
-            Map.entry(OrderAnswer.class, List.of("warning")),
-            Map.entry(IntervalAnswer.class, List.of("warning")),
-            Map.entry(PoolAnswer.class, List.of("warning")),
-            Map.entry(SeedCommand.AskCluster.class, List.of("founded", "standing")),
-            Map.entry(SeedCommand.TellCluster.class, List.of("founded", "standing")));
 
     @Test
     void everyMessageArrivesAsItWasSent() throws Exception {
@@ -161,122 +120,6 @@ class WireRoundTripTest {
     }
 
     @Test
-    void namesOnTheWireAreThoseThatOtherVersionsKnow() {
-        List<String> names = SAMPLES.stream()
-                .map(sample -> Serializers.manifestFor(serializer(sample), sample) + names(sample.getClass()))
-                .toList();
-
-        // Renaming any of these breaks communication between old and new nodes during a rolling update.
-        String prefix = "io.swell.shared.protocol.";
-        assertThat(names)
-                .containsExactly(
-                        "report[report, pusher, directory, readings]",
-                        prefix + "ControllerCommand$SayGoodbye[process, sequence]",
-                        prefix + "ControllerCommand$TermRefused[highest]",
-                        prefix
-                                + "ControllerCommand$HostReport[process, base, sequence, part, parts, resources,"
-                                + " leaving, replicas, removed, host, node, handlers]",
-                        prefix + "ControllerCommand$HostMetrics[process, sequence, part, parts, metrics, use]",
-                        prefix + "ControllerCommand$GetStatus[replyTo, from, decisions]",
-                        prefix + "ControllerCommand$GetDeployment[deployment, replyTo]",
-                        prefix + "ControllerCommand$GetConfiguration[deployment, replyTo]",
-                        prefix + "ControllerCommand$FindRemoved[deployments, replyTo]",
-                        prefix + "RemovedAnswer[deployments]",
-                        prefix + "ControllerCommand$GetHosts[after, replyTo]",
-                        prefix + "ControllerCommand$PauseScaling[deployment, duration, replyTo]",
-                        prefix + "ControllerCommand$ResumeScaling[deployment, replyTo]",
-                        prefix + "ControllerCommand$ScaleByHand[deployment, replicas, duration, replyTo]",
-                        prefix
-                                + "ControllerCommand$ChangeDeployment[deployment, configuration, version, dryRun,"
-                                + " canaryShare, canaryMillis, replyTo]",
-                        prefix + "ControllerCommand$SetReportInterval[interval, dryRun, replyTo]",
-                        prefix + "ControllerCommand$ChangePool[pool, settings, revision, dryRun, replyTo]",
-                        prefix + "ControllerCommand$OrderNodes[action, name, replyTo]",
-                        prefix + "PoolAnswer[result, objection, revision, differences, present, providerHash, warning]",
-                        prefix + "IntervalAnswer[before, objection, warning]",
-                        prefix + "OrderAnswer[deployment, outcome, target, objection, warning]",
-                        prefix
-                                + "ChangeAnswer[deployment, outcome, version, differences, replacesReplicas, unable, present, objection, storage, warning]",
-                        prefix + "ControllerCommand$HandlersChecked[process, problems]",
-                        prefix + "DirectoryCommand$TryReplicas[term, deployment, version, share, replicas, controller]",
-                        prefix + "HostCommand$CheckHandlers[term, handlers]",
-                        prefix + "DirectoryCommand$RoutingUpdate[term, version, complete, parents, pieces]",
-                        prefix
-                                + "HandleCommand$RequestCompleted[requestId, response, inLine, streaming, waitedMicros, nodeLoad, receipt]",
-                        prefix + "HandleCommand$PaceChanged[replica, pace]",
-                        prefix + "HandleCommand$KeepMessages[type, why]",
-                        prefix
-                                + "HandleCommand$RequestFailed[requestId, errorType, message, inLine, crashed, thrown, waitedMicros]",
-                        prefix + "HandleCommand$RequestRefused[requestId, replica, draining, inLine, kept, missing]",
-                        prefix + "HandleCommand$SlotOffered[replica, othersWait]",
-                        prefix + "TransferMessage$TakeOver[deployment, timeoutNanos, handle, receipts, replyTo]",
-                        prefix + "TransferMessage$TakeOverAnswer[stays, taker]",
-                        prefix + "TransferMessage$PiecesTaken[lastId, endedId]",
-                        prefix + "HandleCommand$RequestUnknown[requestId, streamFailed, setAside]",
-                        prefix + "HostCommand$IntroduceController[term, controller]",
-                        prefix
-                                + "HostCommand$StartReplica[term, replica, spec, measuredSlots, usualCallMicros, jobsPerCore]",
-                        prefix + "HostCommand$DrainReplica[term, replica, withoutDeadline, awaitsCalls, reason]",
-                        prefix + "HostCommand$SealHost[term, staysReady, reopens]",
-                        prefix + "HostCommand$StopReplica[term, replica]",
-                        prefix + "HostCommand$ReconfigureReplica[term, replica, version, handlerConfig]",
-                        prefix + "HostCommand$CountRequests[term, deployment]",
-                        prefix + "HostCommand$SetSlots[term, deployment, slots]",
-                        prefix + "HostCommand$SetJobsPerCore[term, deployment, jobsPerCore]",
-                        prefix + "HostCommand$ReportReceived[term, sequence]",
-                        prefix
-                                + "PusherCommand$ReportAcknowledged[term, sequence, nextInterval, takesNewNumbers, takesReadings, backlogs]",
-                        prefix + "PusherCommand$SnapshotNeeded[term, sequence, nextInterval]",
-                        prefix
-                                + "ReplicaCommand$Execute[requestId, request, remaining, replyTo, waitedMicros,"
-                                + " nextWaitedMicros, callId, traceparent, tracestate, method, callers, cycle, repeated, priority,"
-                                + " baggage, callerName, callerHeaders, routed, thread, readsPace]",
-                        prefix + "ReplicaCommand$Inquire[requestId, replyTo]",
-                        prefix + "ReplicaCommand$Abandon[requestId, replyTo, superseded]",
-                        prefix + "SeedCommand$AskCluster[asker, members, replyTo, founded, standing]",
-                        prefix + "SeedCommand$TellCluster[answerer, members, founded, standing, isStranger]",
-                        prefix + "SeedCommand$TellRemoved[removed]",
-                        prefix + "ReplicaCommand$DeclineSlot[handle]",
-                        prefix + "LargeMessage$Request[execute, replica]",
-                        prefix + "LargeMessage$Response[completed, handle]",
-                        prefix + "LargeMessage$Offer[id, sizes, sender]",
-                        prefix + "LargeMessage$Fetch[id, from, to, receiver]",
-                        prefix + "LargeMessage$Piece[id, offset, bytes]",
-                        prefix + "LargeMessage$RequestEnvelope[id, request]",
-                        prefix + "LargeMessage$ResponseEnvelope[id, response]",
-                        prefix + "LargeMessage$ReplyEnvelope[id, manifest]",
-                        prefix + "LargeMessage$Declined[id, why]",
-                        prefix + "LargeMessage$Withdrawn[id]",
-                        "response[message]",
-                        prefix + "StatusPage[status, next, last]",
-                        prefix + "DeploymentAnswer[found]",
-                        prefix + "ConfigurationAnswer[configuration]",
-                        prefix + "HostsAnswer[hosts, last]",
-                        prefix + "HistoryCommand$GetHistory[deployments, after, stepMillis, steps, replyTo]",
-                        prefix + "HistoryCommand$KeepCopy[copies, replays, served]",
-                        prefix + "HistoryAnswer[knownMillis, sinceMillis, watchedMillis, found, last, replays]",
-                        prefix + "GetEntityTypes[replyTo]",
-                        prefix + "EntityTypes[coordinators, regions]",
-                        prefix + "RequestsCommand$GetRequests[deployment, replyTo]",
-                        prefix + "NotableRequests[slowest, failed, waits, counts]");
-    }
-
-    @Test
-    void namesInsideReportsAndAcknowledgementsAreThoseThatOtherVersionsKnow() {
-        assertThat(Stream.of(
-                                BacklogOffer.class,
-                                ControllerCommand.ServerUse.class,
-                                ControllerCommand.CanaryCounts.class,
-                                BacklogCommand.ReadBacklog.class)
-                        .map(type -> String.join(", ", names(type))))
-                .containsExactly(
-                        "deployment, scaleTarget, leaving, reading, replicas, listener, jobs",
-                        "deployment, process, hasReplica, utilization, fullest, running, queued, cpu, progress, startSeconds, sizeUnknown, early",
-                        "directory, deployment, version, tried, others",
-                        "term, handlerConfig, begun, takesOver, size, goalMillis, slots, elsewhere");
-    }
-
-    @Test
     void onlyTheComponentsOfARecordAreSent() throws Exception {
         ObjectMapper cbor = new CBORMapper();
         for (WireMessage sample : cborSamples()) {
@@ -293,7 +136,8 @@ class WireRoundTripTest {
             Serializer serializer = serializer(sample);
             for (RecordComponent component : sample.getClass().getRecordComponents()) {
                 if (component.getType().isPrimitive()
-                        || NEWER.getOrDefault(sample.getClass(), List.of()).contains(component.getName())) {
+                        || component.getType() == Optional.class
+                        || component.getAccessor().isAnnotationPresent(JsonSetter.class)) {
                     continue;
                 }
                 ObjectNode tree = (ObjectNode)
@@ -311,67 +155,6 @@ class WireRoundTripTest {
             }
         }
         assertThat(refused).isGreaterThan(cborSamples().size());
-    }
-
-    /** Nodes of version 0.1 and newer ones work side by side while a cluster is updated. */
-    @Test
-    void messagesOfOlderVersionsAreReadWithoutTheNewerParts() throws Exception {
-        ObjectMapper cbor = new CBORMapper();
-        int read = 0;
-        for (WireMessage sample : cborSamples()) {
-            List<String> parts = NEWER.getOrDefault(sample.getClass(), List.of());
-            ObjectNode tree =
-                    (ObjectNode) cbor.readTree(SERIALIZATION.serialize(sample).get());
-            tree.remove(parts);
-            Object arrived = SERIALIZATION
-                    .deserialize(
-                            cbor.writeValueAsBytes(tree),
-                            serializer(sample).identifier(),
-                            Serializers.manifestFor(serializer(sample), sample))
-                    .get();
-            for (RecordComponent component : sample.getClass().getRecordComponents()) {
-                if (parts.contains(component.getName())) {
-                    assertThat(String.valueOf(component.getAccessor().invoke(arrived)))
-                            .as("%s of %s", component.getName(), sample)
-                            .isIn("0", "false", "", "[]", "{}", "Optional.empty");
-                    read++;
-                }
-            }
-        }
-        assertThat(read).isEqualTo(NEWER.values().stream().mapToInt(List::size).sum());
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "ages, Optional.empty",
-        "jobs, Optional.empty",
-        "elsewhere, Optional.empty",
-        "goals, Optional.empty",
-        "unmeasured, Optional.empty",
-        "goalMillis, 0",
-        "sizeUnknown, false",
-        "oldestJobSeconds, OptionalLong.empty"
-    })
-    void nestedPartsThatOlderVersionsLackAreReadAsEmpty(String part, String empty) throws Exception {
-        ObjectMapper cbor = new CBORMapper();
-        List<Object> arrived = new ArrayList<>();
-        List<WireMessage> samples = new ArrayList<>(cborSamples());
-        SAMPLES.stream()
-                .filter(ControllerCommand.PushMetrics.class::isInstance)
-                .forEach(push -> samples.add(((ControllerCommand.PushMetrics) push).readings()));
-        for (WireMessage sample : samples) {
-            JsonNode tree = cbor.readTree(SERIALIZATION.serialize(sample).get());
-            List<JsonNode> owners = tree.findParents(part);
-            owners.forEach(owner -> ((ObjectNode) owner).remove(part));
-            if (!owners.isEmpty()) {
-                String manifest = Serializers.manifestFor(serializer(sample), sample);
-                arrived.add(SERIALIZATION
-                        .deserialize(
-                                cbor.writeValueAsBytes(tree), serializer(sample).identifier(), manifest)
-                        .get());
-            }
-        }
-        assertThat(arrived.toString()).contains(part + "=" + empty);
     }
 
     /** All but those that have serializers of their own. */

@@ -274,7 +274,7 @@ final class WireSamples {
                         "not saved"),
                 new ControllerCommand.HandlersChecked(PROCESS, Map.of("v1", "", "v2", "it is abstract")),
                 new DirectoryCommand.TryReplicas(
-                        TERM, ECHO, 4, 0.05, List.of(new ReplicaAddress(REPLICA, replica, false)), controller),
+                        TERM, ECHO, 4, 0.05, List.of(new ReplicaAddress(REPLICA, replica, false))),
                 new HostCommand.CheckHandlers(TERM, List.of(new NeededHandler(ECHO, "v1", "com.acme.Echo"))),
                 new DirectoryCommand.RoutingUpdate(TERM, 17, false, List.of(PARENT), List.of(routes())),
                 new HandleCommand.RequestCompleted(
@@ -325,8 +325,6 @@ final class WireSamples {
                         TERM,
                         4,
                         Duration.ofNanos(1_000_000_001),
-                        true,
-                        true,
                         Optional.of(new BacklogChanges(
                                 Map.of(
                                         "mails",
@@ -355,8 +353,7 @@ final class WireSamples {
                         "shop",
                         Map.of("accept-language", "de"),
                         Optional.of(new ReplicaCommand.Routed(5, true, Optional.of(handle.unsafeUpcast()), 3, true)),
-                        ThreadContext.fromWire(Map.of("baggage", "tenant=acme")),
-                        true),
+                        ThreadContext.fromWire(Map.of("baggage", "tenant=acme"))),
                 new ReplicaCommand.Inquire(6, handle),
                 new ReplicaCommand.Abandon(7, handle, true),
                 new SeedCommand.AskCluster(

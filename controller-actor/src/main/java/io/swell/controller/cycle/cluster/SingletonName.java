@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * The name of the controller's singleton, and the two ways to notice that the program uses it too. For a name that is taken, Akka starts
  * nothing and silently returns the first singleton's proxy.
  *
- * <p>The default cannot change: nodes find each other's singletons by their paths, also during an upgrade.
+ * <p>The default cannot change: nodes find each other's singletons by their paths.
  */
 public final class SingletonName {
 

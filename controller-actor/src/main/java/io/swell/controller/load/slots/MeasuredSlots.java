@@ -321,7 +321,7 @@ final class MeasuredSlots {
         worked = Math.max(worked, earned / HEADROOM);
     }
 
-    /** The last byte names the cause of the ceiling. Version 0.5 has 1 for the heap, whose limit is now measured anew. */
+    /** The last byte names the cause of the ceiling. Stored bytes may have 1 for the heap, whose limit is measured anew. */
     void save(ByteBuffer out) {
         out.putInt(Math.min(earned, most())).putInt(ceiling()).putFloat((float) usual.unhinderedSeconds());
         out.put((byte) (limit() == SlotLimit.FAILURES ? 2 : 0));

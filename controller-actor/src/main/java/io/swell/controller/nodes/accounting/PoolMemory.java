@@ -22,7 +22,7 @@ import java.util.TreeMap;
  */
 public record PoolMemory(String pool, List<Long> startMicros, Usage usage, List<Double> secondsByNeed, double nodeCpu) {
 
-    /** The bills of all pools follow the pools, and then their nodes' processors. Version 0.3 stops reading and writing before the bills, and 0.11 after them. */
+    /** The bills of all pools follow the pools, and then their nodes' processors. Stored bytes may end before either. */
     private static final int FORMAT = 1;
 
     public static byte[] write(List<PoolMemory> pools) {

@@ -242,11 +242,7 @@ public final class TrackedMachine {
 
     /** Whether its removal can be called off. */
     public boolean mayRecall() {
-        return isUnwanted()
-                && !isEnding()
-                && host != null
-                && host.phase() != Phase.LEAVING
-                && (host.phase() != Phase.SEALED || host.node().canReopen());
+        return isUnwanted() && !isEnding() && host != null && host.phase() != Phase.LEAVING;
     }
 
     public void recall() {

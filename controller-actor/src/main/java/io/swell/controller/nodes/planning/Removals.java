@@ -217,7 +217,7 @@ public final class Removals {
         TrackedMachine machine = room.machine();
         if (machine == null) {
             // Without a listing, nothing would remove it or recall it.
-            if (pool.line.isDown(now) && room.member().node().canReopen()) {
+            if (pool.line.isDown(now)) {
                 commands.add(new NodeCommand.Seal(room.process(), Takes.REQUESTS_AND_REPLICAS));
             }
             return;

@@ -133,7 +133,7 @@ public sealed interface Remedy {
     /** What usually helps, where no pool or heap gives a value. */
     record Usual(Part part, Relief byNodes) implements Remedy {}
 
-    /** As Swell 0.8 has saved it. */
+    /** As format 1 of {@link SavedBooks} has it. */
     record Worded(Part part, Relief byNodes, Map<String, String> settings, int nodes, String sentence)
             implements Remedy {}
 }

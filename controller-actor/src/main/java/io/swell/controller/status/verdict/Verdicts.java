@@ -19,7 +19,7 @@ public final class Verdicts {
 
     private static final byte FORMAT = 1;
 
-    /** Begins the figures of {@link Follower#HPA}. They come last, where Swell 0.7 ignores them, so a rollout keeps the verdict. */
+    /** Begins the figures of {@link Follower#HPA}. They come last, and stored bytes may end before them. */
     private static final byte APPENDIX_FORMAT = 1;
 
     /** All are saved in one message. */

@@ -92,7 +92,7 @@ class AppliedDeploymentsTest {
         assertThat(judge(ECHO, max(9), 1).isChange()).isTrue();
     }
 
-    /** During a rolling update, an older version must not stop a deployment because of a key it does not know. */
+    /** A stored text may have a key that Swell has dropped since. */
     @Test
     void ignoresKeysOfLaterVersions() {
         make(judge(ECHO, max(7), 0));

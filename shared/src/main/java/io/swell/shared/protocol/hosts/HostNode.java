@@ -20,7 +20,6 @@ import java.util.Optional;
  * @param predecessor the last process at its address, if that ended abruptly; reported until a controller knows
  * @param ownWork names the program's own work that a sealed host waits for; it also counts as a request at risk
  * @param rejoinedFrom the host that ran in the same JVM until the cluster removed it
- * @param canReopen whether it is sealed, and a controller can lift that
  * @param lacksOwnWork whether some of the program's own work has ended for a seal, and could not begin again
  */
 public record HostNode(
@@ -35,7 +34,6 @@ public record HostNode(
         Optional<AbruptEnd> predecessor,
         Optional<String> ownWork,
         Optional<ProcessId> rejoinedFrom,
-        boolean canReopen,
         boolean lacksOwnWork) {
 
     private static final int LONGEST_OWN_WORK = 300;
@@ -72,7 +70,6 @@ public record HostNode(
                 predecessor,
                 ownWork,
                 Optional.empty(),
-                false,
                 false);
     }
 
@@ -122,7 +119,6 @@ public record HostNode(
                 found,
                 ownWork,
                 rejoinedFrom,
-                canReopen,
                 lacksOwnWork);
     }
 
@@ -139,12 +135,10 @@ public record HostNode(
                 predecessor,
                 ownWork,
                 former,
-                canReopen,
                 lacksOwnWork);
     }
 
-    /** Of a host whose seal can be lifted. */
-    public HostNode reopenable(boolean hasLostOwnWork) {
+    public HostNode withLacksOwnWork(boolean lacks) {
         return new HostNode(
                 pool,
                 id,
@@ -157,8 +151,7 @@ public record HostNode(
                 predecessor,
                 ownWork,
                 rejoinedFrom,
-                sealed,
-                hasLostOwnWork);
+                lacks);
     }
 
     /** See {@link HostHeap#leak}. */

@@ -129,7 +129,7 @@ public record HostUse(
      * @param measuredSlots what each replica takes with {@code max-ongoing-requests = auto}; 0 with a fixed number
      * @param waitingForPool of the calls, those that wait for a connection
      * @param actor empty unless the handler is an actor
-     * @param gate empty from a host of 0.11
+     * @param gate empty counts as {@link GateState#OPEN}
      * @param lacksThreads whether its actors' messages pass a default dispatcher that has no free thread, while the CPU has room
      */
     public record Share(

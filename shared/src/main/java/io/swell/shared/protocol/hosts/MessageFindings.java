@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param unwatched classes of messages whose replies Swell cannot see, each with the reason
  * @param unhandled the number of messages that the actors have left unhandled
  * @param unhandledClasses their classes
- * @param staying classes of messages that cannot reach another node, and so stay on their own; empty from a host of 0.11
+ * @param staying classes of messages that cannot reach another node, and so stay on their own
  * @param hadBroadcast whether an actor has got a broadcast
  */
 public record MessageFindings(

@@ -24,7 +24,6 @@ public final class PackedInput {
         this.buffer = buffer.slice(); // a slice is big-endian, as PackedOutput writes
     }
 
-    /** False where the sender's version has no further field. */
     public boolean hasMore() {
         return buffer.hasRemaining();
     }
@@ -86,16 +85,7 @@ public final class PackedInput {
     }
 
     Encoded encoded() {
-        return new Encoded((int) number(), text(), bytes(), (int) number(), list(this::bytes));
-    }
-
-    /** The fields of the next message. */
-    public PackedInput message() {
-        checked(Integer.BYTES);
-        int length = checked(buffer.getInt());
-        int start = buffer.position();
-        buffer.position(start + length);
-        return new PackedInput(buffer.slice(start, length));
+        return new Encoded((int) number(), text(), bytes(), list(this::bytes));
     }
 
     private int checked(long length) {

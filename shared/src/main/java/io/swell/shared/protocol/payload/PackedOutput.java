@@ -10,12 +10,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * Writes the fields of a message one after the other, without names. A number is a {@link Varint}; all else begins with its length.
- *
- * <p>A message can gain fields at its end, and only there: an older reader stops before them, and a newer one asks {@link
- * PackedInput#hasMore}.
- */
+/** Writes the fields of a message one after the other, without names. A number is a {@link Varint}; all else begins with its length. */
 public final class PackedOutput {
 
     private static final int LONGEST_NUMBER = 10;
@@ -73,7 +68,6 @@ public final class PackedOutput {
         number(value.serializerId());
         text(value.manifest());
         bytes(value.bytes());
-        number(value.reads());
         list(value.attachments(), this::bytes);
     }
 
@@ -83,13 +77,6 @@ public final class PackedOutput {
 
     public byte[] toBytes() {
         return Arrays.copyOf(buffer.array(), buffer.position());
-    }
-
-    /** Writes a whole message after its length in four bytes, so that a reader can skip the fields that it does not know. */
-    public void message(Runnable fields) {
-        int start = withRoom(Integer.BYTES).putInt(0).position();
-        fields.run();
-        buffer.putInt(start - Integer.BYTES, buffer.position() - start);
     }
 
     public void copyTo(ByteBuffer target) {

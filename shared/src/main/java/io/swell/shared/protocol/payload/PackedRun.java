@@ -20,7 +20,7 @@ public final class PackedRun implements MessageRun {
     /** The payload of so many messages from the front of a run. That of one is the message itself. */
     public record Front(Payload payload, int size) {}
 
-    /** Used in place of the id of an Akka serializer. Must never change, since each message contains it. */
+    /** Used in place of the id of an Akka serializer. */
     static final int IDENTIFIER = 7320;
 
     /** A run ends at this size, and a larger message travels alone. So a run needs no connection for large messages. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The payloads of a service's call and of its result in {@link WireFormat#PACKED}. Their values must be encoded already. */
 final class PackedServiceCalls {
 
-    /** Used in place of the id of an Akka serializer. Must never change, since each message contains it. */
+    /** Used in place of the id of an Akka serializer. */
     static final int IDENTIFIER = 7306;
 
     private static final String CALL = "call";

@@ -21,14 +21,12 @@ public final class Payload {
     /**
      * The bytes of a value, and their serializer.
      *
-     * @param reads always {@link WireFormat#READS_PACKED}, which nodes of 0.11 check
      * @param attachments files and large values, to which the bytes refer
      */
     public record Encoded(
             int serializerId,
             String manifest,
             byte[] bytes,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) int reads,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
             List<byte[]> attachments) {
@@ -37,7 +35,7 @@ public final class Payload {
         public Encoded {}
 
         public Encoded(int serializerId, String manifest, byte[] bytes) {
-            this(serializerId, manifest, bytes, WireFormat.READS_PACKED, List.of());
+            this(serializerId, manifest, bytes, List.of());
         }
     }
 
@@ -119,8 +117,8 @@ public final class Payload {
     /** The encoded payload with other {@link #arrays}. */
     public Payload withArrays(List<byte[]> arrays) {
         Encoded old = toWire();
-        return fromWire(new Encoded(
-                old.serializerId(), old.manifest(), arrays.getFirst(), old.reads(), arrays.subList(1, arrays.size())));
+        return fromWire(
+                new Encoded(old.serializerId(), old.manifest(), arrays.getFirst(), arrays.subList(1, arrays.size())));
     }
 
     /** Whether it is encoded with {@link Attachments}. */

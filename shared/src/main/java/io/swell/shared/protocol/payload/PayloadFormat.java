@@ -84,7 +84,7 @@ import scala.jdk.javaapi.CollectionConverters;
 @SuppressWarnings("ReferenceEquality") // identity is meant
 public final class PayloadFormat implements Extension {
 
-    /** Used in place of the id of an Akka serializer. Must never change, since each message contains it. */
+    /** Used in place of the id of an Akka serializer. */
     public static final int IDENTIFIER = 7302;
 
     /** What Jackson says of a class that it cannot create. */
@@ -393,7 +393,6 @@ public final class PayloadFormat implements Extension {
                         IDENTIFIER,
                         name(value),
                         Attachments.write(mapper.writerFor(Object.class), value, files),
-                        WireFormat.READS_PACKED,
                         files);
             }
             byte[] bytes = isOwn(value)

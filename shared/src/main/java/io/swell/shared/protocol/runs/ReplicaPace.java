@@ -15,7 +15,7 @@ import io.swell.shared.protocol.hosts.ServingState;
  * @param stuckInStash whether it is stuck only because its stash does not move. Its actor still receives, and a message may free it. A
  *     receipt between nodes lacks this
  * @param cap the most messages that may be open, by a written {@code max-ongoing-requests}; 0 for no limit
- * @param occupied whether a further message may have to wait long for its open work. Nodes of 0.11 ignore it
+ * @param occupied whether a further message may have to wait long for its open work
  */
 public record ReplicaPace(
         ServingState state,

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 /** Whether a type stands for a file, which HTTP can send without JSON around it. */
 public enum BinaryKind {
     NONE,
-    /** Bytes alone. They are Base64 unless the caller asks for bytes, since callers of older versions expect that. */
+    /** Bytes alone. They are Base64 unless the caller asks for bytes. */
     BYTES,
     /** Bytes with a media type. They are sent as they are unless the caller asks for JSON. */
     BLOB;

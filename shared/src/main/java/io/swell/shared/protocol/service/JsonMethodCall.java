@@ -3,10 +3,7 @@ package io.swell.shared.protocol.service;
 import io.swell.shared.protocol.JsonCall;
 import java.util.regex.Pattern;
 
-/**
- * A {@link JsonCall} for one method, answered with a {@link JsonCall.Reply}. It is a class of its own so that older replicas
- * refuse it: they would ignore a new field, and run their handler.
- */
+/** A {@link JsonCall} for one method, answered with a {@link JsonCall.Reply}. */
 public record JsonMethodCall(String method, JsonCall call) implements MethodCall, Declinable {
 
     /** The rule for names, as error messages state it. Names appear in logs and spans. */

@@ -80,7 +80,6 @@ class PackedLoadTest {
         assertThat(PackedLoad.EMPTY.unpacked().rows()).isZero();
     }
 
-    /** The bytes are those of the released version, which must be able to read them. */
     @Test
     void keepsTheOrderOfItsColumns() {
         LoadColumns columns = LoadColumns.ofSize(2);

@@ -105,7 +105,7 @@ class OperatorTextTest {
     @Test
     void theTroubleComesFirstThenTheAdviceThenTheSum() throws IOException {
         DeploymentView tax = new JsonMapper().findAndRegisterModules().readValue("""
-                {"name": "tax", "policy": "adaptive", "health": "degraded", "detail": "dead letters", "troubles": ["losses"], "hosts": [],
+                {"name": "tax", "policy": "adaptive", "health": "degraded", "detail": "dead letters", "troubles": ["losses"], "hosts": [], "unit": "message",
                  "observed": {"running": 2}, "decisions": [], "reason": "holds 2: the load needs 5 actors; sum: 4.5 busy",
                  "performance": {"answersPerSecond": 9, "diagnosis": "", "cpuAdvice": ""},
                  "remedies": {"cures": [{"current": true, "sentence": "raise max-replicas"}]}}

@@ -78,11 +78,6 @@ public record DeploymentView(
 
     public DeploymentView {
         Objects.requireNonNull(name); // absent if other software answers at that port
-        // absent in answers of version 0.1
-        explanation = Objects.requireNonNullElse(explanation, Explanation.unknown(reason));
-        // absent before version 0.10
-        troubles = Objects.requireNonNullElse(troubles, List.of());
-        unit = Objects.requireNonNullElse(unit, "request");
     }
 
     /** Whether status, doctor and page mark it. A bottleneck is harmless only while a goal is met. */
@@ -211,10 +206,6 @@ public record DeploymentView(
     /** A decision that was made. */
     public record Decision(
             String at, @Nullable Double desired, int before, int after, String sentence, Explanation explanation) {
-
-        public Decision {
-            explanation = Objects.requireNonNullElse(explanation, Explanation.unknown(sentence));
-        }
 
         private static Decision of(DecisionStatus status) {
             return new Decision(

@@ -28,7 +28,7 @@ public record DeploymentsView(
 
     public DeploymentsView {
         Objects.requireNonNull(deployments); // absent if other software answers at that port
-        differingNodes = Objects.requireNonNullElse(differingNodes, List.of()); // absent in answers of earlier versions
+        differingNodes = Objects.requireNonNullElse(differingNodes, List.of());
         indispensableNodes = Objects.requireNonNullElse(indispensableNodes, List.of());
         unknownDeployments = Objects.requireNonNullElse(unknownDeployments, List.of());
     }

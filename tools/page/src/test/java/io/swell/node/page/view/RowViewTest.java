@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentView.Observed;
+import io.swell.shared.protocol.ClusterStatus.Explanation;
 import io.swell.shared.protocol.ClusterStatus.Lateness;
 import io.swell.testsupport.RecordBuilder;
 import java.util.List;
@@ -23,6 +24,7 @@ class RowViewTest {
                 .with("observed", new Observed(3, 0, 0, 0, 0))
                 .with("hosts", List.of("a:1"))
                 .with("reason", "limited to 3 by max-replicas")
+                .with("explanation", Explanation.unknown("limited to 3 by max-replicas"))
                 .build();
         return RowView.of(deployment, 60, lateInHistory);
     }
