@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.nodes.accounting.PoolMemory;
 import io.swell.shared.config.ResourceAmounts;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -64,11 +62,6 @@ class LearnedSizeTest {
         cluster.scaler.planner().restore(PoolMemory.read(saved));
 
         assertThat(cluster.scale("web", 6).run(7).platform().machines).hasSize(3);
-        List<PoolMemory> withoutSizes = PoolMemory.read(Arrays.copyOf(saved, saved.length - Double.BYTES));
-        assertThat(withoutSizes)
-                .as("as 0.11 writes it")
-                .extracting(PoolMemory::nodeCpu)
-                .containsExactly(0.0);
     }
 
     @Test

@@ -216,6 +216,31 @@ class RedisQueueTest {
     }
 
     @Test
+    void continuesFromStoredRetriesAndDeadJobs() {
+        queue.take(3);
+        redis.xack("jobs", "workers", id(1));
+        redis.xadd(DEAD, StreamEntryID.NEW_ENTRY, Map.of("job", "1", "swell-id", "1-0", "swell-error", "no image"));
+        redis.xclaim(
+                "jobs",
+                "workers",
+                "swell-retry-1024",
+                0,
+                XClaimParams.xClaimParams().retryCount(1),
+                id(2));
+        redis.xclaim(
+                "jobs",
+                "workers",
+                "swell-retry-9000000000000",
+                0,
+                XClaimParams.xClaimParams().retryCount(1),
+                id(3));
+
+        assertThat(other.take(3)).extracting(StreamEntry::getID).containsExactly(id(2));
+        assertThat(other.retryDead()).isEqualTo(1);
+        assertThat(other.take(3)).extracting(StreamEntry::getID).containsExactly(id(1));
+    }
+
+    @Test
     void deadJobsRunAgainAndAreAddedAnewOnlyIfTheyAreGone() {
         RedisQueue once = closing(new RedisQueue(redis, "jobs", "workers", LEASE, 1));
         once.take(3).subList(0, 2).forEach(job -> once.failed(job, failure));

@@ -53,6 +53,25 @@ class ReplicaJournalTest {
     }
 
     @Test
+    void readsFormat1() throws IOException {
+        Files.writeString(folder.resolve("node----1--2551.replicas"), """
+                swell-replicas 1 -5 0
+                starts shop 1 a 1799457191167
+                runs shop 1 a 1799457191167
+                starts ocr 2 old 1799457191829
+                ended ocr 2 old 1799457191829
+                starts ocr 3 b 1799457200174
+                """);
+
+        AbruptEnd end = restart().previous().orElseThrow();
+
+        assertThat(end.process()).isEqualTo(FIRST);
+        assertThat(end.replicas())
+                .map(it -> it.deployment() + " " + it.version() + " " + it.starting())
+                .containsExactly("ocr b true", "shop a false");
+    }
+
+    @Test
     void aKillIsNoEvidenceAndIsReportedOnce() {
         runningShop();
 

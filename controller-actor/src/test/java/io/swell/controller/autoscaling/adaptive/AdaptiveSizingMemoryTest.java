@@ -97,6 +97,19 @@ class AdaptiveSizingMemoryTest {
     }
 
     @Test
+    void continuesFromFormat6() {
+        byte[] stored = Base64.getDecoder()
+                .decode(
+                        "0J5VfEMQxHk+v3zuP4AAAAAAAAA/f56TReNNI0M+uXhBlfUMQzvGfETT7vQ8TxCaAAAAAMHn6xA/LxX1AAAAAAAAAAAAAAAARJJgVA==");
+        AdaptiveSizing successor = fresh();
+
+        assertThat(successor.restore(stored)).isTrue();
+
+        assertThat(successor.startTime()).isEqualTo("a replica starts in 1 s");
+        assertThat(successor.save(successor.restoredHeadroom())).isEqualTo(stored);
+    }
+
+    @Test
     void refusesDamagedState() {
         byte[] learned = learned();
         for (int i = 0; i < learned.length; i++) {

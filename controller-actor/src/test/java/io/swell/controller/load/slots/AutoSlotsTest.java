@@ -9,6 +9,7 @@ import io.swell.controller.load.throughput.Window;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -257,7 +258,16 @@ class AutoSlotsTest {
     }
 
     @Test
-    void theStateOfAnEarlierVersionIsAllThePolicys() {
+    void readsFormat1() {
+        byte[] stored = HexFormat.of().parseHex("736c6f010000000a0000000a3de63239000102");
+
+        assertThat(AutoSlots.restore(slots(), stored)).containsExactly(1, 2);
+        assertThat(slots().present()).isEqualTo(10);
+        assertThat(slots().limit()).isEqualTo(SlotLimit.CONTENTION);
+    }
+
+    @Test
+    void aStateWithoutSlotsIsAllThePolicys() {
         byte[] saved = new AdaptiveSizing(0.5, 0.01, 5, 10, 1).save(1);
 
         assertThat(AutoSlots.restore(slots(), saved)).isEqualTo(saved);

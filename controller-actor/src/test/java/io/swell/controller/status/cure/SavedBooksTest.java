@@ -84,6 +84,19 @@ class SavedBooksTest {
     }
 
     @Test
+    void readsTheSecondFormat() throws IOException {
+        byte[] stored = Base64.getDecoder()
+                .decode(
+                        "AgAHcHJpY2VycwAAAC57ImNvbm5lY3Rpb25zT2ZOb2RlIjowLCJwZWFrcyI6W10sInJvdXRlcyI6e319AARzaG9wAAAAe3siY29u"
+                                + "bmVjdGlvbnNPZk5vZGUiOjAsInBlYWtzIjpbXSwicm91dGVzIjp7IkdFVCAvIjp7InNlY29uZHMiOjYuMTc1NUUtNSwibG9uZ2Vz"
+                                + "dFNlY29uZHMiOjYuMTMxMTlFLTQsInNsb3dTaW5jZU1pbGxpcyI6MH19fQAHbGVhcm5lZAAAAC57ImNvbm5lY3Rpb25zT2ZOb2Rl"
+                                + "IjowLCJwZWFrcyI6W10sInJvdXRlcyI6e319");
+
+        assertThat(read(stored).saved().routes())
+                .isEqualTo(Map.of("GET /", new UsualRoutes.Usual(6.1755E-5, 6.13119E-4, 0)));
+    }
+
+    @Test
     void refusesALaterFormatAndCutBytes() throws IOException {
         byte[] saved = SavedBooks.write(SavedBooks.read(FORMAT_1));
 

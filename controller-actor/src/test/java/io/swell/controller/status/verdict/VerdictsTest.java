@@ -16,6 +16,7 @@ import io.swell.shared.protocol.ServerStatus.Verdict;
 import io.swell.shared.protocol.ServerStatus.VerdictTotals;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -130,7 +131,7 @@ class VerdictsTest {
     }
 
     @Test
-    void continuesAVerdictOfVersion07AndSavesOneThatItCanRead() {
+    void continuesAVerdictWithoutFiguresForAnHpa() {
         ByteBuffer old = ByteBuffer.allocate(86).put((byte) 1).put((byte) 1);
         old.putChar((char) 4).put("shop".getBytes(UTF_8)).putChar((char) 2).putFloat(0.5f);
         old.putLong(10_000).putLong(0).putLong(9_000).putInt(1).putLong(0);
@@ -142,6 +143,19 @@ class VerdictsTest {
         second = 10;
         run(1, 3, 2, 1);
         assertThat(verdicts.takeChanged().orElseThrow()).startsWith(old.array());
+    }
+
+    @Test
+    void continuesAVerdictWithFiguresForAnHpa() {
+        byte[] stored = HexFormat.of()
+                .parseHex("0101000473686f7000023f000000" + "0000000000002710" + "0000000000000000" + "0000000000002328"
+                        + "00000001" + "0000000000000000"
+                        + "41100000" + "41d80000" + "41900000" + "42b40000" + "40400000" + "40a00000"
+                        + "000000000000000000000000"
+                        + "010002" + "41a80000" + "40800000");
+
+        assertThat(verdicts.restore(stored)).isTrue();
+        assertThat(totals()).isEqualTo(new VerdictTotals(9, 0, 0, 27, 18, 90, 3, 5, 21, 4));
     }
 
     @Test

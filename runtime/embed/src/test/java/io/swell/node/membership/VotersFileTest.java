@@ -47,6 +47,21 @@ class VotersFileTest {
     }
 
     @Test
+    void readsTheStoredFolders() {
+        Path stored = Path.of("src/test/resources/stored");
+        Profile caller = Profile.of(false, false, "");
+
+        assertThat(new VotersFile(stored.resolve("0.11/node-25610.voters"))
+                        .read("127.0.0.1:25610")
+                        .members())
+                .isEqualTo(Map.of("127.0.0.1:25611", caller));
+        assertThat(new VotersFile(stored.resolve("0.12/node-25612.voters"))
+                        .read("127.0.0.1:25612")
+                        .members())
+                .isEqualTo(Map.of("127.0.0.1:25613", caller));
+    }
+
+    @Test
     void readsTheOlderVersionsWithAddressesOfAkkaAndPekko() throws IOException {
         String voters = "akka://swell@node1:25520\npekko://swell@node2:25520\n";
         Path file = Files.writeString(folder.resolve("voters"), "swell-voters 1\n" + voters + "end\n");

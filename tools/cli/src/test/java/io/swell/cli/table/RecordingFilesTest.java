@@ -340,6 +340,19 @@ class RecordingFilesTest {
         assertThat(warnings).isEmpty();
     }
 
+    /** The bytes are those that version 0.12 wrote. */
+    @Test
+    void playsARecordingOfFormat4() throws IOException {
+        String written =
+                "U1dFTExSRUMEAAABi8/laAEAAAAAAAAABwAAAAAAAAAADS5ZVUIfvzGAJSBjeMHOyMCSmpyRzwABTAwL5L8wMzQcuq7PwszICABFCODe5uAAAAAAAAAD6A==";
+        Path host = Files.write(folder.resolve("old.rec"), Base64.getDecoder().decode(written));
+
+        var trace = play("lognormal:cv=0", record("caller.rec", START, second(0, ECHO, 10, 0.4)), host);
+
+        assertThat(trace.actor()).isEqualTo(new ActorUse(ActorUse.Kind.INNER_QUEUE, 3, 0.1, true, 1));
+        assertThat(trace.cpuWork()).isCloseTo(0.5, within(1e-9));
+    }
+
     @Test
     void takesAnActorsTimeFromItsHostSinceTheCallersIncludesTheStash() throws IOException {
         ActorUse actor = new ActorUse(ActorUse.Kind.INNER_QUEUE, 3, 0.1, true, 1);
