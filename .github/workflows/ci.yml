@@ -30,7 +30,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # the upgrade tests build the last release from the history
+          fetch-depth: 0 # .ci/old-examples takes the examples of the last release from the history
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:
