@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class DueTimer {
 
     /** Something may be due. Ignored unless it is from the latest timer. */
-    record Due(long atNanos) implements HandleCommand.Local {}
+    record Due(long atNanos) implements HandleActor.Own {}
 
     /** Longest delay, since Akka refuses delays of years. */
     private static final long LONGEST_DELAY_NANOS = Duration.ofDays(1).toNanos();

@@ -62,8 +62,23 @@ import org.jspecify.annotations.Nullable;
 @InternalApi
 public final class HandleActor extends AbstractBehavior<HandleCommand> {
 
+    /** The local messages of each handle. Those of the directory and of routers have interfaces of their own. */
+    sealed interface Own extends HandleCommand.Local
+            permits SlotFreed,
+                    StopAccepting,
+                    HandOver,
+                    PassOnBacklog,
+                    CountOpen,
+                    Close,
+                    Nested,
+                    EndWith,
+                    Outside,
+                    OwnerEnded,
+                    DueTimer.Due,
+                    RouterHandle.Open {}
+
     /** A slot may be free for this handle, which is first in the queue of its process. */
-    private enum SlotFreed implements HandleCommand.Local {
+    private enum SlotFreed implements Own {
         INSTANCE
     }
 
@@ -73,7 +88,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
      *
      * @param replicasRemain whether another node runs replicas; otherwise all handles refuse, and waiting requests fail at once
      */
-    public record StopAccepting(boolean replicasRemain, ActorRef<Done> replyTo) implements HandleCommand.Local {}
+    public record StopAccepting(boolean replicasRemain, ActorRef<Done> replyTo) implements Own {}
 
     /**
      * The process stops, so messages that would wait go to another node, or else into the mailboxes of replicas. Answered when none
@@ -81,39 +96,39 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
      *
      * @param patience for which those that wait now may still wait for slots
      */
-    public record HandOver(Duration patience, ActorRef<Done> replyTo) implements HandleCommand.Local {}
+    public record HandOver(Duration patience, ActorRef<Done> replyTo) implements Own {}
 
     /**
      * The process has begun to stop, and may be killed before its time is over. So a backlog goes to another node, now or as soon as there is one.
      *
      * @param orToMailboxes whether it goes into the mailboxes of replicas if no node takes it
      */
-    public record PassOnBacklog(boolean orToMailboxes) implements HandleCommand.Local {}
+    public record PassOnBacklog(boolean orToMailboxes) implements Own {}
 
     /** Asks how many calls and streams have been open for at least that time. */
     public record CountOpen(Duration age, boolean withStreams, boolean withMessages, ActorRef<Integer> replyTo)
-            implements HandleCommand.Local {}
+            implements Own {}
 
     /** The handle is no longer used: ends when every caller has been answered and all streams have ended. */
-    enum Close implements HandleCommand.Local {
+    enum Close implements Own {
         INSTANCE,
         /** All calls that were sent before have arrived. */
         CALLS_HAVE_ARRIVED
     }
 
     /** A call that another deployment makes. */
-    record Nested(HandleCommand.Call call, NestedCall nested) implements HandleCommand.Local {}
+    record Nested(HandleCommand.Call call, NestedCall nested) implements Own {}
 
     /** Names the owner of the handle, and the code to run when that actor has ended. */
-    record EndWith(ActorRef<?> owner, Runnable ending) implements HandleCommand.Local {}
+    record EndWith(ActorRef<?> owner, Runnable ending) implements Own {}
 
     /** A request that cannot become a call yet begins or ends to wait. */
-    enum Outside implements HandleCommand.Local {
+    enum Outside implements Own {
         BEGINS,
         ENDS
     }
 
-    private record OwnerEnded(Runnable ending) implements HandleCommand.Local {}
+    private record OwnerEnded(Runnable ending) implements Own {}
 
     /** Much longer than a call takes to arrive from a thread of this process. */
     private static final Duration ARRIVAL_TIME = Duration.ofMillis(100);
@@ -219,16 +234,33 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         if (router != null) {
             router.takeGathered(now);
         }
-        if (command instanceof HandleCommand.Call call) {
-            onCall(call, null, now);
-        } else if (command instanceof Nested inner) {
-            onCall(inner.call(), inner.nested(), now);
-        } else if (command instanceof Cancel cancel) {
-            if (cancel.ticket().note() instanceof Call call) {
-                dispatcher.cancel(call, now);
+        // Cases are tried in order, so the frequent ones come first.
+        switch (command) {
+            case HandleCommand.Call call -> onCall(call, null, now);
+            case RequestCompleted reply -> onCompleted(reply, now);
+            case RouterHandle.Command routed when router != null -> router.onCommand(routed, refusal(), now);
+            case Own own -> onOwn(own, now);
+            case SlotOffered offer -> dispatcher.slotOffered(offer.replica(), offer.othersWait(), now);
+            case RequestRefused reply -> {
+                HandleLog.refused(id, reply.replica(), reply.draining());
+                expect(reply.requestId(), replies.refused(reply, now));
             }
-        } else if (!onReply(command, now) && !onLocal(command, now)) {
-            return Behaviors.unhandled();
+            case RequestFailed reply -> {
+                HandleLog.handlerFailed(id, reply);
+                expect(reply.requestId(), replies.failed(reply, now));
+            }
+            case RequestUnknown reply -> expect(reply.requestId(), replies.unknown(reply, now));
+            case HandleCommand.PaceChanged changed -> replies.paceChanged(changed.replica(), changed.pace(), now);
+            case HandleCommand.KeepMessages keep -> replicaMessages.keep(keep);
+            case Cancel cancel -> {
+                if (cancel.ticket().note() instanceof Call call) {
+                    dispatcher.cancel(call, now);
+                }
+            }
+            case DirectoryNotice notice -> onNotice(notice, now);
+            case HandleCommand.Local _ -> {
+                return Behaviors.unhandled();
+            }
         }
         if (router != null) {
             router.advance(now);
@@ -287,82 +319,63 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         }
     }
 
-    private boolean onReply(HandleCommand command, long now) {
-        if (command instanceof RequestCompleted reply) {
-            if (reply.streaming()
-                    && !replies.isAwaited(reply.requestId())
-                    && replicaMessages.read(reply.response()) instanceof Completed unread) {
-                StreamReader.discard(unread.response(), getContext().getSystem());
-            }
-            expect(reply.requestId(), replies.completed(reply, () -> replicaMessages.read(reply.response()), now));
-        } else if (command instanceof RequestFailed reply) {
-            HandleLog.handlerFailed(id, reply);
-            expect(reply.requestId(), replies.failed(reply, now));
-        } else if (command instanceof RequestRefused reply) {
-            HandleLog.refused(id, reply.replica(), reply.draining());
-            expect(reply.requestId(), replies.refused(reply, now));
-        } else if (command instanceof RequestUnknown reply) {
-            expect(reply.requestId(), replies.unknown(reply, now));
-        } else if (command instanceof SlotOffered offer) {
-            dispatcher.slotOffered(offer.replica(), offer.othersWait(), now);
-        } else if (command instanceof HandleCommand.PaceChanged changed) {
-            replies.paceChanged(changed.replica(), changed.pace(), now);
-        } else if (command instanceof HandleCommand.KeepMessages keep) {
-            replicaMessages.keep(keep);
-        } else {
-            return false;
+    private void onCompleted(RequestCompleted reply, long now) {
+        if (reply.streaming()
+                && !replies.isAwaited(reply.requestId())
+                && replicaMessages.read(reply.response()) instanceof Completed unread) {
+            StreamReader.discard(unread.response(), getContext().getSystem());
         }
-        return true;
+        expect(reply.requestId(), replies.completed(reply, () -> replicaMessages.read(reply.response()), now));
     }
 
-    private boolean onLocal(HandleCommand command, long now) {
-        if (command instanceof RouterHandle.Open open) {
-            router = new RouterHandle(getContext(), ongoing, dispatcher, open);
-            hasOwner = open.traits().owner() != null;
-        } else if (router != null && command instanceof RouterHandle.Command routed) {
-            router.onCommand(routed, refusal(), now);
-        } else if (command instanceof HandOver order) {
-            if (router == null) {
-                order.replyTo().tell(Done.getInstance());
-            } else {
-                router.handOver(order);
+    private void onOwn(Own command, long now) {
+        switch (command) {
+            case Nested inner -> onCall(inner.call(), inner.nested(), now);
+            case SlotFreed _ -> dispatcher.dispatch(now);
+            case DueTimer.Due due -> onDue(due, now);
+            case Outside wait -> ongoing.waitsOutside(wait == Outside.BEGINS, now);
+            case RouterHandle.Open open -> {
+                router = new RouterHandle(getContext(), ongoing, dispatcher, open);
+                hasOwner = open.traits().owner() != null;
             }
-        } else if (command instanceof PassOnBacklog order) {
-            if (router != null) {
-                router.passOn(order);
+            case HandOver order -> {
+                if (router == null) {
+                    order.replyTo().tell(Done.getInstance());
+                } else {
+                    router.handOver(order);
+                }
             }
-        } else if (command instanceof RoutesChanged changed) {
-            onRoutesChanged(changed, now);
-        } else if (command instanceof ReplicaEnded ended) {
-            onReplicaEnded(ended, now);
-        } else if (command instanceof DirectoryNotice.ReplicasUnreachable) {
-            ongoing.retryUnreachable(now);
-            dispatcher.dispatch(now);
-        } else if (command instanceof DueTimer.Due due) {
-            onDue(due, now);
-        } else if (command instanceof StopAccepting stop) {
-            onStopAccepting(stop);
-        } else if (command instanceof CountOpen count) {
-            boolean counts = router == null || count.withMessages();
-            count.replyTo().tell(counts ? ongoing.openFor(count.age().toNanos(), count.withStreams(), now) : 0);
-        } else if (command == Close.INSTANCE) {
-            getContext().scheduleOnce(ARRIVAL_TIME, getContext().getSelf(), Close.CALLS_HAVE_ARRIVED);
-        } else if (command == Close.CALLS_HAVE_ARRIVED) {
-            closed = true;
-        } else if (command instanceof EndWith with) {
-            hasOwner = true;
-            getContext().unwatch(with.owner()); // Akka refuses a second message for an actor that is watched
-            getContext().watchWith(with.owner(), new OwnerEnded(with.ending()));
-        } else if (command instanceof OwnerEnded ended) {
-            ended.ending().run();
-        } else if (command instanceof Outside wait) {
-            ongoing.waitsOutside(wait == Outside.BEGINS, now);
-        } else if (command == SlotFreed.INSTANCE) {
-            dispatcher.dispatch(now);
-        } else {
-            return false;
+            case PassOnBacklog order -> {
+                if (router != null) {
+                    router.passOn(order);
+                }
+            }
+            case StopAccepting stop -> onStopAccepting(stop);
+            case CountOpen count -> {
+                boolean counts = router == null || count.withMessages();
+                count.replyTo().tell(counts ? ongoing.openFor(count.age().toNanos(), count.withStreams(), now) : 0);
+            }
+            case Close.INSTANCE ->
+                getContext().scheduleOnce(ARRIVAL_TIME, getContext().getSelf(), Close.CALLS_HAVE_ARRIVED);
+            case Close.CALLS_HAVE_ARRIVED -> closed = true;
+            case EndWith with -> {
+                hasOwner = true;
+                getContext().unwatch(with.owner()); // Akka refuses a second message for an actor that is watched
+                getContext().watchWith(with.owner(), new OwnerEnded(with.ending()));
+            }
+            case OwnerEnded ended -> ended.ending().run();
         }
-        return true;
+    }
+
+    private void onNotice(DirectoryNotice notice, long now) {
+        switch (notice) {
+            case RoutesChanged changed -> onRoutesChanged(changed, now);
+            case ReplicaEnded ended -> onReplicaEnded(ended, now);
+            case DirectoryNotice.ReplicasUnreachable _ -> {
+                ongoing.retryUnreachable(now);
+                dispatcher.dispatch(now);
+            }
+        }
     }
 
     private void expect(long requestId, boolean wasExpected) {

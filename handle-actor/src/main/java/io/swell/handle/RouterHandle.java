@@ -25,10 +25,18 @@ import org.jspecify.annotations.Nullable;
 /** The part of a {@link HandleActor} that only the handle of a {@link RouterGroup} has. It connects {@link MessageRouting} with Akka. */
 final class RouterHandle {
 
-    interface Command extends HandleCommand.Local {}
+    sealed interface Command extends HandleCommand.Local
+            permits MessageBatch,
+                    Finish,
+                    Undeliverable,
+                    CaughtUp,
+                    BacklogTransfer.Searched,
+                    BacklogTransfer.Confirmed,
+                    Listed,
+                    Signal {}
 
     /** The first message of the handle. Routers join and leave the set later. */
-    record Open(RouterGroup.Traits traits, Set<akka.actor.ActorRef> routers) implements HandleCommand.Local {}
+    record Open(RouterGroup.Traits traits, Set<akka.actor.ActorRef> routers) implements HandleActor.Own {}
 
     /** Asks to run the action once the router's earlier messages have ended. */
     record Finish(RoutedMessage.Source router, Runnable action) implements Command {}
@@ -94,24 +102,24 @@ final class RouterHandle {
 
     /** @param refusal why the handle takes no messages; empty if it does */
     void onCommand(Command command, Optional<RequestOutcome.Failure> refusal, long now) {
-        if (command instanceof MessageBatch batch) {
-            onBatch(batch, refusal, now);
-        } else if (command instanceof Finish finish) {
-            finish.router().afterLastMessage(finish.action());
-        } else if (command instanceof Undeliverable it) {
-            routing.fail(it.message(), it.why(), now);
-        } else if (command instanceof CaughtUp caughtUp) {
-            onCaughtUp(caughtUp.order());
-        } else if (transfer != null && command instanceof BacklogTransfer.Searched result) {
-            transfer.onSearched(result, now);
-        } else if (transfer != null && command instanceof BacklogTransfer.Confirmed taken) {
-            transfer.onConfirmed(taken, now);
-        } else if (command instanceof Listed listed) {
-            routing.shareWith(listed.routees());
-        } else if (command == Signal.PATIENCE_IS_OVER) {
-            isHandingOver = true;
-        } else if (command == Signal.TRY_AGAIN) {
-            triesAgain = false;
+        switch (command) {
+            case MessageBatch batch -> onBatch(batch, refusal, now);
+            case Finish finish -> finish.router().afterLastMessage(finish.action());
+            case Undeliverable it -> routing.fail(it.message(), it.why(), now);
+            case CaughtUp caughtUp -> onCaughtUp(caughtUp.order());
+            case BacklogTransfer.Searched result -> {
+                if (transfer != null) {
+                    transfer.onSearched(result, now);
+                }
+            }
+            case BacklogTransfer.Confirmed taken -> {
+                if (transfer != null) {
+                    transfer.onConfirmed(taken, now);
+                }
+            }
+            case Listed listed -> routing.shareWith(listed.routees());
+            case Signal.PATIENCE_IS_OVER -> isHandingOver = true;
+            case Signal.TRY_AGAIN -> triesAgain = false;
         }
     }
 

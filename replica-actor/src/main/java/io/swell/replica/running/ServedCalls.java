@@ -39,7 +39,9 @@ import org.jspecify.annotations.Nullable;
 /** Serves the calls of one replica: admits requests, runs the handler, and answers each exactly once, unless the JVM dies. */
 final class ServedCalls implements Work {
 
-    enum Signal implements ReplicaCommand.Local {
+    private sealed interface Own extends ReplicaCommand.Local {}
+
+    enum Signal implements Own {
         /** An answer that had to wait was sent. */
         ANSWER_SENT,
         HOLD_IS_OVER,
@@ -50,13 +52,13 @@ final class ServedCalls implements Work {
         AFTER_LONG_CALL
     }
 
-    private record RequestEnded(ActiveRequest request, Outcome outcome) implements ReplicaCommand.Local {}
+    private record RequestEnded(ActiveRequest request, Outcome outcome) implements Own {}
 
-    private record StreamEnded(ActorRef<Void> actor) implements ReplicaCommand.Local {}
+    private record StreamEnded(ActorRef<Void> actor) implements Own {}
 
-    private record StreamFailed(ActiveRequest request, Throwable failure) implements ReplicaCommand.Local {}
+    private record StreamFailed(ActiveRequest request, Throwable failure) implements Own {}
 
-    private record StreamCancelled(ActiveRequest request) implements ReplicaCommand.Local {}
+    private record StreamCancelled(ActiveRequest request) implements Own {}
 
     /** Connects the sender of a stream with its request. */
     private record StreamOwner(
@@ -177,55 +179,77 @@ final class ServedCalls implements Work {
 
     @Override
     public boolean receive(ReplicaCommand message) {
-        if (message instanceof Execute execute) {
-            admit(execute);
-            admitEarly(execute.replyTo());
-        } else if (message instanceof RequestEnded ended) {
-            end(ended.request(), ended.outcome());
-            useFreeSlots();
-        } else if (message instanceof Abandon order) {
-            if (!requests.abandon(order)) {
-                answers.doesNotHave(order);
+        switch (message) {
+            case Execute execute -> {
+                admit(execute);
+                admitEarly(execute.replyTo());
             }
-        } else if (message instanceof ReplicaCommand.Inquire question) {
-            if (actor != null && question.requestId() == 0) {
-                actor.answer(question, System.nanoTime());
-            } else if (!requests.contains(question.replyTo(), question.requestId())) {
-                door.answer(question);
-                admitEarly(question.replyTo());
+            case Own own -> onOwn(own);
+            case Abandon order -> {
+                if (!requests.abandon(order)) {
+                    answers.doesNotHave(order);
+                }
             }
-        } else if (message instanceof ReplicaCommand.MessagesStay stay) {
-            handler.noteStaying(stay.type());
-        } else if (message == MessageDoor.Signal.LINGERING_IS_OVER) {
-            door.close();
-        } else if (message instanceof StreamEnded stream) {
-            requests.streamEnded(stream.actor()).forEach(this::streamsEnded);
-            useFreeSlots();
-        } else if (message instanceof StreamFailed stream) {
-            answers.logFailure(stream.request().execute(), stream.failure());
-            stream.request().streamFailed(stream.failure());
-        } else if (message instanceof StreamCancelled stream) {
-            requests.streamCancelled(stream.request());
-            stream.request().ended(new CancellationException("the stream was cancelled"));
-        } else if (message instanceof DeclineSlot declined) {
-            line.decline(declined.handle());
-            useFreeSlots();
-        } else if (message == Signal.ANSWER_SENT) {
-            requests.answerSent();
-            useFreeSlots();
-        } else if (message == Signal.HOLD_IS_OVER || message == Signal.MORE_ALLOWED) {
-            followActor(System.nanoTime());
-            useFreeSlots();
-        } else if (message == Signal.AFTER_LONG_CALL) {
-            blockingCalls.markerArrived();
-        } else if (message == Signal.REVIEW) {
-            review(System.nanoTime());
+            case DeclineSlot declined -> {
+                line.decline(declined.handle());
+                useFreeSlots();
+            }
+            case ReplicaCommand.Inquire question -> onInquiry(question);
+            case ReplicaCommand.MessagesStay stay -> handler.noteStaying(stay.type());
+            case MessageDoor.Signal.LINGERING_IS_OVER -> door.close();
+            case ReplicaCommand.Local _ -> {} // of the replica's life
         }
         if (!isReviewPlanned && needsReview()) {
             isReviewPlanned = true;
             timers.startSingleTimer(Signal.REVIEW, REVIEW_INTERVAL);
         }
         return true;
+    }
+
+    private void onOwn(Own message) {
+        switch (message) {
+            case RequestEnded ended -> {
+                end(ended.request(), ended.outcome());
+                useFreeSlots();
+            }
+            case Signal signal -> onSignal(signal);
+            case StreamEnded stream -> {
+                requests.streamEnded(stream.actor()).forEach(this::streamsEnded);
+                useFreeSlots();
+            }
+            case StreamFailed stream -> {
+                answers.logFailure(stream.request().execute(), stream.failure());
+                stream.request().streamFailed(stream.failure());
+            }
+            case StreamCancelled stream -> {
+                requests.streamCancelled(stream.request());
+                stream.request().ended(new CancellationException("the stream was cancelled"));
+            }
+        }
+    }
+
+    private void onSignal(Signal signal) {
+        switch (signal) {
+            case ANSWER_SENT -> {
+                requests.answerSent();
+                useFreeSlots();
+            }
+            case HOLD_IS_OVER, MORE_ALLOWED -> {
+                followActor(System.nanoTime());
+                useFreeSlots();
+            }
+            case AFTER_LONG_CALL -> blockingCalls.markerArrived();
+            case REVIEW -> review(System.nanoTime());
+        }
+    }
+
+    private void onInquiry(ReplicaCommand.Inquire question) {
+        if (actor != null && question.requestId() == 0) {
+            actor.answer(question, System.nanoTime());
+        } else if (!requests.contains(question.replyTo(), question.requestId())) {
+            door.answer(question);
+            admitEarly(question.replyTo());
+        }
     }
 
     private boolean needsReview() {

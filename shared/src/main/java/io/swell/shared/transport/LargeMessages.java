@@ -3,8 +3,8 @@ package io.swell.shared.transport;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import io.swell.shared.protocol.LargeMessage;
 import io.swell.shared.protocol.LargeMessage.Declined;
@@ -29,13 +29,19 @@ final class LargeMessages {
 
     private static final Logger LOG = LoggerFactory.getLogger(LargeMessages.class);
 
+    private final Serialization serialization;
     private final OutgoingTransfers outgoing;
     private final IncomingTransfers incoming;
     private final ParkedReplies parked;
     private final Predicate<Address> isGone;
 
     private LargeMessages(
-            OutgoingTransfers outgoing, IncomingTransfers incoming, ParkedReplies parked, Predicate<Address> isGone) {
+            Serialization serialization,
+            OutgoingTransfers outgoing,
+            IncomingTransfers incoming,
+            ParkedReplies parked,
+            Predicate<Address> isGone) {
+        this.serialization = serialization;
         this.outgoing = outgoing;
         this.incoming = incoming;
         this.parked = parked;
@@ -49,16 +55,13 @@ final class LargeMessages {
             Predicate<Address> isGone) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             LargeMessages actor = new LargeMessages(
+                    SerializationExtension.get(context.getSystem()),
                     outgoing,
                     incoming.apply(context.getSelf().narrow()),
                     ParkedReplies.of(context.getSystem()),
                     isGone);
             return Behaviors.receiveMessage(message -> {
-                if (message instanceof LargeMessage.ReplyEnvelope envelope) {
-                    actor.onReply(envelope, context);
-                } else {
-                    actor.onMessage(message);
-                }
+                actor.receive(message);
                 if ((outgoing.bytes() > 0 || !actor.incoming.isEmpty() || !actor.parked.isEmpty())
                         && !timers.isTimerActive(Signal.TICK)) {
                     timers.startSingleTimer(Signal.TICK, IncomingTransfers.TICK);
@@ -68,46 +71,46 @@ final class LargeMessages {
         }));
     }
 
-    private void onReply(LargeMessage.ReplyEnvelope envelope, ActorContext<Object> context) {
-        incoming.end(envelope.id()).ifPresent(arrays -> {
-            Try<Object> reply = SerializationExtension.get(context.getSystem())
-                    .deserialize(arrays.getFirst(), ReplySerializer.IDENTIFIER, envelope.manifest());
-            if (reply.isFailure()) {
-                LOG.warn(
-                        "A large reply cannot be read: {}", reply.failed().get().getMessage());
-            } else {
-                onMessage(reply.get());
+    /** A reply that is sent ahead arrives as what its serializer has read, which is no {@link LargeMessage}. */
+    private void receive(Object message) {
+        switch (message) {
+            case LargeMessage large -> onMessage(large);
+            case ParkedReplies.Parked reply -> parked.park(reply);
+            case Signal.TICK -> {
+                outgoing.tick(isGone);
+                incoming.tick(isGone);
+                parked.tick();
             }
-        });
+            default -> {} // such as OFFERED, which only starts the timer
+        }
     }
 
-    private void onMessage(Object message) {
-        if (message instanceof LargeMessage.WithFiles files) {
-            onMessage(files.message());
-        } else if (message instanceof LargeMessage.Request request) {
-            request.replica().tell(request.execute());
-        } else if (message instanceof LargeMessage.Response response) {
-            response.handle().tell(response.completed());
-        } else if (message instanceof ParkedReplies.Parked reply) {
-            parked.park(reply);
-        } else if (message instanceof Offer offer) {
-            incoming.onOffer(offer);
-        } else if (message instanceof Piece piece) {
-            incoming.onPiece(piece);
-        } else if (message instanceof LargeMessage.RequestEnvelope envelope) {
-            incoming.end(envelope.id()).map(envelope.request()::withArrays).ifPresent(this::onMessage);
-        } else if (message instanceof LargeMessage.ResponseEnvelope envelope) {
-            incoming.end(envelope.id()).map(envelope.response()::withArrays).ifPresent(this::onMessage);
-        } else if (message instanceof Withdrawn withdrawn) {
-            incoming.end(withdrawn.id());
-        } else if (message instanceof Fetch fetch) {
-            outgoing.onFetch(fetch);
-        } else if (message instanceof Declined declined) {
-            outgoing.remove(declined.id()).ifPresent(it -> it.declined().accept(declined.why()));
-        } else if (message == Signal.TICK) {
-            outgoing.tick(isGone);
-            incoming.tick(isGone);
-            parked.tick();
+    private void onMessage(LargeMessage message) {
+        switch (message) {
+            case LargeMessage.Request request -> request.replica().tell(request.execute());
+            case LargeMessage.Response response -> response.handle().tell(response.completed());
+            case LargeMessage.WithFiles files -> onMessage(files.message());
+            case Piece piece -> incoming.onPiece(piece);
+            case Fetch fetch -> outgoing.onFetch(fetch);
+            case Offer offer -> incoming.onOffer(offer);
+            case LargeMessage.RequestEnvelope envelope ->
+                incoming.end(envelope.id()).map(envelope.request()::withArrays).ifPresent(this::onMessage);
+            case LargeMessage.ResponseEnvelope envelope ->
+                incoming.end(envelope.id()).map(envelope.response()::withArrays).ifPresent(this::onMessage);
+            case LargeMessage.ReplyEnvelope envelope ->
+                incoming.end(envelope.id()).ifPresent(arrays -> readReply(arrays.getFirst(), envelope.manifest()));
+            case Withdrawn withdrawn -> incoming.end(withdrawn.id());
+            case Declined declined ->
+                outgoing.remove(declined.id()).ifPresent(it -> it.declined().accept(declined.why()));
+        }
+    }
+
+    private void readReply(byte[] bytes, String manifest) {
+        Try<Object> reply = serialization.deserialize(bytes, ReplySerializer.IDENTIFIER, manifest);
+        if (reply.isFailure()) {
+            LOG.warn("A large reply cannot be read: {}", reply.failed().get().getMessage());
+        } else {
+            receive(reply.get());
         }
     }
 }
