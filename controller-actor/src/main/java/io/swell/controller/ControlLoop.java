@@ -167,40 +167,55 @@ public final class ControlLoop {
                     operation.getClass().getSimpleName(),
                     operation.replica(),
                     operation.host());
-            if (operation instanceof ReplicaOperation.Start start) {
-                DeploymentConfig config = state.specs()
-                        .config(start.replica().deployment(), start.template().version());
-                if (config != null) {
+            switch (operation) {
+                case ReplicaOperation.Start start -> {
+                    DeploymentConfig config = state.specs()
+                            .config(
+                                    start.replica().deployment(),
+                                    start.template().version());
+                    if (config != null) {
+                        channel.send(
+                                new HostCommand.StartReplica(
+                                        state.term(),
+                                        start.replica(),
+                                        DeployedSpecs.spec(config),
+                                        config.measuresSlots()
+                                                ? autoscaler
+                                                        .of(config.id())
+                                                        .slots()
+                                                        .atHosts()
+                                                : 0,
+                                        cycle.usualCallMicros(config.id(), nowMicros),
+                                        cycle.jobsPerCore(config.id())),
+                                host);
+                    }
+                }
+                case ReplicaOperation.Reconfigure order -> {
+                    DeploymentConfig config =
+                            state.specs().config(order.replica().deployment());
+                    if (config != null) {
+                        String version = DeployedSpecs.spec(config).version();
+                        channel.send(
+                                new HostCommand.ReconfigureReplica(
+                                        state.term(), order.replica(), version, config.handlerConfig()),
+                                host);
+                    }
+                }
+                case ReplicaOperation.Drain drain -> {
+                    DeploymentConfig config =
+                            state.specs().config(drain.replica().deployment());
+                    boolean awaitsCalls = config != null && config.drainAwaitsCalls();
                     channel.send(
-                            new HostCommand.StartReplica(
+                            new HostCommand.DrainReplica(
                                     state.term(),
-                                    start.replica(),
-                                    DeployedSpecs.spec(config),
-                                    config.measuresSlots()
-                                            ? autoscaler.of(config.id()).slots().atHosts()
-                                            : 0,
-                                    cycle.usualCallMicros(config.id(), nowMicros),
-                                    cycle.jobsPerCore(config.id())),
+                                    drain.replica(),
+                                    drain.withoutDeadline(),
+                                    awaitsCalls,
+                                    drain.reason()),
                             host);
                 }
-            } else if (operation instanceof ReplicaOperation.Reconfigure order) {
-                DeploymentConfig config = state.specs().config(order.replica().deployment());
-                if (config != null) {
-                    String version = DeployedSpecs.spec(config).version();
-                    channel.send(
-                            new HostCommand.ReconfigureReplica(
-                                    state.term(), order.replica(), version, config.handlerConfig()),
-                            host);
-                }
-            } else if (operation instanceof ReplicaOperation.Drain drain) {
-                DeploymentConfig config = state.specs().config(drain.replica().deployment());
-                boolean awaitsCalls = config != null && config.drainAwaitsCalls();
-                channel.send(
-                        new HostCommand.DrainReplica(
-                                state.term(), drain.replica(), drain.withoutDeadline(), awaitsCalls, drain.reason()),
-                        host);
-            } else if (operation instanceof ReplicaOperation.Stop stop) {
-                channel.send(new HostCommand.StopReplica(state.term(), stop.replica()), host);
+                case ReplicaOperation.Stop stop ->
+                    channel.send(new HostCommand.StopReplica(state.term(), stop.replica()), host);
             }
         }
 

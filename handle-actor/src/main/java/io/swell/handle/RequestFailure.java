@@ -34,18 +34,14 @@ public final class RequestFailure extends RuntimeException {
 
         /** The kind of failure. */
         public static Kind of(RequestOutcome.Failure failure) {
-            if (failure instanceof Rejected) {
-                return QUEUE_FULL;
-            } else if (failure instanceof Expired) {
-                return TIMEOUT;
-            } else if (failure instanceof Cancelled) {
-                return CANCELLED;
-            } else if (failure instanceof ReplicaDied) {
-                return REPLICA_LOST;
-            } else if (failure instanceof NotRunning) {
-                return NOT_RUNNING;
-            }
-            return HANDLER_FAILED;
+            return switch (failure) {
+                case Rejected _ -> QUEUE_FULL;
+                case Expired _ -> TIMEOUT;
+                case Cancelled _ -> CANCELLED;
+                case ReplicaDied _ -> REPLICA_LOST;
+                case NotRunning _ -> NOT_RUNNING;
+                case RequestOutcome.HandlerFailed _ -> HANDLER_FAILED;
+            };
         }
     }
 

@@ -59,22 +59,29 @@ final class RequestFailureSerializer extends SerializerWithStringManifest {
 
     private ObjectNode fieldsOf(Failure failure) {
         ObjectNode out = mapper().createObjectNode().put("begun", failure.begun());
-        if (failure instanceof Rejected it) {
-            out.put("deployment", it.deployment().name()).put("why", it.why()).put("limit", it.maxQueuedRequests());
-            it.retryAfter().ifPresent(time -> out.put("time", time.toString()));
-        } else if (failure instanceof Expired it) {
-            out.put("deployment", it.deployment().name()).put("why", it.why());
-            out.put("time", it.timeout().toString());
-        } else if (failure instanceof Cancelled it) {
-            out.put("deployment", it.deployment().name());
-        } else if (failure instanceof ReplicaDied it) {
-            out.put("deployment", it.replica().deployment().name());
-            out.put("replica", it.replica().suffix());
-        } else if (failure instanceof NotRunning it) {
-            out.put("deployment", it.deployment().name()).put("why", it.why());
-        } else if (failure instanceof HandlerFailed it) {
-            out.put("deployment", it.deployment().name()).put("why", it.error()).put("errorType", it.errorType());
-            it.cause().ifPresent(cause -> out.putPOJO("cause", describe(cause)));
+        switch (failure) {
+            case Rejected it -> {
+                out.put("deployment", it.deployment().name())
+                        .put("why", it.why())
+                        .put("limit", it.maxQueuedRequests());
+                it.retryAfter().ifPresent(time -> out.put("time", time.toString()));
+            }
+            case Expired it -> {
+                out.put("deployment", it.deployment().name()).put("why", it.why());
+                out.put("time", it.timeout().toString());
+            }
+            case Cancelled it -> out.put("deployment", it.deployment().name());
+            case ReplicaDied it -> {
+                out.put("deployment", it.replica().deployment().name());
+                out.put("replica", it.replica().suffix());
+            }
+            case NotRunning it -> out.put("deployment", it.deployment().name()).put("why", it.why());
+            case HandlerFailed it -> {
+                out.put("deployment", it.deployment().name())
+                        .put("why", it.error())
+                        .put("errorType", it.errorType());
+                it.cause().ifPresent(cause -> out.putPOJO("cause", describe(cause)));
+            }
         }
         return out;
     }

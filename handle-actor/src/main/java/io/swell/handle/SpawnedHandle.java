@@ -46,10 +46,10 @@ public final class SpawnedHandle<Req, Res> {
     }
 
     private Behavior<ActorHandle<Req, Res>> onMessage(ActorHandle<Req, Res> message) {
-        if (message instanceof ActorHandle.Call<Req, Res> call) {
-            send(call).whenComplete((response, error) -> call.replyTo().tell(reply(response, error)));
-        } else if (message instanceof ActorHandle.Cancel<Req, Res> cancel) {
-            cancel(cancel.requestId());
+        switch (message) {
+            case ActorHandle.Call<Req, Res> call ->
+                send(call).whenComplete((response, error) -> call.replyTo().tell(reply(response, error)));
+            case ActorHandle.Cancel<Req, Res> cancel -> cancel(cancel.requestId());
         }
         return Behaviors.same();
     }

@@ -110,16 +110,13 @@ public final class JsonClient implements AutoCloseable {
     }
 
     private static Reply replyOf(OutsideReply answer) {
-        if (answer instanceof OutsideReply.Result result) {
-            return new Returned(result.value().json());
-        } else if (answer instanceof JsonStream stream) {
-            return new Streaming(stream);
-        } else if (answer instanceof OutsideReply.ExpectedException thrown) {
-            return threwOf(thrown);
-        } else if (answer instanceof OutsideReply.WrongInput wrong) {
-            return new Refused(wrong.why());
-        }
-        return new UnknownMethod(((OutsideReply.NoSuchMethod) answer).why());
+        return switch (answer) {
+            case OutsideReply.Result result -> new Returned(result.value().json());
+            case JsonStream stream -> new Streaming(stream);
+            case OutsideReply.ExpectedException thrown -> threwOf(thrown);
+            case OutsideReply.WrongInput wrong -> new Refused(wrong.why());
+            case OutsideReply.NoSuchMethod unknown -> new UnknownMethod(unknown.why());
+        };
     }
 
     private static Threw threwOf(OutsideReply.ExpectedException thrown) {

@@ -91,18 +91,15 @@ record CureText(Diagnosis diagnosis, String unit, int target) {
                 .map(peak -> CLOCK.format(Instant.ofEpochMilli(peak.atMillis())))
                 .orElse("");
         String past = advice.isCurrent() ? "" : "at " + time + ", ";
-        if (remedy instanceof Remedy.LargerPools pools) {
-            return larger(pools, time);
-        } else if (remedy instanceof Remedy.UnprovenPool pool) {
-            return unproven(pool);
-        } else if (remedy instanceof Remedy.FullDatabase database) {
-            return past + database(database, advice.isCurrent());
-        } else if (remedy instanceof Remedy.Leak leak) {
-            return leak(leak);
-        } else if (remedy instanceof Remedy.LargerHeap heap) {
-            return past + larger(heap);
-        }
-        return remedy instanceof Remedy.Worded worded ? "as found at " + time + ": " + worded.sentence() : usual();
+        return switch (remedy) {
+            case Remedy.LargerPools pools -> larger(pools, time);
+            case Remedy.UnprovenPool pool -> unproven(pool);
+            case Remedy.FullDatabase database -> past + database(database, advice.isCurrent());
+            case Remedy.Leak leak -> leak(leak);
+            case Remedy.LargerHeap heap -> past + larger(heap);
+            case Remedy.Worded worded -> "as found at " + time + ": " + worded.sentence();
+            case Remedy.Usual _ -> usual();
+        };
     }
 
     private String larger(Remedy.LargerPools pools, String time) {

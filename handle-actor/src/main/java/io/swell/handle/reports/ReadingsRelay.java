@@ -96,31 +96,33 @@ public final class ReadingsRelay {
     }
 
     boolean note(Reading reading, long nowNanos) {
-        if (reading instanceof NoteOffer worker) {
-            readers.put(worker.offer().deployment().name(), worker.reader());
-            return pending.note(worker.offer(), nowNanos);
-        } else if (reading instanceof ServerRead server) {
-            return pending.note(server.use(), nowNanos);
-        } else if (reading instanceof HostRead host) {
-            return pending.note(host.part());
-        } else if (reading instanceof Awaited) {
-            return true;
-        } else if (reading instanceof PoolsRead pools) {
-            pending.note(pools.reading(), nowNanos);
-            return false;
-        } else if (reading instanceof NoteHoldUp held) {
-            pending.note(held.news());
-            return false;
-        } else if (reading instanceof NoteNeeds noted) {
-            return pending.note(noted.needs());
-        } else if (reading instanceof ErrorsRead errors) {
-            pending.note(errors.counts());
-            return false;
-        } else if (reading instanceof UnexplainedRead slow) {
-            pending.note(slow.found(), nowNanos);
-            return false;
-        }
-        return pending.note(((CanaryRead) reading).reading(), nowNanos);
+        return switch (reading) {
+            case NoteOffer worker -> {
+                readers.put(worker.offer().deployment().name(), worker.reader());
+                yield pending.note(worker.offer(), nowNanos);
+            }
+            case ServerRead server -> pending.note(server.use(), nowNanos);
+            case HostRead host -> pending.note(host.part());
+            case Awaited _ -> true;
+            case PoolsRead pools -> {
+                pending.note(pools.reading(), nowNanos);
+                yield false;
+            }
+            case NoteHoldUp held -> {
+                pending.note(held.news());
+                yield false;
+            }
+            case NoteNeeds noted -> pending.note(noted.needs());
+            case ErrorsRead errors -> {
+                pending.note(errors.counts());
+                yield false;
+            }
+            case UnexplainedRead slow -> {
+                pending.note(slow.found(), nowNanos);
+                yield false;
+            }
+            case CanaryRead canary -> pending.note(canary.reading(), nowNanos);
+        };
     }
 
     /** The readings that go with this part of a report. */

@@ -229,17 +229,16 @@ final class Exchange {
     }
 
     private void replied(Target target, OutsideReply reply) {
-        if (reply instanceof OutsideReply.Result result) {
-            responder.sendResult(result.value());
-        } else if (reply instanceof JsonStream elements) {
-            releaseBody();
-            stream = StreamResponse.start(elements, connection, responder, requestId);
-        } else if (reply instanceof OutsideReply.ExpectedException thrown) {
-            fail(Problem.of(thrown));
-        } else if (reply instanceof OutsideReply.WrongInput wrong) {
-            fail(Problem.refusal(wrong.status(), wrong.why()));
-        } else {
-            fail(Problem.refusal(404, target.deployment() + ": " + ((OutsideReply.NoSuchMethod) reply).why()));
+        switch (reply) {
+            case OutsideReply.Result result -> responder.sendResult(result.value());
+            case JsonStream elements -> {
+                releaseBody();
+                stream = StreamResponse.start(elements, connection, responder, requestId);
+            }
+            case OutsideReply.ExpectedException thrown -> fail(Problem.of(thrown));
+            case OutsideReply.WrongInput wrong -> fail(Problem.refusal(wrong.status(), wrong.why()));
+            case OutsideReply.NoSuchMethod unknown ->
+                fail(Problem.refusal(404, target.deployment() + ": " + unknown.why()));
         }
     }
 

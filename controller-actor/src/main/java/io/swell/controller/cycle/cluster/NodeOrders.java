@@ -137,28 +137,32 @@ public final class NodeOrders {
 
     public void send(NodeCommand command) {
         hasSent = true;
-        if (command instanceof NodeCommand.Call call) {
-            call.growTo().ifPresent(count -> log.info("Requesting nodes. pool={} size={}", call.pool(), count));
-            Term term = state.term();
-            Objects.requireNonNull(providers.get(call.pool()))
-                    .tell(new ProviderActor.Request(
-                            call,
-                            state.pools().config(call.pool()),
-                            answer -> controller.tell(new Answered(term, answer))));
-        } else if (command instanceof NodeCommand.Seal seal) {
-            ActorRef<HostCommand> host = state.hosts().host(seal.host());
-            if (host != null) {
-                host.tell(new HostCommand.SealHost(state.term(), seal.staysReady(), seal.reopens()));
+        switch (command) {
+            case NodeCommand.Call call -> {
+                call.growTo().ifPresent(count -> log.info("Requesting nodes. pool={} size={}", call.pool(), count));
+                Term term = state.term();
+                Objects.requireNonNull(providers.get(call.pool()))
+                        .tell(new ProviderActor.Request(
+                                call,
+                                state.pools().config(call.pool()),
+                                answer -> controller.tell(new Answered(term, answer))));
             }
-        } else if (command instanceof NodeCommand.Close close) {
-            log.info(
-                    "Closed a node; it is removed once it is empty. node={} moving={}",
-                    close.host().address(),
-                    close.destinations().keySet());
-        } else if (command instanceof NodeCommand.Open open) {
-            log.info(
-                    "Opened a closed node again, since its capacity is needed. node={}",
-                    open.host().address());
+            case NodeCommand.Seal seal -> {
+                ActorRef<HostCommand> host = state.hosts().host(seal.host());
+                if (host != null) {
+                    host.tell(new HostCommand.SealHost(state.term(), seal.staysReady(), seal.reopens()));
+                }
+            }
+            case NodeCommand.Close close -> {
+                log.info(
+                        "Closed a node; it is removed once it is empty. node={} moving={}",
+                        close.host().address(),
+                        close.destinations().keySet());
+            }
+            case NodeCommand.Open open ->
+                log.info(
+                        "Opened a closed node again, since its capacity is needed. node={}",
+                        open.host().address());
         }
     }
 

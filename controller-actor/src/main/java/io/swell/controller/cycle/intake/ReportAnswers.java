@@ -49,21 +49,27 @@ public final class ReportAnswers {
     public boolean add(PushMetrics message, Receipt receipt, long nowMicros) {
         MetricsReport report = message.report();
         updateExpected();
-        if (receipt instanceof Receipt.Held held) {
-            Duration wait = untilNext(report, nowMicros);
-            answers.add(new Answer(
-                    message.pusher(),
-                    new PusherCommand.ReportAcknowledged(term, held.sequence(), wait, backlogs.answer(report))));
-        } else if (receipt instanceof Receipt.BaseMissing missing) {
-            Duration wait = untilNext(report, nowMicros);
-            answers.add(new Answer(message.pusher(), new PusherCommand.SnapshotNeeded(term, missing.sequence(), wait)));
-        } else if (receipt instanceof Receipt.Unreadable unreadable) {
-            log.warn(
-                    "Ignored a load report that cannot be read; the process will send another. process={} sequence={}"
-                            + " rule={}",
-                    report.process(),
-                    report.sequence(),
-                    unreadable.why());
+        switch (receipt) {
+            case Receipt.Held held -> {
+                Duration wait = untilNext(report, nowMicros);
+                answers.add(new Answer(
+                        message.pusher(),
+                        new PusherCommand.ReportAcknowledged(term, held.sequence(), wait, backlogs.answer(report))));
+            }
+            case Receipt.BaseMissing missing -> {
+                Duration wait = untilNext(report, nowMicros);
+                answers.add(
+                        new Answer(message.pusher(), new PusherCommand.SnapshotNeeded(term, missing.sequence(), wait)));
+            }
+            case Receipt.Unreadable unreadable -> {
+                log.warn(
+                        "Ignored a load report that cannot be read; the process will send another. process={} sequence={}"
+                                + " rule={}",
+                        report.process(),
+                        report.sequence(),
+                        unreadable.why());
+            }
+            case Receipt.Partial _, Receipt.Outdated _, Receipt.Stranger _ -> {}
         }
         boolean mayWait = isInRound(report, nowMicros) && othersAreToCome(report, receipt);
         if (!mayWait) {

@@ -8,6 +8,7 @@ import io.swell.controller.fleet.deployments.ReplicaOperation.Stop;
 import io.swell.controller.fleet.hosts.Micros;
 import io.swell.controller.fleet.hosts.Replica;
 import io.swell.controller.fleet.hosts.ReplicaLife.Draining;
+import io.swell.controller.fleet.hosts.ReplicaLife.Running;
 import io.swell.controller.fleet.hosts.ReplicaLife.Starting;
 import io.swell.controller.fleet.hosts.ReplicaLife.Stopped;
 import java.util.ArrayList;
@@ -54,15 +55,18 @@ public final class OrderBook {
     }
 
     private void order(DeploymentState deployment, Replica replica) {
-        if (replica.life() instanceof Starting) {
-            starts.add(new Start(replica.id(), replica.host().id(), deployment.templateOf(replica.version())));
-        } else if (replica.life() instanceof Draining draining) {
-            boolean isSpread = draining.reason().equals(DrainReason.SPREAD.words(deployment));
-            boolean hasTime =
-                    draining.deadlineMicros() == Micros.NEVER && (replica.host().isRemovable() || isSpread);
-            drains.add(new Drain(replica.id(), replica.host().id(), draining.reason(), hasTime));
-        } else if (replica.life() instanceof Stopped stopped) {
-            stops.add(new Stop(replica.id(), replica.host().id(), stopped.reason()));
+        switch (replica.life()) {
+            case Starting _ ->
+                starts.add(new Start(replica.id(), replica.host().id(), deployment.templateOf(replica.version())));
+            case Draining draining -> {
+                boolean isSpread = draining.reason().equals(DrainReason.SPREAD.words(deployment));
+                boolean hasTime = draining.deadlineMicros() == Micros.NEVER
+                        && (replica.host().isRemovable() || isSpread);
+                drains.add(new Drain(replica.id(), replica.host().id(), draining.reason(), hasTime));
+            }
+            case Stopped stopped ->
+                stops.add(new Stop(replica.id(), replica.host().id(), stopped.reason()));
+            case Running _ -> {}
         }
     }
 

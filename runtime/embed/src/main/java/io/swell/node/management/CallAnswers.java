@@ -65,18 +65,16 @@ final class CallAnswers {
     private CallAnswers() {}
 
     static CallAnswer of(OutsideReply reply, boolean isExample) {
-        if (reply instanceof OutsideReply.Result result) {
-            return new CallAnswer(
-                    StatusCodes.OK, isExample ? result.value().json() : valueOf("response", result.value()));
-        } else if (reply instanceof JsonStream stream) {
-            return new CallAnswer(StatusCodes.OK, "", stream);
-        } else if (reply instanceof OutsideReply.ExpectedException thrown) {
-            return new CallAnswer(UNPROCESSABLE_CONTENT, threw(thrown));
-        }
-        String why = reply instanceof OutsideReply.WrongInput wrong
-                ? wrong.why()
-                : ((OutsideReply.NoSuchMethod) reply).why();
-        return new CallAnswer(StatusCodes.BAD_REQUEST, error(why).toString());
+        return switch (reply) {
+            case OutsideReply.Result result ->
+                new CallAnswer(StatusCodes.OK, isExample ? result.value().json() : valueOf("response", result.value()));
+            case JsonStream stream -> new CallAnswer(StatusCodes.OK, "", stream);
+            case OutsideReply.ExpectedException thrown -> new CallAnswer(UNPROCESSABLE_CONTENT, threw(thrown));
+            case OutsideReply.WrongInput wrong ->
+                new CallAnswer(StatusCodes.BAD_REQUEST, error(wrong.why()).toString());
+            case OutsideReply.NoSuchMethod unknown ->
+                new CallAnswer(StatusCodes.BAD_REQUEST, error(unknown.why()).toString());
+        };
     }
 
     static String failed(Throwable failure) {

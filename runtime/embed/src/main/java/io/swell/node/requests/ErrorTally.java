@@ -20,20 +20,21 @@ final class ErrorTally {
     private final Map<DeploymentId, ErrorCounts> counts = new ConcurrentHashMap<>();
 
     void count(DeploymentId deployment, RequestOutcome outcome, int requests) {
-        if (outcome instanceof RequestOutcome.Completed completed) {
-            if (completed.response() instanceof ServiceCall.Threw
-                    || (completed.response() instanceof JsonCall.Reply reply
-                            && !reply.thrown().isEmpty())) {
-                add(new ErrorCounts(deployment, 0, 0, 0, requests));
+        switch (outcome) {
+            case RequestOutcome.Completed completed -> {
+                if (completed.response() instanceof ServiceCall.Threw
+                        || (completed.response() instanceof JsonCall.Reply reply
+                                && !reply.thrown().isEmpty())) {
+                    add(new ErrorCounts(deployment, 0, 0, 0, requests));
+                }
             }
-        } else if (outcome instanceof RequestOutcome.Expired) {
-            add(new ErrorCounts(deployment, 0, requests, 0, 0));
-        } else if (outcome instanceof RequestOutcome.Cancelled
-                || (outcome instanceof RequestOutcome.HandlerFailed failed
-                        && failed.errorType().equals(ERROR_REPLY))) {
-            add(new ErrorCounts(deployment, 0, 0, requests, 0));
-        } else if (!(outcome instanceof RequestOutcome.Rejected)) {
-            add(new ErrorCounts(deployment, requests, 0, 0, 0));
+            case RequestOutcome.Rejected _ -> {}
+            case RequestOutcome.Expired _ -> add(new ErrorCounts(deployment, 0, requests, 0, 0));
+            case RequestOutcome.Cancelled _ -> add(new ErrorCounts(deployment, 0, 0, requests, 0));
+            case RequestOutcome.HandlerFailed failed
+            when failed.errorType().equals(ERROR_REPLY) -> add(new ErrorCounts(deployment, 0, 0, requests, 0));
+            case RequestOutcome.HandlerFailed _, RequestOutcome.ReplicaDied _, RequestOutcome.NotRunning _ ->
+                add(new ErrorCounts(deployment, requests, 0, 0, 0));
         }
     }
 
