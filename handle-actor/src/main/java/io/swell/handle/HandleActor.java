@@ -203,7 +203,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         this.settings = settings;
         this.pusher = pusher;
         this.nanoTime = nanoTime;
-        this.replicaMessages = new ReplicaMessages(context, id, nanoTime);
+        this.replicaMessages = new ReplicaMessages(context, id, pusher, nanoTime);
         this.timer = new DueTimer(context);
         this.ongoing =
                 new OngoingRequests(id.deployment(), meter, new CallReporter(id.deployment(), pusher, this::replicas));

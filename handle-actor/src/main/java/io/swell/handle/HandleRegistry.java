@@ -30,6 +30,11 @@ public interface HandleRegistry {
     /** Adds it to the next report. Must return at once. */
     default void heldUp(HoldUp news) {}
 
+    /** Whether this process has registered the deployment's code, and runs replicas. Must return at once. */
+    default boolean mayRun(DeploymentId deployment) {
+        return false;
+    }
+
     /** Has them reported, now if messages wait for the answer. Must return at once. */
     default void needs(RouterNeeds needs) {}
 

@@ -42,6 +42,7 @@ final class ReplicaMessages implements ReplicaSender {
     static final Duration NO_DEADLINE = Duration.ofDays(3_650);
 
     private final HandleId id;
+    private final HandleRegistry process;
     private final Serialization serialization;
     private final PayloadFormat format;
     private final PayloadChannel channel;
@@ -57,7 +58,8 @@ final class ReplicaMessages implements ReplicaSender {
     /** Null until there is one. */
     private @Nullable UnsendableClasses unsendable;
 
-    ReplicaMessages(ActorContext<HandleCommand> context, HandleId id, LongSupplier nanoTime) {
+    ReplicaMessages(ActorContext<HandleCommand> context, HandleId id, HandleRegistry process, LongSupplier nanoTime) {
+        this.process = process;
         this.id = id;
         this.nanoTime = nanoTime;
         this.serialization = SerializationExtension.get(context.getSystem());
@@ -174,11 +176,16 @@ final class ReplicaMessages implements ReplicaSender {
     }
 
     /**
-     * Whether a local actor could take the message instead. This process then has the actor's code, so a class that it does not declare is
+     * Whether a local actor could take the message instead, now or once it has started. This process then has the actor's code, so a class that it does not declare is
      * one that the others do not know.
      */
     private boolean mayStay(RoutedMessage message) {
-        return hasLocalReplica && !message.isBroadcast() && !(message.content() instanceof Payload);
+        return mayRunActorHere() && !message.isBroadcast() && !(message.content() instanceof Payload);
+    }
+
+    @Override
+    public boolean mayRunActorHere() {
+        return hasLocalReplica || process.mayRun(id.deployment());
     }
 
     private static boolean isLocal(ActorRef<ReplicaCommand> replica) {

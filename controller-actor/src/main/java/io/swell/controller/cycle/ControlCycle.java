@@ -6,6 +6,8 @@ import io.swell.controller.decision.Autoscaler;
 import io.swell.controller.decision.DeploymentScaler;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.controller.fleet.ReplicaFleet;
+import io.swell.controller.fleet.deployments.Homes;
+import io.swell.controller.load.DeploymentLoad;
 import io.swell.controller.nodes.NodeScaler;
 import io.swell.controller.status.cure.CureFinder;
 import io.swell.controller.status.diagnosis.Diagnoses;
@@ -145,6 +147,16 @@ public final class ControlCycle {
     public void take(ProcessId process, RouterNeeds needs, long nowMicros) {
         if (needs.hasBroadcast()) {
             holds.broadcastWaits(needs.deployment(), nowMicros);
+        }
+        if (needs.staying() != RouterNeeds.Staying.NONE) {
+            DeploymentLoad load = autoscaler.load().find(needs.deployment());
+            int messages = needs.stayingQueued();
+            double share = messages == 0 ? 0 : (double) messages / Math.max(messages, load == null ? 0 : load.queued());
+            fleet.noteHome(
+                    needs.deployment(),
+                    process,
+                    new Homes.Backlog(messages, share, needs.staying() == RouterNeeds.Staying.OVERDUE),
+                    nowMicros);
         }
     }
 

@@ -112,7 +112,9 @@ public record Decision(
 
     /** The decision to which this one only adds idle actors; itself if it adds none. */
     Decision withoutIdleActors() {
-        return overridden != null && reason.nodes == Nodes.NOT_FOR_IDLE ? overridden.decision() : this;
+        return overridden != null && reason.nodes == Nodes.NOT_FOR_IDLE
+                ? overridden.decision().withoutIdleActors()
+                : this;
     }
 
     public boolean changesTarget() {

@@ -86,6 +86,9 @@ public enum DecisionReason {
     SECOND_NODE(Course.OPEN, Nodes.NOT_FOR_IDLE, Limit.NONE),
     /** Fewer actors would do, but each node keeps the size of the pool that they replace. */
     POOL_SIZE(Course.OPEN, Nodes.NOT_FOR_IDLE, Limit.NONE),
+    /** Fewer actors would do, but nodes keep theirs for messages that cannot be sent. */
+    STAYING_MESSAGES(Course.OPEN, Nodes.NOT_FOR_IDLE, Limit.NONE),
+
     /** Fewer actors would do, but stopping the others would free nothing. */
     IDLE_ACTORS_STAY(Course.OPEN, Nodes.NOT_FOR_IDLE, Limit.NONE);
 

@@ -68,6 +68,12 @@ enum TargetRule {
         return replicas >= soFar.decision().target() ? Bound.hold(replicas, DecisionReason.FALLBACK) : null;
     }),
 
+    /** Nodes with messages that cannot be sent have their own actors. */
+    HOME_ACTORS(Sequel.IGNORED, (soFar, its) -> {
+        int idle = its.account().calls().states().counts().idleAtHome();
+        return idle == 0 ? null : floor(soFar.decision().target() + idle, DecisionReason.STAYING_MESSAGES, its);
+    }),
+
     /** A router keeps the idle actors that its {@link IdleTerms} allow. */
     IDLE_ACTORS(Sequel.IGNORED, (soFar, its) -> {
         ActorCounts actors = its.account().calls().states().counts();
@@ -75,7 +81,7 @@ enum TargetRule {
             return null;
         }
         IdleTerms terms =
-                IdleTerms.of(its.config(), actors.all()).beside(soFar.decision().target());
+                IdleTerms.of(its.config(), actors.all()).beside(soFar.decision().needed());
         int least = terms.floor(actors);
         return terms.keepsAll(actors) && actors.all() > least
                 ? floor(actors.all(), DecisionReason.IDLE_ACTORS_STAY, its)

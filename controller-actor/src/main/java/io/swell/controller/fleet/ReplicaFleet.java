@@ -5,6 +5,7 @@ import io.swell.controller.fleet.deployments.Attention;
 import io.swell.controller.fleet.deployments.DeploymentState;
 import io.swell.controller.fleet.deployments.FleetTiming;
 import io.swell.controller.fleet.deployments.Hang;
+import io.swell.controller.fleet.deployments.Homes;
 import io.swell.controller.fleet.deployments.Question;
 import io.swell.controller.fleet.deployments.ReplicaCounts;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
@@ -196,6 +197,15 @@ public final class ReplicaFleet {
     public void setIdleTerms(DeploymentId deployment, IdleTerms terms) {
         DeploymentState state = deployments.get(deployment);
         if (state != null && state.setIdleTerms(terms)) {
+            attention.touch(deployment);
+        }
+    }
+
+    /** Notes that a node has messages which only its own actors can take. */
+    public void noteHome(DeploymentId deployment, ProcessId node, Homes.Backlog backlog, long nowMicros) {
+        DeploymentState state = deployments.get(deployment);
+        if (state != null && state.isDeployed()) {
+            state.homes().note(node, backlog, nowMicros);
             attention.touch(deployment);
         }
     }
@@ -476,6 +486,7 @@ public final class ReplicaFleet {
         long next = orders.write(deployment, latestMicros);
         next = Math.min(next, deployment.inquiry().endsMicros(timing.orderTimeoutMicros()));
         next = Math.min(next, deployment.lacksHandlerMicros());
+        next = Math.min(next, deployment.homes().dueMicros());
         next = Math.min(next, RollingUpdate.nextStuckMicros(deployment, latestMicros));
         attention.schedule(deployment.id(), Math.min(next, deployment.hang().dueMicros()));
         if (spreading.isMoving(deployment.id()) && !deployment.isMoving() && deployment.isAtRest()) {

@@ -112,6 +112,14 @@ final class Backlog {
         return first != null && first.call().number() <= lastBroadcast;
     }
 
+    /** The waiting messages that only a local actor can take, with those that they hold up. */
+    int stayingQueued(long now) {
+        Attempt first = head();
+        boolean areAll = order.staying() >= StayingMessages.MOST_WAITING
+                || (first != null && staying.fill(first.call(), this::messages, now));
+        return order.staying() + (areAll ? size() + (first == null ? 0 : 1) : 0);
+    }
+
     /** Applies the limits of queue and memory to those of the newest messages that could not be sent at once. */
     void admit(List<RoutedMessage> newest, long now) {
         List<RoutedMessage> waiting = withdraw(newest);

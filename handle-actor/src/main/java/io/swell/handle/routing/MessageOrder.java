@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,6 +104,7 @@ final class MessageOrder {
 
     private final Map<ReplicaId, Track> tracks = new HashMap<>();
     private final Map<Call, Track> keepers = new HashMap<>();
+    private final NavigableSet<Attempt> homeless = new TreeSet<>(Comparator.comparingLong(MessageOrder::numberOf));
     private int staying;
 
     private static long numberOf(Attempt attempt) {
@@ -183,11 +185,32 @@ final class MessageOrder {
         return track != null && track.hasHadLaterThan(message);
     }
 
-    /** Makes a local replica the keeper of a waiting message, which goes to no other process from now on. */
-    void keepHere(Attempt waiting, ReplicaLoad replica, RequestOutcome.Failure why) {
+    /** Makes a local replica the keeper of a waiting message, which goes to no other process from now on. Without one, it is homeless. */
+    void keepHere(Attempt waiting, @Nullable ReplicaLoad replica, RequestOutcome.Failure why) {
         release(waiting);
         waiting.call().stayBecause(why);
-        keep(waiting, trackOf(replica));
+        if (replica == null) {
+            homeless.add(waiting);
+            countIfStaying(waiting.call(), 1);
+        } else {
+            keep(waiting, trackOf(replica));
+        }
+    }
+
+    /** The {@link StayingMessages} without a keeper, in order. A view. */
+    Collection<Attempt> homeless() {
+        return homeless;
+    }
+
+    /** Of the staying messages that are next at their keepers; 0 for none. */
+    long longestStayNanos(long nowNanos) {
+        return tracks.values().stream()
+                .filter(track -> !track.kept.isEmpty())
+                .map(track -> track.kept.first().call())
+                .filter(message -> message.whyItStays() != null)
+                .mapToLong(message -> message.ageNanos(nowNanos))
+                .max()
+                .orElse(0);
     }
 
     /** The number of {@link StayingMessages} that wait. */
@@ -197,8 +220,8 @@ final class MessageOrder {
 
     /** Those of them from this number on, the newest first. */
     List<Attempt> stayingFrom(long number) {
-        return tracks.values().stream()
-                .flatMap(track -> track.kept.descendingSet().stream().takeWhile(it -> numberOf(it) >= number))
+        return Stream.concat(Stream.of(homeless), tracks.values().stream().map(track -> track.kept))
+                .flatMap(kept -> kept.descendingSet().stream().takeWhile(it -> numberOf(it) >= number))
                 .filter(it -> it.call().whyItStays() != null)
                 .sorted(Comparator.comparingLong(MessageOrder::numberOf).reversed())
                 .toList();
@@ -274,6 +297,8 @@ final class MessageOrder {
         Track keeper = keepers.isEmpty() ? null : keepers.remove(attempt.call());
         if (keeper != null) {
             keeper.kept.remove(attempt);
+            countIfStaying(attempt.call(), -1);
+        } else if (!homeless.isEmpty() && attempt.call().whyItStays() != null && homeless.remove(attempt)) {
             countIfStaying(attempt.call(), -1);
         }
     }

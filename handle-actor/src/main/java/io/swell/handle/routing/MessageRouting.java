@@ -138,6 +138,7 @@ public final class MessageRouting {
     public void handOver() {
         isHandingOver = true;
         backlog.gate.openForGood();
+        backlog.staying.actorWait.nodeStops();
     }
 
     public boolean isHandingOver() {
@@ -191,6 +192,7 @@ public final class MessageRouting {
             backlog.moveUp(now);
             next = queue.next();
         }
+        backlog.staying.review(now);
         if (hasNewKeepers || ongoing.waiting() != before) {
             dispatcher.slotFreed(now);
         }
@@ -239,7 +241,7 @@ public final class MessageRouting {
                 force(waiting, keeper, now);
             }
         } else if (whyItStays != null) {
-            ongoing.fail(waiting, whyItStays, now);
+            backlog.staying.keeperEnded(waiting, whyItStays, now);
         } else if (waiting.call().addressee() != null) {
             String why = "replica " + keeper.replica() + " has ended before it got this broadcast";
             ongoing.fail(waiting, new NotRunning(ongoing.deployment, why), now);

@@ -113,6 +113,9 @@ final class ReplicaPicker {
     }
 
     private Pick pick() {
+        if (isHomeless()) {
+            return new WaitFor(List.of());
+        }
         Tried canary = running.tried();
         ReplicaLoad chosen = canary != null && canary.share().isDue() ? reserve(canary.replicas(), this::fits) : null;
         boolean isCanary = chosen != null;
@@ -155,6 +158,12 @@ final class ReplicaPicker {
             canary.share().given(isCanary);
         }
         return new Slot(chosen);
+    }
+
+    /** See {@link StayingMessages}. */
+    private boolean isHomeless() {
+        MessageOrder order = call.order();
+        return call.whyItStays() != null && order != null && order.keeperOf(call) == null;
     }
 
     /**

@@ -30,6 +30,9 @@ public interface ReplicaSender {
     /** Reports a message that cannot reach another process, and waits for this replica. */
     void stays(RoutedMessage message, ReplicaId keeper, String why);
 
+    /** Whether this process has registered the actor, and runs replicas. */
+    boolean mayRunActorHere();
+
     /** Asks a replica for the pace of its actor. */
     void askForPace(ReplicaId replica);
 

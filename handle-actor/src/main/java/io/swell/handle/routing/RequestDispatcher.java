@@ -209,6 +209,7 @@ public final class RequestDispatcher {
     private Step step(long now) {
         Backlog backlog = ongoing.backlog();
         if (backlog != null) {
+            backlog.staying.review(now);
             backlog.moveUp(now);
         }
         RunningReplicas replicas = ongoing.replicas();

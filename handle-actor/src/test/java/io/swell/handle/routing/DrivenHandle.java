@@ -40,6 +40,7 @@ class DrivenHandle implements ReplicaSender, CallListener {
     final List<Long> abandoned = new ArrayList<>();
     final List<CallEvent> events = new ArrayList<>();
     final List<RouterNeeds> needs = new ArrayList<>();
+    boolean mayRunActor = true;
 
     DrivenHandle() {
         this(SETTINGS);
@@ -103,6 +104,11 @@ class DrivenHandle implements ReplicaSender, CallListener {
 
     @Override
     public void stays(RoutedMessage message, ReplicaId keeper, String why) {}
+
+    @Override
+    public boolean mayRunActorHere() {
+        return mayRunActor;
+    }
 
     @Override
     public void askForPace(ReplicaId replica) {}

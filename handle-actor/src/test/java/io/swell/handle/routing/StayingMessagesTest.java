@@ -3,8 +3,11 @@ package io.swell.handle.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.load.RouterNeeds;
+import io.swell.shared.load.RouterNeeds.Staying;
 import io.swell.shared.probes.NodeState;
 import io.swell.shared.protocol.DirectoryCommand.RoutingLimits;
+import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.protocol.RequestOutcome.Failure;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
 import io.swell.shared.protocol.hosts.ServingState;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -47,15 +51,79 @@ class StayingMessagesTest {
     }
 
     @Test
-    void withoutALocalActorTheMessageFails() {
+    void theyWaitInOrderForAFirstLocalActorWhileOthersPass() {
         Story story = new Story(SLOW, far);
-        story.isUnsendable = number -> number == 0;
-
-        story.send(2);
+        story.isUnsendable = number -> number % 2 == 0;
+        story.send(6);
         story.finish(far);
+        assertThat(story.got(far)).containsExactly(1, 3, 5);
+        assertThat(story.needs.getLast()).isEqualTo(new RouterNeeds(Loads.ECHO, false, Staying.WITHOUT_ACTOR, 3));
+
+        story.isUnsendable = number -> true;
+        story.has(here, far).send(1);
+        story.finish(here);
+
+        assertThat(story.got(here)).containsExactly(0, 2, 4, 6);
+        story.assertIsEmpty();
+    }
+
+    @Test
+    void theyFailWithTheCauseIfTheNodeCannotGetAnActor() {
+        Map<String, Consumer<Story>> causes = Map.of(
+                "has not registered the actor", story -> story.mayRunActor = false,
+                "after a broadcast", story -> story.route(Loads.held(story.ongoing.replicas()), 0),
+                "this node stops", story -> story.routing.handOver(),
+                "for a minute", story -> story.pass(LocalActorWait.LONGEST_NANOS));
+        causes.forEach((words, event) -> {
+            Story story = new Story(SLOW, new ReplicaLoad(new ReplicaId(Loads.ECHO, "far"), "far"));
+            story.isUnsendable = number -> true;
+            story.send(2);
+            assertThat(story.failed).isEmpty();
+
+            event.accept(story);
+            story.pass(0);
+            story.send(1);
+
+            assertThat(story.failed).as(words).containsExactly(0, 1, 2);
+            assertThat(story.failures).hasSize(3).allMatch(it -> it.contains("has a thread") && it.contains(words));
+            story.assertIsEmpty();
+        });
+    }
+
+    @Test
+    void longAfterAWaitInVainTheyWaitAgain() {
+        Story story = new Story(SLOW, far);
+        story.isUnsendable = number -> true;
+        story.send(1);
+        story.pass(3 * LocalActorWait.LONGEST_NANOS);
+
+        story.send(1);
 
         assertThat(story.failed).containsExactly(0);
-        assertThat(story.got(far)).containsExactly(1);
+    }
+
+    @Test
+    void aBacklogOfThemIsReportedAlsoIfNoneWasEverEncoded() {
+        for (List<ReplicaLoad> actors : List.of(List.of(here, far), List.of(Loads.replica(1)))) {
+            Story story = new Story(SLOW, actors.toArray(ReplicaLoad[]::new));
+            story.isUnsendable = number -> true;
+            story.send(101);
+
+            story.pass(2 * NeedsReporter.OVERDUE_NANOS);
+
+            assertThat(story.needs.getLast()).isEqualTo(new RouterNeeds(Loads.ECHO, false, Staying.OVERDUE, 100));
+        }
+    }
+
+    @Test
+    void aBacklogThatCanTravelIsNotReported() {
+        Story story = new Story(SLOW, here);
+        story.isUnsendable = number -> number % 2 == 1;
+        story.send(100);
+
+        story.pass(2 * NeedsReporter.OVERDUE_NANOS);
+
+        assertThat(story.needs).isEmpty();
     }
 
     @Test
@@ -72,7 +140,7 @@ class StayingMessagesTest {
     }
 
     @Test
-    void theyFailWhenTheLastLocalActorHasEnded() {
+    void theyWaitForTheReplacementOfTheLastLocalActor() {
         Story story = new Story(SLOW, here, far);
         story.isUnsendable = number -> true;
         story.send(3);
@@ -82,7 +150,10 @@ class StayingMessagesTest {
         here.ends();
         story.routing.advance(0);
 
-        assertThat(story.failed).containsExactly(2);
+        ReplicaLoad next = Loads.replica(1);
+        story.has(next, far).finish(next);
+        assertThat(story.failed).isEmpty();
+        assertThat(story.got(next)).containsExactly(2);
     }
 
     @Test
@@ -187,6 +258,7 @@ class StayingMessagesTest {
 
         final List<Integer> failed = new ArrayList<>();
         final MessageRouting routing = new MessageRouting(dispatcher, Nanos.LONGEST, () -> CallContext.NONE);
+        final List<String> failures = new ArrayList<>();
         IntPredicate isUnsendable = number -> false;
         IntPredicate isUnreadable = number -> false;
         int count;
@@ -202,6 +274,24 @@ class StayingMessagesTest {
             route(Loads.table(3, List.of(replicas)), 0);
             for (ReplicaLoad replica : replicas) {
                 replies.paceChanged(replica.replica(), pace, 0);
+            }
+        }
+
+        Story has(ReplicaLoad... replicas) {
+            route(Loads.table(3, List.of(replicas)), now);
+            return this;
+        }
+
+        void pass(long nanos) {
+            now += nanos;
+            dispatcher.dispatch(now);
+            routing.advance(now);
+        }
+
+        @Override
+        public void answered(Call call, RequestOutcome outcome, long queuedNanos, long atReplicaNanos, long tookNanos) {
+            if (outcome instanceof Failure failure) {
+                failures.add(failure.message());
             }
         }
 

@@ -342,6 +342,11 @@ public final class ProcessParts implements HandleRegistry {
     }
 
     @Override
+    public boolean mayRun(DeploymentId deployment) {
+        return host.isPresent() && handlers.registered(deployment).isPresent();
+    }
+
+    @Override
     public void needs(RouterNeeds needs) {
         pusher.tell(new ReadingsRelay.NoteNeeds(needs));
     }

@@ -186,7 +186,7 @@ final class WireSamples {
                                 List.of(new EdgeUse(ECHO, new DeploymentId("stock"), 9, 8, 70_000, 6_000)),
                                 List.of(new ErrorCounts(ECHO, 4, 3, 2, 1)),
                                 List.of(new HoldUp(ECHO, true, 7_000)),
-                                List.of(new RouterNeeds(ECHO, true)))),
+                                List.of(new RouterNeeds(ECHO, true, RouterNeeds.Staying.OVERDUE, 12)))),
                 new ControllerCommand.SayGoodbye(PROCESS, Long.MAX_VALUE),
                 new ControllerCommand.TermRefused(new Term(3, -17)),
                 new ControllerCommand.HostReport(

@@ -46,6 +46,7 @@ public final class DeploymentState {
     private final Attention attention;
     private final StartBackoff backoff;
     private final Hang hang = new Hang();
+    private final Homes homes = new Homes();
     private final TrackRecord trackRecord = new TrackRecord();
     private final BusyInquiry inquiry = new BusyInquiry();
     private final Reconfiguration reconfiguration = new Reconfiguration();
@@ -130,6 +131,10 @@ public final class DeploymentState {
             holdAnew();
             attention.touchUnplaced();
         }
+    }
+
+    public Homes homes() {
+        return homes;
     }
 
     public Hang hang() {
@@ -292,19 +297,40 @@ public final class DeploymentState {
         attention.routingChanged(id);
     }
 
-    /** Decides which replicas are {@linkplain Replica#isPinned pinned}. */
+    /** {@linkplain Replica#isPinned Pins} all actors for broadcasts, and else those that its {@link Homes} want. */
     public void pin() {
-        replicas.forEach(replica -> replica.setPinned(replica.isServing() && broadcastHold != BroadcastHold.NONE));
+        Map<Host, Integer> kept = new HashMap<>();
+        for (Replica replica : homes.nodes().isEmpty() ? replicas : bestFirst()) {
+            boolean isPinned = replica.isServing()
+                    && (broadcastHold != BroadcastHold.NONE
+                            || (!homes.nodes().isEmpty()
+                                    && kept.merge(replica.host(), 1, Integer::sum)
+                                            <= homes.wanted(replica.host().id(), target())));
+            if (replica.isIdle() && isPinned != replica.isPinned()) {
+                attention.routingChanged(id);
+            }
+            replica.setPinned(isPinned);
+        }
     }
 
-    /** Of the replicas that are needed, those for which nodes may be added. A broadcast waits for no further node. */
+    private List<Replica> bestFirst() {
+        return replicas.stream()
+                .sorted(Comparator.comparing((Replica it) -> !isCurrent(it)).thenComparingLong(Replica::number))
+                .toList();
+    }
+
+    /** Of the replicas that are needed, those for which nodes may be added. A further node is of no use to a broadcast or to a home's backlog. */
     public int worthNodes(int needed) {
-        return broadcastHold == BroadcastHold.STARTING ? Math.min(needed, Math.max(1, placed())) : needed;
+        double share = broadcastHold == BroadcastHold.STARTING ? 0 : homes.mobileShare();
+        return share == 1 ? needed : Math.min(needed, Math.max(Math.max(1, placed()), (int) Math.ceil(needed * share)));
     }
 
     /** Marks an actor as idle, or as needed again. */
     public void setIdle(Replica replica, boolean isIdle) {
         replica.setIdle(isIdle);
+        if (replica.isPinned()) {
+            attention.routingChanged(id); // the autoscaler counts the idle actors of homes
+        }
         replica.hold(reservedBy(replica));
         if (isIdle) {
             mover = replica.equals(mover) ? null : mover;

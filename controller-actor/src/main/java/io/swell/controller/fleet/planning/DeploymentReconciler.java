@@ -142,6 +142,7 @@ public final class DeploymentReconciler {
 
     public void endUnwanted(DeploymentState deployment, long now) {
         deployment.backoff().advance(deployment.count(Replica::isStarting) > 0, now);
+        deployment.homes().advance(now);
         endOverdue(deployment, now);
         StuckDrains.review(deployment, timing.orderTimeoutMicros(), now);
         deployment.reconfiguration().observe(deployment, now);
@@ -218,7 +219,8 @@ public final class DeploymentReconciler {
             ReplicaTemplate template = deployment.template();
             boolean isFull = full.containsKey(HostChoice.Size.of(deployment))
                     && next.neighbours().equals(Neighbours.ORDINARY);
-            Optional<Host> host = (isFull ? Optional.<Host>empty() : next.placement.choose(nextDestination(deployment)))
+            Optional<Host> host = HomeActors.forMissing(deployment, hosts, now)
+                    .or(() -> isFull ? Optional.empty() : next.placement.choose(nextDestination(deployment)))
                     .or(() -> choice.lastResort(deployment, template, now));
             if (host.isEmpty()) {
                 giveWay(IdleActors.inTheWayOf(HostChoice.need(deployment, template, hosts), hosts), now);
@@ -257,12 +259,16 @@ public final class DeploymentReconciler {
         for (Optional<Host> host = ActorFloor.next(deployment, hosts, choice, now);
                 host.isPresent();
                 host = ActorFloor.next(deployment, hosts, choice, now)) {
-            Replica actor = newReplica(deployment, deployment.template(), host.get(), now);
-            actor.setIdle(true);
-            deployment.add(actor);
-            attention.touch(deployment.id());
+            startIdle(deployment, host.get(), now);
         }
         return !ActorFloor.lacking(deployment, hosts).isEmpty();
+    }
+
+    private void startIdle(DeploymentState deployment, Host host, long now) {
+        Replica actor = newReplica(deployment, deployment.template(), host, now);
+        actor.setIdle(true);
+        deployment.add(actor);
+        attention.touch(deployment.id());
     }
 
     private Situation situation(DeploymentState deployment, ReplicaTemplate template, long now) {
@@ -279,9 +285,21 @@ public final class DeploymentReconciler {
         destinations.remove(deployment.id());
         deployment.setWithoutHandler(isPlaced(deployment) && isWithoutHandler(deployment), now);
         if (isPlaced(deployment)) {
+            fillHomes(deployment, now);
             drainUnneeded(deployment, now);
             deployment.trial().ifPresent(trial -> meetTrial(deployment, trial, now));
         }
+    }
+
+    /** If an actor that was needed has given way, the next plan wakes the new one. */
+    private void fillHomes(DeploymentState deployment, long now) {
+        for (Optional<HomeActors.Start> start = HomeActors.next(deployment, hosts, now);
+                start.isPresent();
+                start = HomeActors.next(deployment, hosts, now)) {
+            retire(deployment, start.get().displaced(), DrainReason.FOR_HOME, now);
+            startIdle(deployment, start.get().home(), now);
+        }
+        deployment.pin();
     }
 
     /** Where a further replica would start; empty if none has room. */

@@ -17,6 +17,9 @@ enum DrainReason {
     BEYOND_BOUNDS,
     /** It is idle, and another replica needs its room. */
     GIVES_WAY,
+    /** The bounds allow no further actor, and a node needs one for messages that cannot leave it. */
+    FOR_HOME,
+
     /** Its host had all replicas, and one has started elsewhere. */
     SPREAD,
     SURPLUS_CANARY;
@@ -33,6 +36,8 @@ enum DrainReason {
                 "an operator, a schedule, a budget or max-replicas allows only "
                         + deployment.idleTerms().most();
             case GIVES_WAY -> "it is idle, and another replica needs its heap or what it has reserved";
+            case FOR_HOME ->
+                "another node needs an actor for messages that cannot be sent, and no further one is allowed";
             case SPREAD -> "its node had all replicas";
             case SURPLUS_CANARY -> "it is tried with fewer replicas";
         };

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  * <ul>
  *   <li>if the {@link IdleTerms} do not let it stay
  *   <li>if its node is closed, its version is replaced, or it hangs
- *   <li>to give its room to a replica that has found none
+ *   <li>to give its room to a replica that has found none, or its place to one of the {@link HomeActors}
  * </ul>
  */
 public final class IdleActors {
@@ -48,7 +48,8 @@ public final class IdleActors {
                         .mapToInt(there -> Math.min(there.size(), poolSize(there, actors)))
                         .sum(),
                 byHost.size(),
-                actors.stream().anyMatch(it -> it.routee().hasStopMessage()));
+                actors.stream().anyMatch(it -> it.routee().hasStopMessage()),
+                (int) actors.stream().filter(it -> it.isIdle() && it.isPinned()).count());
     }
 
     /** The actors that start or run on hosts that keep them. */
@@ -106,6 +107,7 @@ public final class IdleActors {
         HostNeed need = HostChoice.need(deployment, deployment.template(), hosts);
         List<Replica> best = new ArrayList<>(VictimOrder.rank(idle));
         Collections.reverse(best);
+        best.sort(Comparator.comparing(it -> !it.isPinned()));
         for (Replica actor : best) {
             if (missing > 0 && deployment.isCurrent(actor) && mayWake(actor, deployment, need)) {
                 deployment.setIdle(actor, false);
@@ -158,14 +160,17 @@ public final class IdleActors {
         List<Replica> ofFloor = new ArrayList<>();
         for (Replica actor :
                 VictimOrder.rank(select(deployment, it -> !it.host().isVacated()))) {
-            if (deployment.idleTerms().hasFloor() && ActorFloor.needs(actor, left)) {
+            if (actor.isPinned() || (deployment.idleTerms().hasFloor() && ActorFloor.needs(actor, left))) {
                 ofFloor.add(actor);
             } else if (!allStay || going.size() < excess) {
                 going.add(actor);
                 left.remove(actor);
             }
         }
-        ofFloor.stream().limit(Math.max(0, excess - going.size())).forEach(going::add);
+        ofFloor.stream()
+                .sorted(Comparator.comparing(Replica::isPinned))
+                .limit(Math.max(0, excess - going.size()))
+                .forEach(going::add);
         return going;
     }
 

@@ -5,9 +5,10 @@ package io.swell.controller.load.slots;
  *
  * @param ofPools those within the size of the pool that they replace on their node
  * @param nodes that have one
+ * @param idleAtHome idle ones that their node keeps for messages that cannot leave it
  */
-public record ActorCounts(int all, int ofPools, int nodes, boolean haveStopMessage) {
+public record ActorCounts(int all, int ofPools, int nodes, boolean haveStopMessage, int idleAtHome) {
 
     /** Of a deployment without routers. */
-    public static final ActorCounts NONE = new ActorCounts(0, 0, 0, false);
+    public static final ActorCounts NONE = new ActorCounts(0, 0, 0, false, 0);
 }

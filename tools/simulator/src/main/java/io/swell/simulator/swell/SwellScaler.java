@@ -130,7 +130,7 @@ final class SwellScaler extends MeteredCalls {
                         0,
                         0,
                         actor.hasWindow(),
-                        actor.hasWindow() ? new ActorCounts(pool.running(), 0, 1, false) : ActorCounts.NONE));
+                        actor.hasWindow() ? new ActorCounts(pool.running(), 0, 1, false, 0) : ActorCounts.NONE));
     }
 
     /** What {@code explain} says about a missed goal. */
