@@ -7,10 +7,11 @@ import io.swell.shared.input.InputLines;
 import io.swell.shared.text.Json;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * Passes steps to a dry run, line by line, and writes its answers. Each answer is written before the next line is read,
@@ -43,7 +44,8 @@ public final class DecisionLines {
      * @throws io.swell.shared.input.BadInput at the first line that breaks a rule; those before it have been answered
      */
     public void answerAll(InputStream in) throws IOException {
-        try (InputLines lines = new InputLines("stdin", new UnicodeReader(in), LONGEST_LINE)) {
+        try (InputLines lines =
+                new InputLines("stdin", new InputStreamReader(in, StandardCharsets.UTF_8.newDecoder()), LONGEST_LINE)) {
             for (@Nullable String line = lines.next(); line != null; line = lines.next()) {
                 if (!line.isBlank()) {
                     answer(lines, StepJson.parse(lines, line));
