@@ -61,7 +61,7 @@ public final class SlowStart {
         double weight = Math.min(WEIGHT, 2.0 / window); // or chance would keep halving a large window
         slowness = Math.min(MOST_SLOWNESS, slowness * Math.pow(ratio / slowness, weight));
         leastSlowness = Math.min(leastSlowness, slowness);
-        window = slowness <= KEEPS_UP ? Math.clamp(2 * concurrent, window, window + 1) : Math.max(1, window / 2);
+        window = slowness <= KEEPS_UP ? Math.clamp(2L * concurrent, window, window + 1) : Math.max(1, window / 2);
     }
 
     private void begin(long usualNanos) {
