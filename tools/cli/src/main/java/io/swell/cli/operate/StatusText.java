@@ -66,7 +66,7 @@ final class StatusText {
                 && !deployment.detail().contains(deployment.lateness().sentence())) {
             lines.add("last 20 s: " + deployment.lateness().sentence());
         }
-        if (deployment.failed() != null && deployment.failed() > 0) {
+        if (deployment.failed() > 0) {
             lines.add((hasActors(deployment) ? "failed or dead letters: " : "failed or refused: ") + deployment.failed()
                     + " since the controller started");
         }
@@ -176,7 +176,7 @@ final class StatusText {
                     isKnown ? each.ongoing() : "?",
                     isKnown ? each.queued() : "?",
                     age(each.oldestJobSeconds()),
-                    each.countDeadJobs(),
+                    each.deadJobs(),
                     desired(each.desired()),
                     each.advice().isEmpty() ? each.target() : "-",
                     isKnown ? observed.running() : "?",
@@ -184,7 +184,7 @@ final class StatusText {
                     observed.starting(),
                     observed.draining(),
                     observed.pending(),
-                    Boolean.TRUE.equals(each.fixed()) ? "-" : each.policy(),
+                    each.fixed() ? "-" : each.policy(),
                     order(each.order(), zone),
                     each.applied() == null
                             ? "file"

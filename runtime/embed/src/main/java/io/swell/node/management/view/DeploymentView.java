@@ -34,17 +34,17 @@ import org.jspecify.annotations.Nullable;
  * @param decisions remembered decisions, newest last; empty in a list of deployments
  * @param applied about the applied configuration; null if the configuration comes from a file
  * @param explanation the parts of {@code reason}
- * @param deadJobs jobs of a worker that were given up; null in answers of versions before 0.3
+ * @param deadJobs jobs of a worker that were given up
  * @param performance response time and bottleneck, as means of the last 20 s; null without requests in the last minute
- * @param fixed whether it has a fixed number of replicas; null in answers of versions before 0.3
+ * @param fixed whether it has a fixed number of replicas
  * @param server its nodes and its verdict; null unless it has {@code server = true}
  * @param oldestJobSeconds for how long the oldest waiting job has been due; null unless it is a worker whose waits are measured
  * @param lateness the late and the unexplained requests of the last 20 s; null without requests or {@code slo.wait}
  * @param remedies the cures for its waits, and the connections that it may open; null if there is nothing to say
- * @param failed requests that have failed or were refused under this controller, with routers' dead letters; null in answers of versions before 0.9
+ * @param failed requests that have failed or were refused under this controller, with routers' dead letters
  * @param unmeasured why Swell cannot tell how many jobs or messages miss {@code slo.wait}; null if it can
  * @param chain its callers and callees; null without any
- * @param troubles codes for why it is not healthy, the gravest first; empty in answers of versions before 0.10
+ * @param troubles codes for why it is not healthy, the gravest first
  * @param unit {@code request}, {@code job}, or {@code message} behind a router
  */
 public record DeploymentView(
@@ -63,14 +63,14 @@ public record DeploymentView(
         List<Decision> decisions,
         @Nullable Applied applied,
         Explanation explanation,
-        @Nullable Long deadJobs,
+        long deadJobs,
         @Nullable Performance performance,
-        @Nullable Boolean fixed,
+        boolean fixed,
         @Nullable ServerStatus server,
         @Nullable Long oldestJobSeconds,
         @Nullable Lateness lateness,
         @Nullable Remedies remedies,
-        @Nullable Long failed,
+        long failed,
         @Nullable String unmeasured,
         @Nullable ChainStatus chain,
         List<String> troubles,
@@ -143,11 +143,6 @@ public record DeploymentView(
                 ? ""
                 : server.nodes() + (server.nodes() == 1 ? " node runs" : " nodes run") + "; Swell would run "
                         + server.wanted();
-    }
-
-    /** {@code deadJobs}, or 0 if it is not known. */
-    public long countDeadJobs() {
-        return Objects.requireNonNullElse(deadJobs, 0L);
     }
 
     public static final String HEALTHY = "healthy";
