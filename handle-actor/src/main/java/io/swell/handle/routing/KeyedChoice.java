@@ -90,7 +90,7 @@ final class KeyedChoice {
         return (hash(key) >>> 11) * 0x1.0p-53;
     }
 
-    /** FNV-1a. It must not change, since processes of different versions have to agree. */
+    /** FNV-1a. All processes must compute the same value. */
     static long hash(String text) {
         long hash = 0xcbf29ce484222325L;
         for (int i = 0; i < text.length(); i++) {

@@ -159,7 +159,7 @@ public final class DeploymentText {
         return sound;
     }
 
-    /** Differences in order of key. A written default of {@code max-ongoing-requests} is none, since the texts of 0.9 leave it out. */
+    /** Differences in order of key. A written default of {@code max-ongoing-requests} is none, since a stored text may leave it out. */
     public static List<Difference> differences(DeploymentConfig before, DeploymentConfig after) {
         return differences(values(before), values(after));
     }

@@ -56,7 +56,7 @@ class AdaptiveSizingMemoryTest {
                 .isTrue();
     }
 
-    /** Version 0.6 wrote it after three hours with 5 % late requests, and a start of 20 s. Older formats are shorter. */
+    /** Format 4, after three hours with 5 % late requests, and a start of 20 s. Older formats are shorter. */
     @ParameterizedTest(name = "format {0}")
     @CsvSource({"4, 190", "3, 177", "2, 161"})
     void continuesFromOlderFormats(int format, int length) {

@@ -21,7 +21,6 @@ class SavedBooksTest {
     private static final DeploymentId SHOP = new DeploymentId("shop");
     private static final long AT = 1_800_000_000_000L;
 
-    /** Written by Swell 0.8. */
     private static final byte[] FORMAT_1 = Base64.getDecoder()
             .decode(
                     "AQAEc2hvcAAAAAoAAAABAAAAAQAEc2l6ZQACNDAAE2l0cyBjb25uZWN0aW9uIHBvb2wABkxJS0VMWQAAAAEAHldpdGggc2l6ZTogNDAsIDEgbm9kZSB3b3VsZCBkbwAEc2l6ZQAAAApAOQAAAAAAAAAAAaMYXFAA");

@@ -313,7 +313,6 @@ class RecordingFilesTest {
                 .hasMessage("--service must have a mean for a trace without service times, was: none");
     }
 
-    /** The bytes are those that version 0.1 wrote. */
     @Test
     void playsAndContinuesARecordingOfFormat1() throws IOException {
         String written = "U1dFTExSRUMBAAABi8/laAAAAAAAAAAABwAAAAAAAAAA1L5I40IVrK0VCRJjeMHOyMCSmpyRz8nKyHzgvIoGAA==";
@@ -326,7 +325,6 @@ class RecordingFilesTest {
         assertThat(warnings).isEmpty();
     }
 
-    /** The bytes are those that version 0.9 wrote. */
     @Test
     void playsAndContinuesARecordingOfFormat3() throws IOException {
         String written =

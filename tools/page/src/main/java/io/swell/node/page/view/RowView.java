@@ -80,7 +80,7 @@ public record RowView(
                 problem.isEmpty()
                         ? advice(deployment)
                                 + warming(deployment.observed().warming())
-                                + dead(deployment.countDeadJobs())
+                                + dead(deployment.deadJobs())
                                 + deployment.explanation().summary()
                         : problem,
                 deployment.server() != null,
