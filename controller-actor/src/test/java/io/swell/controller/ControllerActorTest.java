@@ -110,7 +110,7 @@ class ControllerActorTest {
 
         cluster.push(controller, cluster.queued(1, MetricsReport.SNAPSHOT, 0));
 
-        cluster.pusher.expectMessage(new ReportAcknowledged(term, 1, INTERVAL));
+        cluster.pusher.expectMessage(new ReportAcknowledged(term, 1, INTERVAL, Optional.empty()));
     }
 
     @Test
@@ -132,7 +132,7 @@ class ControllerActorTest {
         cluster.push(controller, stranger);
         cluster.push(controller, cluster.queued(2, MetricsReport.SNAPSHOT, 0));
 
-        cluster.pusher.expectMessage(new ReportAcknowledged(term, 2, INTERVAL));
+        cluster.pusher.expectMessage(new ReportAcknowledged(term, 2, INTERVAL, Optional.empty()));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.swell.shared.protocol.PusherCommand.ReportAcknowledged;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.columns.LoadColumns;
 import io.swell.shared.protocol.columns.PackedLoad;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +42,7 @@ class RefusedReportsTest {
                 });
         cluster.push(controller, cluster.queued(2, MetricsReport.SNAPSHOT, 3));
 
-        cluster.pusher.expectMessage(new ReportAcknowledged(term, 2, INTERVAL));
+        cluster.pusher.expectMessage(new ReportAcknowledged(term, 2, INTERVAL, Optional.empty()));
         ClusterStatus status = cluster.status(controller);
         assertThat(status.messages().refusedEntries()).isEqualTo(2);
         assertThat(status.deployments().get(0).queued()).isEqualTo(3);
@@ -62,7 +63,7 @@ class RefusedReportsTest {
                     return null;
                 });
 
-        cluster.pusher.expectMessage(new ReportAcknowledged(term, 1, INTERVAL));
+        cluster.pusher.expectMessage(new ReportAcknowledged(term, 1, INTERVAL, Optional.empty()));
         ClusterStatus status = cluster.status(controller);
         assertThat(status.messages().refusedEntries()).isEqualTo(1);
         assertThat(status.deployments().get(0).queued()).isEqualTo(2);

@@ -21,6 +21,7 @@ import io.swell.shared.protocol.PusherCommand.ReportAcknowledged;
 import io.swell.shared.protocol.PusherCommand.SnapshotNeeded;
 import io.swell.shared.protocol.Readings;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -174,6 +175,6 @@ class ReportAnswersTest {
     }
 
     private static ReportAcknowledged acknowledged(long sequence, long waitMicros) {
-        return new ReportAcknowledged(TERM, sequence, Duration.ofNanos(1_000 * waitMicros));
+        return new ReportAcknowledged(TERM, sequence, Duration.ofNanos(1_000 * waitMicros), Optional.empty());
     }
 }

@@ -49,7 +49,7 @@ final class EmulatedNode {
     }
 
     HostNode toReport() {
-        return new HostNode(FleetPlan.POOL, process.address(), false, false, 0)
+        return new HostNode(FleetPlan.POOL, process.address(), false, false, 0, /* zone= */ "")
                 .with(Optional.of(HEAP).filter(_ -> plan.takesTurns()), Optional.empty());
     }
 

@@ -24,6 +24,7 @@ import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.columns.LoadColumns;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -301,7 +302,8 @@ class MetricsPusherActorTest {
         process.pass(1_000);
         MetricsReport report = process.nextReport();
 
-        process.pusher.tell(new ReportAcknowledged(new Term(1, 9), report.sequence(), Duration.ofMillis(1)));
+        process.pusher.tell(
+                new ReportAcknowledged(new Term(1, 9), report.sequence(), Duration.ofMillis(1), Optional.empty()));
         process.pusher.tell(new SnapshotNeeded(new Term(1, 9), report.sequence(), Duration.ofMillis(1)));
 
         process.pass(1_499);

@@ -25,6 +25,7 @@ import io.swell.testsupport.ManualClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A pusher whose controller is a probe. Its first report is due after 500 ms; time is manual. */
 final class PusherFixture implements AutoCloseable {
@@ -139,7 +140,7 @@ final class PusherFixture implements AutoCloseable {
     }
 
     void acknowledge(MetricsReport report, Duration nextInterval) {
-        pusher.tell(new ReportAcknowledged(TERM, report.sequence(), nextInterval));
+        pusher.tell(new ReportAcknowledged(TERM, report.sequence(), nextInterval, Optional.empty()));
         letPusherCatchUp();
     }
 

@@ -73,13 +73,13 @@ final class ReplicaHostPoolTest {
         fixture.host.tell(new HostCommand.DrainReplica(HostFixture.TERM, A, true, false, /* reason= */ ""));
         HostReport report = fixture.awaitPhases(Map.of(A, DRAINING));
         fixture.acknowledge(report);
-        assertThat(report.node()).contains(new HostNode("general", "pod-1", false, true, 1));
+        assertThat(report.node()).contains(new HostNode("general", "pod-1", false, true, 1, /* zone= */ ""));
         return job;
     }
 
     @Test
     void anEmptyHostSealsItselfAndStartsNothingAfterwards() {
-        assertThat(seal().node()).contains(new HostNode("general", "pod-1", true, false, 0));
+        assertThat(seal().node()).contains(new HostNode("general", "pod-1", true, false, 0, /* zone= */ ""));
 
         fixture.start(A);
 
@@ -93,11 +93,12 @@ final class ReplicaHostPoolTest {
         fixture.acknowledge(fixture.nextReport());
         HostReport sealed = seal();
         fixture.acknowledge(sealed);
-        assertThat(sealed.node()).contains(new HostNode("general", "pod-1", true, false, 2));
+        assertThat(sealed.node()).contains(new HostNode("general", "pod-1", true, false, 2, /* zone= */ ""));
 
         fixture.host.tell(new ReplicaHostActor.CallsInTransit(0));
 
-        assertThat(fixture.nextReport().node()).contains(new HostNode("general", "pod-1", true, false, 0));
+        assertThat(fixture.nextReport().node())
+                .contains(new HostNode("general", "pod-1", true, false, 0, /* zone= */ ""));
     }
 
     @Test
@@ -114,7 +115,8 @@ final class ReplicaHostPoolTest {
         export.countDown();
         work.finish().toCompletableFuture().join();
         fixture.host.tell(new ReplicaHostActor.CallsInTransit(0));
-        assertThat(fixture.nextReport().node()).contains(new HostNode("general", "pod-1", true, false, 0));
+        assertThat(fixture.nextReport().node())
+                .contains(new HostNode("general", "pod-1", true, false, 0, /* zone= */ ""));
     }
 
     @Test
@@ -180,7 +182,7 @@ final class ReplicaHostPoolTest {
         work.add(new OwnWork.Part(() -> "the export", () -> {}));
         fixture.running(A);
 
-        assertThat(seal().node()).contains(new HostNode("general", "pod-1", false, false, 0));
+        assertThat(seal().node()).contains(new HostNode("general", "pod-1", false, false, 0, /* zone= */ ""));
         assertThat(work.unfinished()).contains("the export");
     }
 
@@ -192,7 +194,7 @@ final class ReplicaHostPoolTest {
         }));
         work.finish().toCompletableFuture().join();
 
-        assertThat(seal().node()).contains(new HostNode("general", "pod-1", true, false, 0));
+        assertThat(seal().node()).contains(new HostNode("general", "pod-1", true, false, 0, /* zone= */ ""));
     }
 
     @Test

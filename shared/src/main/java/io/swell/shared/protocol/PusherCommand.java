@@ -1,6 +1,5 @@
 package io.swell.shared.protocol;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swell.shared.annotation.InternalApi;
 import java.time.Duration;
@@ -20,16 +19,7 @@ public sealed interface PusherCommand {
             long sequence,
             Duration nextInterval,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<BacklogChanges> backlogs)
-            implements PusherCommand, WireMessage {
-
-        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-        public ReportAcknowledged {}
-
-        /** Without changes to backlogs. */
-        public ReportAcknowledged(Term term, long sequence, Duration nextInterval) {
-            this(term, sequence, nextInterval, Optional.empty());
-        }
-    }
+            implements PusherCommand, WireMessage {}
 
     /** The controller does not have the report's base: requests a snapshot. */
     record SnapshotNeeded(Term term, long sequence, Duration nextInterval) implements PusherCommand, WireMessage {}

@@ -74,7 +74,7 @@ final class ModelCloud {
                 .filter(node -> node.host.isInPool)
                 .map(node -> new HostState(
                         node.process,
-                        new HostNode(CONFIG.name(), node.host.name, false, false, 0),
+                        new HostNode(CONFIG.name(), node.host.name, false, false, 0, /* zone= */ ""),
                         HostKind.PLAIN,
                         1,
                         Phase.OPEN,

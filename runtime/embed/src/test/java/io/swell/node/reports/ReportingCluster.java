@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -239,7 +240,9 @@ final class ReportingCluster {
                 .as("refused entries of a repeat")
                 .isEmpty();
         if (receipt instanceof Receipt.Held held) {
-            reply(process, new ReportAcknowledged(receiver.term(), held.sequence(), Duration.ofSeconds(1)));
+            reply(
+                    process,
+                    new ReportAcknowledged(receiver.term(), held.sequence(), Duration.ofSeconds(1), Optional.empty()));
         } else if (receipt instanceof Receipt.BaseMissing missing) {
             reply(process, new SnapshotNeeded(receiver.term(), missing.sequence(), Duration.ofSeconds(1)));
         }

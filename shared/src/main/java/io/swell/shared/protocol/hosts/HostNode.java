@@ -39,7 +39,7 @@ public record HostNode(
     private static final int LONGEST_OWN_WORK = 300;
 
     /** Of a node in no pool. */
-    public static final HostNode OUTSIDE = new HostNode("", "", false, false, 0);
+    public static final HostNode OUTSIDE = new HostNode("", "", false, false, 0, /* zone= */ "");
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public HostNode {
@@ -99,11 +99,6 @@ public record HostNode(
     public HostNode(
             String pool, String id, boolean sealed, boolean drainsWithoutDeadline, int requestsAtRisk, String zone) {
         this(pool, id, sealed, drainsWithoutDeadline, requestsAtRisk, zone, false);
-    }
-
-    /** Of a node in no zone. */
-    public HostNode(String pool, String id, boolean sealed, boolean drainsWithoutDeadline, int requestsAtRisk) {
-        this(pool, id, sealed, drainsWithoutDeadline, requestsAtRisk, "");
     }
 
     public HostNode with(Optional<HostHeap> measured, Optional<AbruptEnd> found) {
