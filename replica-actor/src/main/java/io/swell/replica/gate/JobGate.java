@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * cores  Long jobs get a core each, or as many share one as the controller says. A young job counts as long until it is seen
  *        to wait or ends, unless its {@link JobKind} is known to be quick.
- * heap   What the jobs are expected to hold must fit into the {@link HeapRoom}.
+ * heap   What the jobs are expected to hold must fit into the {@link HeapRoom}. While that is not known, a pool has its {@link FirstJobs}.
  * </pre>
  *
  * Threads are sampled when a request arrives or waits. Thread-safe. Times are in nanoseconds.
@@ -43,7 +43,13 @@ public final class JobGate {
     }
 
     /** A replica that has refused a request, which has been waiting since then. */
-    private record Waiter(Runnable wake, JobKind kind, long sinceNanos) {}
+    private record Waiter(
+            Runnable wake, JobKind kind, @Nullable FirstJobs pool, long sinceNanos) {
+
+        boolean hasRoomInPool() {
+            return pool == null || pool.hasRoom(kind, wake);
+        }
+    }
 
     /** A job is no endless loop before it has used this CPU time, however short {@code longest-job} is. */
     private static final Duration LEAST_ENDLESS = Duration.ofMinutes(1);
@@ -123,22 +129,32 @@ public final class JobGate {
      *
      * @param kindName its method, or the class of its message
      * @param follows whether it will wait behind another job for the same thread, as in an actor's mailbox
+     * @param pool null unless the replica replaces a routee of a pool
      * @param wake stands for the replica; it runs under the gate's lock
      */
     public synchronized @Nullable GatedJob tryBegin(
-            String kindName, boolean follows, long waitedNanos, Runnable wake, long nowNanos) {
+            String kindName,
+            boolean follows,
+            @Nullable FirstJobs pool,
+            long waitedNanos,
+            Runnable wake,
+            long nowNanos) {
         JobKind kind = kindOf(kindName);
         lookIfDue(nowNanos);
         long sinceNanos = nowNanos - waitedNanos;
         if (!waiters.isEmpty()) {
             waiters.remove(wake);
         }
-        if (!hasRoom(kind, follows, nowNanos) || givesWay(sinceNanos, nowNanos)) {
-            waiters.put(wake, new Waiter(wake, kind, sinceNanos));
+        boolean isPoolFull = node.mayLimit && pool != null && !pool.hasRoom(kind, wake);
+        if (isPoolFull || !hasRoom(kind, follows, nowNanos) || givesWay(sinceNanos, nowNanos)) {
+            waiters.put(wake, new Waiter(wake, kind, pool, sinceNanos));
             planLook(SOON_NANOS);
             return null;
         }
         GatedJob job = begin(kindName, follows, nowNanos);
+        if (pool != null) {
+            pool.add(job, wake);
+        }
         wake(2, nowNanos);
         return job;
     }
@@ -248,6 +264,7 @@ public final class JobGate {
     private @Nullable Waiter firstWithRoom(long nowNanos) {
         Map<JobKind, Boolean> haveRoom = new HashMap<>();
         return waiters.values().stream()
+                .filter(Waiter::hasRoomInPool)
                 .filter(each -> haveRoom.computeIfAbsent(each.kind(), kind -> hasRoom(kind, false, nowNanos)))
                 .min(Comparator.comparingLong(each -> each.sinceNanos() - nowNanos))
                 .orElse(null);

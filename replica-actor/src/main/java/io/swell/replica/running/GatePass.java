@@ -35,7 +35,7 @@ final class GatePass {
             return null;
         }
         long waitedNanos = TimeUnit.MICROSECONDS.toNanos(execute.waitedMicros());
-        GatedJob job = gate.tryBegin(kindOf(execute), follows(), waitedNanos, wake, nowNanos);
+        GatedJob job = gate.tryBegin(kindOf(execute), follows(), gauge.firstJobs(), waitedNanos, wake, nowNanos);
         wasRefused = job == null;
         latest = job == null ? latest : job;
         return job;

@@ -1,5 +1,6 @@
 package io.swell.replica.running;
 
+import io.swell.replica.gate.FirstJobs;
 import io.swell.replica.gate.JobGate;
 import io.swell.replica.pace.ActorPace;
 import io.swell.replica.pace.ReplicaState;
@@ -11,6 +12,7 @@ import io.swell.shared.balancing.NodeLoads;
 import io.swell.shared.protocol.hosts.RouteeTraits;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -46,6 +48,7 @@ public final class RequestGauge {
 
     private volatile @Nullable ChildActors children;
     private volatile @Nullable JobGate gate;
+    private volatile AtomicReference<@Nullable FirstJobs> pool = new AtomicReference<>();
     private volatile long expectedNanos;
     private volatile int ongoing;
     private volatile int setAside;
@@ -138,6 +141,18 @@ public final class RequestGauge {
     /** For the host, before the replica starts: another replica of this JVM runs the same code. */
     public void learnWith(RequestGauge sibling) {
         pace = sibling.pace;
+        pool = sibling.pool;
+    }
+
+    /** For a replica of a pool, before its first request. The replicas that learn together count as one pool. */
+    private void joinPool(int size) {
+        pool.compareAndSet(null, new FirstJobs(size));
+    }
+
+    /** Null unless the replica replaces a routee of a pool. */
+    @Nullable
+    FirstJobs firstJobs() {
+        return pool.get();
     }
 
     /** For the host, before the replica starts: how long the deployment's calls usually take; 0 if that is not known. */
@@ -226,6 +241,9 @@ public final class RequestGauge {
         isActor = handler.asActor() != null;
         routee = handler.routeeTraits();
         isOfRouters = handler.isRoutee();
+        if (routee.poolSize() > 0) {
+            joinPool(routee.poolSize());
+        }
     }
 
     /** Whether {@code max-ongoing-requests} caps its actor's window. The default of 5 does not for routers. */

@@ -50,7 +50,7 @@ final class JobGateTest {
         }
 
         boolean begins(String kind, Activity what, long mib, long waitedMillis) {
-            GatedJob begun = own.tryBegin(kind, false, waitedMillis * MILLI, this, now);
+            GatedJob begun = own.tryBegin(kind, false, pool, waitedMillis * MILLI, this, now);
             if (begun != null) {
                 job = begun;
                 on(() -> begun.entered(now));
@@ -120,6 +120,7 @@ final class JobGateTest {
     private NodeProbe.Heap heap = new NodeProbe.Heap(1, new Collected(40 * MIB, false), 40 * MIB);
     private final JobGate.Node node = new JobGate.Node(new Probe(), true);
     private JobGate gate = new JobGate(node);
+    private @Nullable FirstJobs pool;
 
     @AfterEach
     void stopThreads() {
@@ -151,6 +152,33 @@ final class JobGateTest {
             }
         }
         return begun;
+    }
+
+    @Test
+    void aPoolRunsNoMoreJobsOfANewKindThanItHadActors() {
+        cores = 16;
+        pool = new FirstJobs(3);
+        List<Replica> first = batch(10, "download", Activity.WAITS, 0);
+        pass(2_000);
+
+        assertThat(first).hasSize(3);
+        assertThat(batch(10, "download", Activity.WAITS, 0)).isEmpty();
+
+        first.getFirst().ends();
+
+        assertThat(replicas.values()).anyMatch(it -> it.wakes > 0);
+        assertThat(batch(10, "download", Activity.WAITS, 0)).hasSize(10);
+        assertThat(batch(10, "render", Activity.WAITS, 0)).hasSize(3);
+    }
+
+    @Test
+    void eachPoolHasItsOwnFirstJobs() {
+        cores = 16;
+        pool = new FirstJobs(2);
+        assertThat(batch(5, "download", Activity.WAITS, 0)).hasSize(2);
+
+        pool = new FirstJobs(3);
+        assertThat(batch(5, "download", Activity.WAITS, 0)).hasSize(3);
     }
 
     private List<Replica> computing(int requests) {
