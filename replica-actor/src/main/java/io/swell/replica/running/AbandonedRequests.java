@@ -101,9 +101,13 @@ public final class AbandonedRequests {
         }
     }
 
-    /** The replica ended all its requests and accepts no more. */
-    void endedAll() {
+    /** The replica ended all its requests and accepts no more. A timer would keep it on the heap for up to a day. */
+    synchronized void endedAll() {
         running.clear();
+        if (cancelTimer != null) {
+            cancelTimer.run();
+            cancelTimer = null;
+        }
     }
 
     /** Whether abandoned requests require a replacement of the replica, and it has no other requests. */
