@@ -160,7 +160,8 @@ class ControllerMailboxTest {
                 List.of(),
                 SYSTEM.ignoreRef(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     private static HostMetrics metrics(long sequence) {

@@ -23,6 +23,7 @@ import io.swell.handle.routing.WaitingMemory;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.HandleSettings;
 import io.swell.shared.id.HandleId;
+import io.swell.shared.id.ReplicaId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.DirectoryCommand;
 import io.swell.shared.protocol.HandleCommand;
@@ -42,7 +43,9 @@ import io.swell.shared.transport.StreamReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +68,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     /** The local messages of each handle. Those of the directory and of routers have interfaces of their own. */
     sealed interface Own extends HandleCommand.Local
             permits SlotFreed,
+                    AwaitLocalPool,
+                    LocalPoolHandle.Open,
+                    LocalPoolHandle.Command,
                     StopAccepting,
                     HandOver,
                     PassOnBacklog,
@@ -105,6 +111,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
      */
     public record PassOnBacklog(boolean orToMailboxes) implements Own {}
 
+    /** Answered when the handle of a local pool has no open message, and at once by other handles. Unlike a router's, these cannot move. */
+    public record AwaitLocalPool(ActorRef<Done> replyTo) implements Own {}
+
     /** Asks how many calls and streams have been open for at least that time. */
     public record CountOpen(Duration age, boolean withStreams, boolean withMessages, ActorRef<Integer> replyTo)
             implements Own {}
@@ -134,8 +143,12 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     private static final Duration ARRIVAL_TIME = Duration.ofMillis(100);
 
     /** For all handles of the JVM. One deployment can take a quarter of the heap. */
-    private static final WaitingMemory MEMORY =
-            new WaitingMemory(Runtime.getRuntime().maxMemory() / 3, HandleActor::sizeOf);
+    private static final WaitingMemory MEMORY = new WaitingMemory(
+            Runtime.getRuntime().maxMemory() / 3, request -> RequestSize.of(request, HandleActor.MEMORY::holds));
+
+    /** Akka's pool takes messages until the heap is full. So a local pool refuses them only when that is near, at three quarters. */
+    private static final WaitingMemory MEMORY_OF_POOLS = new WaitingMemory(
+            Runtime.getRuntime().maxMemory(), request -> RequestSize.of(request, HandleActor.MEMORY_OF_POOLS::holds));
 
     private static final String LEAVING = "this process is leaving";
 
@@ -150,6 +163,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
     private final ReplicaReplies replies;
     /** Null unless it is the handle of routers. */
     private @Nullable RouterHandle router;
+
+    /** Null unless those routers are a local pool. */
+    private @Nullable LocalPoolHandle pool;
 
     private boolean hasOwner;
     private boolean leaving;
@@ -171,6 +187,12 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             LongSupplier nanoTime,
             RandomGenerator random) {
         return create(id, settings, directory, pusher, nanoTime, random, MEMORY);
+    }
+
+    /** One for a {@link LocalPoolLink}. */
+    public static Behavior<HandleCommand> createForPool(
+            HandleId id, HandleSettings settings, ActorRef<DirectoryCommand> directory, HandleRegistry pusher) {
+        return create(id, settings, directory, pusher, System::nanoTime, new SplittableRandom(), MEMORY_OF_POOLS);
     }
 
     static Behavior<HandleCommand> create(
@@ -211,10 +233,6 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         this.dispatcher = new RequestDispatcher(
                 ongoing, settings, memory, replicaMessages, random, () -> self.tell(SlotFreed.INSTANCE));
         this.replies = new ReplicaReplies(dispatcher);
-    }
-
-    private static WaitingMemory.Size sizeOf(Object request) {
-        return RequestSize.of(request, MEMORY::holds);
     }
 
     /** One case for all messages: separate cases would cost each idle handle about 390 bytes. */
@@ -264,6 +282,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         }
         if (router != null) {
             router.advance(now);
+        }
+        if (pool != null) {
+            pool.noteWaiting(ongoing);
         }
         dispatcher.askForReplicasIfShort(now).ifPresent(due -> timer.fireBy(due, now));
         if (waitsInVain) {
@@ -338,18 +359,28 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
                 router = new RouterHandle(getContext(), ongoing, dispatcher, open);
                 hasOwner = open.traits().owner() != null;
             }
+            case LocalPoolHandle.Open open -> {
+                pool = new LocalPoolHandle(id.deployment(), open);
+                replicaMessages.serveLocalPool();
+                onControllersRoutes(pool, ongoing.replicas(), now);
+            }
+            case LocalPoolHandle.Command change -> onPoolChanged(Objects.requireNonNull(pool), change, now);
+            case AwaitLocalPool order when pool != null -> tellWhenAllAreAnswered(order.replyTo());
+            case AwaitLocalPool order -> order.replyTo().tell(Done.getInstance());
             case HandOver order -> {
-                if (router == null) {
+                if (router == null || pool != null) {
                     order.replyTo().tell(Done.getInstance());
                 } else {
                     router.handOver(order);
                 }
             }
             case PassOnBacklog order -> {
-                if (router != null) {
+                if (router != null && pool == null) {
                     router.passOn(order);
                 }
             }
+            // A local pool serves until its actor system ends.
+            case StopAccepting stop when pool != null -> tellWhenAllAreAnswered(stop.replyTo());
             case StopAccepting stop -> onStopAccepting(stop);
             case CountOpen count -> {
                 boolean counts = router == null || count.withMessages();
@@ -369,12 +400,27 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
 
     private void onNotice(DirectoryNotice notice, long now) {
         switch (notice) {
+            case RoutesChanged changed
+            when pool != null -> onControllersRoutes(pool, changed.routes().replicas(), now);
             case RoutesChanged changed -> onRoutesChanged(changed, now);
             case ReplicaEnded ended -> onReplicaEnded(ended, now);
             case DirectoryNotice.ReplicasUnreachable _ -> {
                 ongoing.retryUnreachable(now);
                 dispatcher.dispatch(now);
             }
+        }
+    }
+
+    private void onControllersRoutes(LocalPoolHandle its, RunningReplicas ofController, long now) {
+        its.follow(ofController.limits());
+        onRoutesChanged(new RoutesChanged(its.routes()), now);
+    }
+
+    private void onPoolChanged(LocalPoolHandle its, LocalPoolHandle.Command change, long now) {
+        its.onCommand(change);
+        onRoutesChanged(new RoutesChanged(its.routes()), now);
+        if (change instanceof LocalPoolHandle.Ended(ReplicaId replica)) {
+            onReplicaEnded(new ReplicaEnded(replica), now);
         }
     }
 
@@ -420,8 +466,12 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         }
         leaving = true;
         waitsInVain = !stop.replicasRemain();
+        tellWhenAllAreAnswered(stop.replyTo());
+    }
+
+    private void tellWhenAllAreAnswered(ActorRef<Done> replyTo) {
         awaitingAllAnswers = new ArrayList<>(awaitingAllAnswers);
-        awaitingAllAnswers.add(stop.replyTo());
+        awaitingAllAnswers.add(replyTo);
     }
 
     private Behavior<HandleCommand> onPostStop() {

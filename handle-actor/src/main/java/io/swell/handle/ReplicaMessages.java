@@ -54,6 +54,7 @@ final class ReplicaMessages implements ReplicaSender {
     private @Nullable Payload packed;
 
     private boolean hasLocalReplica;
+    private boolean isOfLocalPool;
 
     /** Null until there is one. */
     private @Nullable UnsendableClasses unsendable;
@@ -66,6 +67,11 @@ final class ReplicaMessages implements ReplicaSender {
         this.format = PayloadFormat.get(context.getSystem());
         this.channel = PayloadChannel.get(context.getSystem());
         this.self = context.getSelf();
+    }
+
+    /** The messages of a local pool are never copied, not even in tests. */
+    void serveLocalPool() {
+        isOfLocalPool = true;
     }
 
     void use(Routes newer) {
@@ -162,6 +168,9 @@ final class ReplicaMessages implements ReplicaSender {
         if (request instanceof Payload encoded) {
             return encoded;
         }
+        if (isOfLocalPool) {
+            return Payload.of(request);
+        }
         if (isLocal(replica)) {
             return single.isMessage() ? format.localMessage(request) : format.local(request);
         }
@@ -200,6 +209,10 @@ final class ReplicaMessages implements ReplicaSender {
         List<RoutedMessage> offered = isChecked ? readableFront(messages, ref) : messages;
         if (offered.isEmpty()) {
             return 1;
+        }
+        if (isOfLocalPool) {
+            packed = Payload.of(new OutgoingRun(offered));
+            return offered.size();
         }
         try {
             PackedRun.Front front = isChecked

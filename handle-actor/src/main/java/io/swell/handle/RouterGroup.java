@@ -83,6 +83,11 @@ final class RouterGroup {
         return List.of();
     }
 
+    /** The next message reaches the handle behind all that it has been told so far. */
+    synchronized void closeBatch() {
+        open = null;
+    }
+
     /** Counts a failure that its finder reports itself. */
     void countFailure(String errorType, String why) {
         RoutedMessage.Source silent = new RoutedMessage.Source() {

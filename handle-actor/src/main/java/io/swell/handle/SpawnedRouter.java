@@ -10,7 +10,6 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.PreRestart;
-import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.routing.Broadcast;
@@ -51,10 +50,15 @@ public final class SpawnedRouter extends RoutedMessage.Source {
 
     private boolean isFinishing;
 
-    private SpawnedRouter(ActorContext<?> context, RouterGroup group, Predicate<Object> isStopMessage) {
+    /** For a local pool, which opens envelopes itself. */
+    SpawnedRouter(ActorSystem<?> system, ActorRef<?> self, RouterGroup group) {
+        this(system, self, group, _ -> false);
+    }
+
+    private SpawnedRouter(ActorSystem<?> system, ActorRef<?> self, RouterGroup group, Predicate<Object> isStopMessage) {
         this.isStopMessage = isStopMessage;
-        this.system = context.getSystem();
-        this.self = context.getSelf();
+        this.system = system;
+        this.self = self;
         this.group = group;
         this.interceptors = Interceptors.get(system).of(CallInterceptor.class);
     }
@@ -63,8 +67,11 @@ public final class SpawnedRouter extends RoutedMessage.Source {
     public static <M> Behavior<M> create(
             RouterGroups groups, DeploymentId deployment, RouterOptions options, Predicate<Object> isStopMessage) {
         return Behaviors.setup(context -> {
-            SpawnedRouter router =
-                    new SpawnedRouter(context, groups.join(context.getSelf(), deployment, options), isStopMessage);
+            SpawnedRouter router = new SpawnedRouter(
+                    context.getSystem(),
+                    context.getSelf(),
+                    groups.join(context.getSelf(), deployment, options),
+                    isStopMessage);
             return Behaviors.receive(
                     (same, message) -> {
                         if (message instanceof Finished) {
@@ -88,12 +95,17 @@ public final class SpawnedRouter extends RoutedMessage.Source {
     }
 
     private void onMessage(Object message, akka.actor.ActorRef from) {
-        Object sender = from.equals(system.classicSystem().deadLetters()) ? null : from;
+        Object sender = senderOf(from);
         if (isForRouter(message)) {
             onEnvelope(message, sender);
         } else {
             route(message, sender, false);
         }
+    }
+
+    @Nullable
+    Object senderOf(akka.actor.@Nullable ActorRef from) {
+        return system.classicSystem().deadLetters().equals(from) ? null : from;
     }
 
     private static boolean isForRouter(Object message) {
@@ -130,12 +142,12 @@ public final class SpawnedRouter extends RoutedMessage.Source {
                 .tell(new RouterHandle.Finish(this, () -> self.unsafeUpcast().tell(Finished.INSTANCE)));
     }
 
-    private void refuse(Object message, @Nullable Object sender, String why) {
+    void refuse(Object message, @Nullable Object sender, String why) {
         group.countFailure(RequestOutcome.HandlerFailed.REQUEST_UNSENDABLE, why);
         group.giveUp(message, sender, self, system, why);
     }
 
-    private void route(Object message, @Nullable Object sender, boolean isBroadcast) {
+    void route(Object message, @Nullable Object sender, boolean isBroadcast) {
         if (isFinishing) {
             refuse(message, sender, "its router was told to stop before it");
         } else if (!interceptors.isEmpty()) {

@@ -8,6 +8,9 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.PoolRouter;
+import akka.routing.Pool;
+import akka.routing.RoundRobinPool;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.handle.ActorHandle;
@@ -29,6 +32,8 @@ import io.swell.node.membership.ClusterFormation;
 import io.swell.node.providers.ProcessPools;
 import io.swell.node.remoting.IdleQuarantine;
 import io.swell.node.remoting.LateTermination;
+import io.swell.node.routers.SwellPool;
+import io.swell.node.routers.TypedPool;
 import io.swell.node.services.HttpEndpoint;
 import io.swell.node.shutdown.Leaving;
 import io.swell.node.shutdown.SystemEnd;
@@ -179,6 +184,22 @@ public final class Swell implements Extension, AutoCloseable {
         return system.hasExtension(ID);
     }
 
+    /**
+     * Starts Swell as {@link NodeBuilder#start} does, but fails as {@link #get} does if the program has yet to call that.
+     *
+     * @hidden for Swell's parts that Akka creates
+     */
+    public static void startUnlessRunning(ActorSystem<?> system) {
+        if (runsIn(system)) {
+            return;
+        }
+        synchronized (Registrations.get(system).startLock) {
+            var _ = runsIn(system) || Registrations.get(system).awaitsStart()
+                    ? get(system)
+                    : node(system).start();
+        }
+    }
+
     /** @throws IllegalStateException if Swell runs in this system */
     static void requireNotStarted(ActorSystem<?> system) {
         if (system.hasExtension(ID)) {
@@ -307,6 +328,29 @@ public final class Swell implements Extension, AutoCloseable {
     }
 
     /**
+     * A pool in place of {@code Routers.pool(size, actor)}, with the same meaning and options. Its actors and messages stay in this JVM. Each
+     * message waits for the next free actor, and Swell adds actors up to {@code max-replicas}. Swell starts with the first pool, unless it runs.
+     * In an actor system without a cluster, as in many tests, this is Akka's pool.
+     *
+     * @param deployment must be declared under {@code swell.deployments}; any number of pools may share its settings
+     * @param size the actors that start with the pool
+     */
+    public static <M> PoolRouter<M> pool(String deployment, int size, Behavior<M> actor) {
+        return new TypedPool<>(
+                new DeploymentId(deployment), size, Objects.requireNonNull(actor, "the behavior must not be null"));
+    }
+
+    /** The same in place of {@code new RoundRobinPool(size).props(actor)}. */
+    public static Props pool(String deployment, int size, Props actor) {
+        return pool(deployment, new RoundRobinPool(size), actor);
+    }
+
+    /** The same in place of {@code replaced.props(actor)}, for a pool with a supervisor strategy or other options. */
+    public static Props pool(String deployment, Pool replaced, Props actor) {
+        return new SwellPool(new DeploymentId(deployment), replaced).props(actor);
+    }
+
+    /**
      * A handle with the protocol of the deployment's actor, to be spawned in place of {@code Routers.group(key)}. Messages travel as they are,
      * and replies go straight to their {@code replyTo}. A message runs at most once, those that reach the same actor keep their order, and one
      * that is given up goes to the dead letters. The behavior can be spawned any number of times.
@@ -330,7 +374,7 @@ public final class Swell implements Extension, AutoCloseable {
     }
 
     /**
-     * A {@linkplain #router router} for classic code, in place of a pool's props. A {@code Broadcast} reaches each replica. A {@code
+     * A {@linkplain #router router} for classic code, in place of a group's props. A {@code Broadcast} reaches each replica. A {@code
      * PoisonPill}, alone or in a {@code Broadcast}, ends the router after its messages, and leaves the replicas running.
      */
     public Props routerProps(String deployment) {

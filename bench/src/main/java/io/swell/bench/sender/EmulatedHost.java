@@ -215,7 +215,8 @@ final class EmulatedHost extends AbstractBehavior<HostCommand> {
                 told.stream().filter(id -> !replicas.containsKey(id)).toList(),
                 getContext().getSelf(),
                 node.map(EmulatedNode::toReport),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
         timers.startSingleTimer(
                 Due.AGAIN, REPEAT.multipliedBy(unheard.sent(report.replicas().size())));
         HostReportParts.split(report).forEach(controller::tell);

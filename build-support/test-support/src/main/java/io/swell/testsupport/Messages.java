@@ -59,7 +59,8 @@ public final class Messages {
                 removed,
                 host,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     public static HostedReplica hostedReplica(

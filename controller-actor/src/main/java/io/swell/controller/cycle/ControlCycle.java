@@ -18,8 +18,11 @@ import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.RouterNeeds;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * One cycle of the controller: it decides targets, diagnoses, plans nodes, counts for the verdicts, plans replicas, and tells the autoscaler what runs. No other class calls these
@@ -39,6 +42,10 @@ public final class ControlCycle {
     private final VerdictKeeper verdicts;
     private final SlotOrders slots;
     private final BroadcastHolds holds;
+
+    /** The deployments that were last placed as those of local pools. */
+    private final Set<DeploymentId> local = new HashSet<>();
+
     private boolean hasTargets;
 
     /** To be created before a host reports to the fleet. */
@@ -118,15 +125,22 @@ public final class ControlCycle {
         List<DeploymentId> otherNeeds = autoscaler.takeOtherNeeds();
         otherNeeds.forEach(out::needChanged);
         out.decided(changes);
-        changes.forEach(change -> place(change.deployment()));
-        otherNeeds.forEach(this::place);
+        Stream.concat(changes.stream().map(Autoscaler.Change::deployment), otherNeeds.stream())
+                .forEach(deployment -> {
+                    place(deployment);
+                    if (fleet.isLocal(deployment)) {
+                        out.routesChanged(deployment);
+                    }
+                });
     }
 
-    /** Gives the fleet a deployment's target. A scale target has no replicas on hosts. */
+    /** Gives the fleet a deployment's target. A scale target has no replicas on hosts, and local pools start their own. */
     public void place(DeploymentId deployment) {
         DeploymentScaler scaler = autoscaler.of(deployment);
         fleet.setIdleTerms(deployment, scaler.idleTerms());
-        fleet.setTarget(deployment, requireNonNull(specs.config(deployment)).hosted() ? scaler.needed() : 0);
+        fleet.setTarget(
+                deployment,
+                requireNonNull(specs.config(deployment)).hosted() && !fleet.isLocal(deployment) ? scaler.needed() : 0);
     }
 
     /** Tells the autoscaler what the fleet has seen, and returns whether that needs new decisions. */
@@ -134,6 +148,9 @@ public final class ControlCycle {
         boolean hasChanged = false;
         for (DeploymentId changed : fleet.takeRoutingChanges()) {
             out.routesChanged(changed);
+            if (fleet.isLocal(changed) ? local.add(changed) : local.remove(changed)) {
+                hasChanged |= placeAgain(changed);
+            }
             fleet.latestStart(changed).ifPresent(took -> autoscaler.observeStart(changed, took));
             fleet.latestWarmUp(changed).ifPresent(took -> autoscaler.observeWarmUp(changed, took));
             autoscaler.observeWarming(changed, fleet.warming(changed));
@@ -141,6 +158,14 @@ public final class ControlCycle {
             hasChanged |= autoscaler.observeActors(changed, fleet.actors(changed));
         }
         return hasChanged;
+    }
+
+    private boolean placeAgain(DeploymentId deployment) {
+        boolean isDeployed = specs.config(deployment) != null;
+        if (isDeployed) {
+            place(deployment);
+        }
+        return isDeployed;
     }
 
     /** Takes in what the routers of a process need. */

@@ -89,6 +89,9 @@ public enum DecisionReason {
     /** Fewer actors would do, but nodes keep theirs for messages that cannot be sent. */
     STAYING_MESSAGES(Course.OPEN, Nodes.NOT_FOR_IDLE, Limit.NONE),
 
+    /** More actors are wanted, but the program has a pool of one, which keeps messages in order. */
+    POOL_OF_ONE(Course.OPEN, Nodes.NOT_FOR_IDLE, Limit.NONE),
+
     /** Fewer actors would do, but stopping the others would free nothing. */
     IDLE_ACTORS_STAY(Course.OPEN, Nodes.NOT_FOR_IDLE, Limit.NONE);
 

@@ -22,6 +22,7 @@ import io.swell.controller.load.throughput.Totals;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.OverlayConfig;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.routes.LocalPoolLimits;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -482,6 +483,32 @@ public final class DeploymentScaler {
         int room = budget == null ? Integer.MAX_VALUE : Math.max(target, budget.room());
         int most = latest.reason().limit == Link.Limit.NONE ? Math.min(mostReplicas(), room) : target;
         return IdleTerms.of(config(), most).beside(needed());
+    }
+
+    /** What each of so many local pools is allowed. The need is that of all together, so it is enough for any one of them. */
+    public LocalPoolLimits limitsOfPools(int pools) {
+        Decision decision = latest;
+        if (decision == null) {
+            return LocalPoolLimits.atFirst(config());
+        }
+        int share = needed() / Math.max(1, pools);
+        IdleTerms terms = idleTerms();
+        boolean isWritten = config().hasWrittenMaximum();
+        int most = config().maxReplicas();
+        return switch (decision.reason()) {
+            case SCALED_BY_HAND -> new LocalPoolLimits(target, target, target, target, target, true, false);
+            case PAUSED, RECOMMENDS_ONLY ->
+                new LocalPoolLimits(0, share, share, Math.max(most, target), Math.max(most, target), isWritten, true);
+            default ->
+                new LocalPoolLimits(
+                        config().minReplicas(),
+                        share,
+                        needed(),
+                        terms.mayStay() ? terms.most() : needed(),
+                        terms.most(),
+                        isWritten,
+                        terms.hasFloor());
+        };
     }
 
     /** The target that it would have without {@code recommend-only}. */

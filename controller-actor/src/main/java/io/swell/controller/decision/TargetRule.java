@@ -88,6 +88,16 @@ enum TargetRule {
                 : floor(least, actors.ofPools() >= least ? DecisionReason.POOL_SIZE : DecisionReason.SECOND_NODE, its);
     }),
 
+    /** Local pools that add no actor get no higher target. */
+    LOCAL_POOLS(Sequel.IGNORED, (soFar, its) -> {
+        ActorCounts actors = its.account().calls().states().counts();
+        return switch (actors.localHold()) {
+            case NONE -> null;
+            case POOL_OF_ONE -> ceiling(1, DecisionReason.POOL_OF_ONE, its);
+            case BROADCAST -> Bound.hold(its.overrides().clamp(actors.all()), DecisionReason.BROADCASTS);
+        };
+    }),
+
     /** From its first broadcast on, a router has the same actors, whatever load, schedule and sickness ask for. */
     BROADCASTS(Sequel.RESTARTS, (soFar, its) -> {
         OptionalInt actors = its.overrides().actorsForBroadcasts();

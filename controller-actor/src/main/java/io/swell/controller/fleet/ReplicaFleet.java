@@ -29,12 +29,14 @@ import io.swell.controller.fleet.planning.Spreading;
 import io.swell.controller.fleet.planning.StartLines;
 import io.swell.controller.load.bottleneck.ProcessorUse;
 import io.swell.controller.load.slots.ActorStates;
+import io.swell.controller.load.slots.CallUse;
 import io.swell.controller.load.slots.IdleTerms;
 import io.swell.shared.config.ControllerSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.HostsAnswer.HostStatus;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.LocalPoolCounts;
 import io.swell.shared.protocol.hosts.MessageFindings;
 import java.time.Duration;
 import java.util.Comparator;
@@ -54,6 +56,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -73,6 +76,8 @@ public final class ReplicaFleet {
     private final Map<DeploymentId, String> replacedPools = new HashMap<>();
     private final Map<DeploymentId, Integer> targetSizes = new HashMap<>();
     private final Spreading spreading = new Spreading();
+    private final LocalPools localPools = new LocalPools();
+    private Set<DeploymentId> local = Set.of();
 
     private final Quarantine quarantine = new Quarantine(deployments, attention);
     private final HeldActors held = new HeldActors(deployments, attention);
@@ -250,7 +255,11 @@ public final class ReplicaFleet {
 
     /** As of the latest plan. */
     public SharedRoom sharing() {
-        return new SharedRoom(hosts, deployments, attention.unplaced());
+        return new SharedRoom(
+                hosts,
+                deployments,
+                attention.unplaced(),
+                id -> isLocal(id) ? localPools.hosts(id).keySet() : null);
     }
 
     /** What the reachable hosts have measured. */
@@ -267,12 +276,52 @@ public final class ReplicaFleet {
 
     /** The same for the hosts of one deployment, which are few among those of a large cluster. */
     public List<HostUse> usesOfHostsWith(DeploymentId deployment) {
-        return state(deployment).allReplicas().stream()
-                .map(Replica::host)
-                .distinct()
+        return (isLocal(deployment)
+                        ? hostsOfPools(deployment)
+                        : state(deployment).allReplicas().stream()
+                                .map(Replica::host)
+                                .distinct())
                 .filter(Host::isReachable)
                 .flatMap(host -> Stream.ofNullable(host.use()))
                 .toList();
+    }
+
+    private Stream<Host> hostsOfPools(DeploymentId deployment) {
+        Set<ProcessId> theirs = localPools.hosts(deployment).keySet();
+        return hosts.all().stream().filter(host -> theirs.contains(host.id()));
+    }
+
+    /** Whether its actors are those of {@link LocalPools}. */
+    public boolean isLocal(DeploymentId deployment) {
+        return local.contains(deployment);
+    }
+
+    public LocalPools localPools() {
+        return localPools;
+    }
+
+    /** To be called after {@link #hostReported} has had news. */
+    public void localPoolsReported(ProcessId process, List<LocalPoolCounts> changed, boolean hasOtherHandlers) {
+        boolean hasFurther = changed.stream().anyMatch(counts -> !localPools.has(counts.deployment()));
+        for (LocalPoolCounts counts : changed) {
+            localPools.reported(process, counts, latestMicros);
+            attention.routingChanged(counts.deployment());
+        }
+        if (hasFurther || hasOtherHandlers) {
+            reviewLocal();
+        }
+    }
+
+    /** In an update that spreads a pool over nodes, the new nodes have registered its actor, and need replicas. */
+    private void reviewLocal() {
+        Set<DeploymentId> before = local;
+        local = localPools.deployments().stream()
+                .filter(id -> hosts.all().stream()
+                        .noneMatch(host ->
+                                !host.handlers().isAny() && host.handlers().has(id)))
+                .collect(Collectors.toSet());
+        before.forEach(attention::routingChanged);
+        local.forEach(attention::routingChanged);
     }
 
     /** Whether a host has more of its replicas than their declared CPU would allow. */
@@ -365,6 +414,13 @@ public final class ReplicaFleet {
     /** What the hosts of a deployment have measured. */
     public ProcessorUse processors(DeploymentId deployment) {
         DeploymentState state = deployments.get(deployment);
+        if (isLocal(deployment)) {
+            Map<ProcessId, Integer> running = localPools.hosts(deployment);
+            return Host.processorsOf(
+                    deployment,
+                    hostsOfPools(deployment)
+                            .collect(Collectors.toMap(host -> host, host -> running.getOrDefault(host.id(), 0))));
+        }
         return state == null ? new ProcessorUse(deployment) : state.processors();
     }
 
@@ -436,6 +492,8 @@ public final class ReplicaFleet {
     public void hostGone(ProcessId process, long nowMicros) {
         latestMicros = Math.max(latestMicros, nowMicros);
         events.gone(process, latestMicros);
+        localPools.hostGone(process);
+        reviewLocal();
         settle();
     }
 
@@ -514,6 +572,9 @@ public final class ReplicaFleet {
      * server for which Swell only advises: its replicas wait for the rest of a start that something else has ordered.
      */
     public Optional<Duration> latestStart(DeploymentId deployment) {
+        if (isLocal(deployment)) {
+            return localPools.latestStart(deployment);
+        }
         DeploymentState state = deployments.get(deployment);
         return state == null || advised.contains(deployment) ? Optional.empty() : state.latestStart();
     }
@@ -562,6 +623,9 @@ public final class ReplicaFleet {
 
     /** Canaries do not count, since they stand beside the target. */
     public ActorStates actors(DeploymentId deployment) {
+        if (isLocal(deployment)) {
+            return localPools.states(deployment);
+        }
         DeploymentState state = deployments.get(deployment);
         if (state == null
                 || state.countWithIdle(replica -> replica.hasWindow()
@@ -582,6 +646,9 @@ public final class ReplicaFleet {
 
     /** Running ones first, and those that have been sick for longest. */
     public List<SickReplica> sick(DeploymentId deployment, long now) {
+        if (isLocal(deployment)) {
+            return localPools.sick(deployment, now);
+        }
         DeploymentState state = deployments.get(deployment);
         return state == null
                 ? List.of()
@@ -601,6 +668,9 @@ public final class ReplicaFleet {
 
     /** Those of all its present replicas. */
     public MessageFindings findings(DeploymentId deployment) {
+        if (isLocal(deployment)) {
+            return localPools.findings(deployment);
+        }
         DeploymentState state = deployments.get(deployment);
         return state == null
                 ? MessageFindings.NONE
@@ -626,6 +696,9 @@ public final class ReplicaFleet {
     }
 
     public int running(DeploymentId deployment) {
+        if (isLocal(deployment)) {
+            return localPools.actors(deployment).running();
+        }
         Integer size = targetSizes.get(deployment);
         if (size != null) {
             return size;
@@ -642,6 +715,10 @@ public final class ReplicaFleet {
 
     /** The same numbers as in {@link #of}, at less cost. */
     public ReplicaCounts counts(DeploymentId deployment) {
+        if (isLocal(deployment)) {
+            LocalPoolCounts.Actors actors = localPools.actors(deployment);
+            return new ReplicaCounts(actors.starting(), actors.running(), actors.draining());
+        }
         if (targetSizes.containsKey(deployment)) {
             return new ReplicaCounts(0, running(deployment), 0);
         }
@@ -743,6 +820,13 @@ public final class ReplicaFleet {
     }
 
     public FleetView of(DeploymentId deployment) {
+        if (isLocal(deployment)) {
+            return localPools.view(
+                    deployment,
+                    usesOfHostsWith(deployment).stream()
+                            .anyMatch(use -> use.usedUp()
+                                    && CallUse.of(deployment, List.of(use)).cpu() > use.cpu() / 2));
+        }
         DeploymentState state = deployments.get(deployment);
         return state == null
                 ? FleetView.NOTHING

@@ -9,12 +9,14 @@ import io.swell.controller.load.slots.CallUse;
 import io.swell.controller.load.slots.NodeRoom;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.hosts.HostUse;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +27,18 @@ public final class SharedRoom {
     private final Map<DeploymentId, DeploymentState> deployments;
     private final Set<DeploymentId> lackingRoom;
 
-    /** @param lackingRoom the deployments with replicas that have found no host */
-    SharedRoom(Hosts hosts, Map<DeploymentId, DeploymentState> deployments, Set<DeploymentId> lackingRoom) {
+    private final Function<DeploymentId, @Nullable Set<ProcessId>> hostsOfPools;
+
+    /**
+     * @param lackingRoom the deployments with replicas that have found no host
+     * @param hostsOfPools gives null unless the deployment's actors belong to local pools
+     */
+    SharedRoom(
+            Hosts hosts,
+            Map<DeploymentId, DeploymentState> deployments,
+            Set<DeploymentId> lackingRoom,
+            Function<DeploymentId, @Nullable Set<ProcessId>> hostsOfPools) {
+        this.hostsOfPools = hostsOfPools;
         this.hosts = hosts;
         this.deployments = deployments;
         this.lackingRoom = lackingRoom;
@@ -52,11 +64,12 @@ public final class SharedRoom {
                 1, hosts.all().stream().filter(host -> takes(host, deployment)).count());
     }
 
-    private static boolean takes(Host host, @Nullable DeploymentState deployment) {
-        return deployment != null
-                && deployment.isDeployed()
-                && host.takesReplicas()
-                && !host.rejects(deployment.code());
+    private boolean takes(Host host, @Nullable DeploymentState deployment) {
+        if (deployment == null || !deployment.isDeployed()) {
+            return false;
+        }
+        Set<ProcessId> ofPools = hostsOfPools.apply(deployment.id());
+        return ofPools == null ? host.takesReplicas() && !host.rejects(deployment.code()) : ofPools.contains(host.id());
     }
 
     /**
@@ -67,7 +80,7 @@ public final class SharedRoom {
      */
     public int jobsPerCore(DeploymentId id, boolean mayAddReplicas) {
         DeploymentState deployment = deployments.get(id);
-        if (deployment == null || !deployment.isDeployed()) {
+        if (deployment == null || !deployment.isDeployed() || hostsOfPools.apply(id) != null) {
             return 0;
         }
         if (mayAddReplicas && hosts.supply().mayGrowFor(deployment.template().resources(), deployment.code())) {
@@ -134,6 +147,9 @@ public final class SharedRoom {
                                 .sum();
                 present += Math.max(0, realCpu(host) - ofOthers);
             }
+        }
+        if (hostsOfPools.apply(id) != null) {
+            return new NodeRoom(present, 0, 0);
         }
         return hosts.supply()
                 .roomFor(deployment.template().resources(), present)

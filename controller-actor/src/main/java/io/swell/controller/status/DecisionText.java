@@ -221,6 +221,9 @@ public final class DecisionText {
                 "it has substitutes for actors that were stuck or suspect in the last 3 min" + otherwiseHas();
             case SECOND_NODE -> "it keeps actors on two nodes, in case one is lost" + otherwiseHas();
             case STAYING_MESSAGES -> "each node whose messages cannot be sent has its own actors" + otherwiseHas();
+            case POOL_OF_ONE ->
+                "a pool of one keeps its messages in order, so it grows only if max-replicas is written";
+
             case POOL_SIZE ->
                 overridden((by, cause) -> cause + "; ")
                         + "each node keeps the actors of its pool (nr-of-instances), unless min-replicas is set";

@@ -273,7 +273,14 @@ public final class StatusBoard {
                         .withMostBusyActors(autoscaler.of(deployment).outlook().mostBusyActors())
                         .withAtMaximum(hold == BroadcastHold.HELD
                                 || located.size() >= config.autoscaling().maxReplicas())
-                        .withHold(hold),
+                        .withHold(hold)
+                        .withLocalPools(
+                                fleet.isLocal(deployment)
+                                        ? Optional.of(autoscaler
+                                                .of(deployment)
+                                                .limitsOfPools(
+                                                        fleet.localPools().count(deployment)))
+                                        : Optional.empty()),
                 located);
     }
 

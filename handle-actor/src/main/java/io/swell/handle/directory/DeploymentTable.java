@@ -258,7 +258,7 @@ final class DeploymentTable {
         return replicas.keySet().stream().filter(id -> !ids.contains(id)).toList();
     }
 
-    private Optional<Routes> routes() {
+    Optional<Routes> routes() {
         if (published == null && latest != null) {
             published = build(latest);
         }

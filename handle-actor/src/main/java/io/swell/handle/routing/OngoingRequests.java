@@ -71,7 +71,11 @@ public final class OngoingRequests {
 
     /** Why requests should not wait for a replica; empty if they should. No sender of a message could try again, so it outwaits failing starts. */
     public Optional<String> whyNotRunning() {
-        return backlog != null && running.isOfDeployment() ? Optional.empty() : running.whyNotRunning();
+        return backlog != null
+                        && running.isOfDeployment()
+                        && running.limits().localPools().isEmpty()
+                ? Optional.empty()
+                : running.whyNotRunning();
     }
 
     /** Calls whose callers still wait. */
@@ -90,7 +94,7 @@ public final class OngoingRequests {
     }
 
     /** Calls and messages without a replica. A run that was refused counts once. */
-    int waiting() {
+    public int waiting() {
         return attempts.queue().size() + (backlog == null ? 0 : backlog.size());
     }
 

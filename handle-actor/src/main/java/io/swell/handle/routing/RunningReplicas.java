@@ -74,6 +74,10 @@ public record RunningReplicas(
 
     /** Why requests should not wait for a replica, in words; empty if they should. */
     public Optional<String> whyNotRunning() {
+        if (limits.localPools().isPresent()) {
+            return Optional.of(
+                    "its actors belong to local pools, which take only their own messages; to share them, give the pool's entry cluster.enabled = on");
+        }
         return switch (availability) {
             case DEPLOYED -> Optional.empty();
             case UNHEALTHY ->

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * The deployments that a host measures each second: those that have lately had a request or a thread. A node may have thousands of
@@ -23,11 +24,11 @@ final class ActiveDeployments {
     }
 
     /** Those of the next reading, with their replicas. */
-    Map<DeploymentId, List<HostedEntry>> next(ReplicaInventory inventory) {
+    Map<DeploymentId, List<HostedEntry>> next(Function<DeploymentId, List<HostedEntry>> replicas) {
         Map<DeploymentId, List<HostedEntry>> active = new HashMap<>();
         for (DeploymentId deployment : readingsLeft.keySet()) {
             readingsLeft.computeIfPresent(deployment, (same, left) -> left > 1 ? left - 1 : null);
-            active.put(deployment, inventory.of(deployment));
+            active.put(deployment, replicas.apply(deployment));
         }
         active.values().removeIf(List::isEmpty);
         return active;

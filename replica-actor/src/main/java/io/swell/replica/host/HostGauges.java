@@ -22,6 +22,7 @@ import io.swell.shared.pauses.PauseWatch;
 import io.swell.shared.protocol.ControllerCommand.HostMetrics;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.HostCommand;
+import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.HostCommand.StartReplica;
 import io.swell.shared.protocol.hosts.GateState;
 import io.swell.shared.protocol.hosts.HostHeap;
@@ -57,6 +58,7 @@ final class HostGauges {
     private final TimerScheduler<HostCommand> timers;
     private final ReplicaHostSettings settings;
     private final ReplicaInventory inventory;
+    private final ReplicaInventory ofLocalPools = new ReplicaInventory();
     private final UserDispatchers dispatchers;
     private final DispatcherProbe defaultDispatcher;
     private final ControllerLink link;
@@ -77,12 +79,14 @@ final class HostGauges {
             ProcessId process,
             ReplicaHostSettings settings,
             ReplicaInventory inventory,
-            ControllerLink link) {
+            ControllerLink link,
+            UserDispatchers dispatchers) {
         this.context = context;
         this.timers = timers;
         this.settings = settings;
         this.inventory = inventory;
-        this.dispatchers = new UserDispatchers(context.getSystem(), settings.dispatcher(), active::used);
+        this.dispatchers = dispatchers;
+        dispatchers.whenThreadArrives(active::used);
         this.link = link;
         this.defaultDispatcher = probeOf(context.getSystem());
         this.metrics = new HostMetricsBook(process, inventory, settings.reportInterval());
@@ -111,15 +115,28 @@ final class HostGauges {
 
     /** Measures the requests and threads of a new replica. Returns the dispatcher that it must run on. */
     String follow(StartReplica order, RequestGauge replica) {
-        DeploymentId deployment = order.replica().deployment();
+        String dispatcher = follow(order.replica().deployment(), order.spec(), replica);
+        setJobsPerCore(order.replica().deployment(), order.jobsPerCore());
+        return dispatcher;
+    }
+
+    /** The same for a replica of a local pool, which must be in {@link #ofLocalPools}. What its deployment's gate learns outlasts the pool. */
+    String follow(DeploymentId deployment, ReplicaSpec spec, RequestGauge replica) {
         node.ifPresent(shared -> {
             JobGate gate = gates.computeIfAbsent(deployment, first -> new JobGate(shared));
-            gate.setLongestJob(order.spec().gracefulShutdownTimeout());
-            gate.setJobsPerCore(order.jobsPerCore());
+            gate.setLongestJob(spec.gracefulShutdownTimeout());
             replica.admitThrough(gate);
         });
         replica.whenUsed(() -> active.used(deployment));
-        return dispatchers.of(deployment, 1 + inventory.of(deployment).size());
+        return dispatchers.of(deployment, 1 + replicasOf(deployment).size());
+    }
+
+    ReplicaInventory ofLocalPools() {
+        return ofLocalPools;
+    }
+
+    private List<HostedEntry> replicasOf(DeploymentId deployment) {
+        return ofLocalPools.has(deployment) ? ofLocalPools.of(deployment) : inventory.of(deployment);
     }
 
     void setJobsPerCore(DeploymentId deployment, int most) {
@@ -185,7 +202,7 @@ final class HostGauges {
     }
 
     private void checkUse(HostReports reports) {
-        Map<DeploymentId, List<HostedEntry>> hosted = active.next(inventory);
+        Map<DeploymentId, List<HostedEntry>> hosted = active.next(this::replicasOf);
         HostUse use = processors
                 .orElseThrow()
                 .check(hosted, cpu -> context.getSystem().eventStream().tell(new EventStream.Publish<>(cpu)))

@@ -3,6 +3,7 @@ package io.swell.replica.host;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.swell.shared.config.ReplicaHostSettings;
+import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
@@ -10,9 +11,12 @@ import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostReportParts;
+import io.swell.shared.protocol.hosts.LocalPoolCounts;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import io.swell.shared.protocol.hosts.UnheardChanges;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -26,6 +30,9 @@ final class HostReports {
         REPEAT
     }
 
+    /** @param sequence of the first report with these counts */
+    private record Counted(LocalPoolCounts counts, long sequence) {}
+
     private final ProcessId process;
     private final ReplicaHostSettings settings;
     private final ReplicaInventory inventory;
@@ -36,6 +43,9 @@ final class HostReports {
     private final ActorRef<HostCommand> host;
     private final UnheardChanges unheard = new UnheardChanges();
     private RegisteredHandlers handlers = RegisteredHandlers.ANY;
+    /** By deployment. One stays when its last pool has ended, or the controller would look for nodes that can run its actors. */
+    private final Map<DeploymentId, Counted> localPools = new LinkedHashMap<>();
+
     /** Of the first report with these handlers. */
     private long handlersSequence;
 
@@ -71,6 +81,14 @@ final class HostReports {
     void changed() {
         unheard.changed();
         sendSoon();
+    }
+
+    void changed(LocalPoolCounts counts) {
+        Counted before = localPools.get(counts.deployment());
+        if (before == null || !before.counts().equals(counts)) {
+            changed();
+            localPools.put(counts.deployment(), new Counted(counts, unheard.sequence()));
+        }
     }
 
     /** The host's time to leave runs already, so this waits for no answer. */
@@ -146,6 +164,10 @@ final class HostReports {
                 inventory.absent(changed),
                 host,
                 Optional.of(node.get()),
-                base < handlersSequence ? Optional.of(handlers) : Optional.empty());
+                base < handlersSequence ? Optional.of(handlers) : Optional.empty(),
+                localPools.values().stream()
+                        .filter(it -> base < it.sequence())
+                        .map(Counted::counts)
+                        .toList());
     }
 }

@@ -138,6 +138,7 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     private final HostReports reports;
     private final RemovedDeployments removals;
     private final HostGauges gauges;
+    private final LocalPoolReplicas localPools;
     private final FailedStarts failedStarts = new FailedStarts();
     private final Set<DeploymentId> warnedOfBlocking = new HashSet<>();
     private final Set<DeploymentId> warnedOfStops = new HashSet<>();
@@ -148,9 +149,13 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     /** Registers itself as {@link ServiceKeys#REPLICA_HOST}. Fails at once if its dispatcher is not configured. */
     public static Behavior<HostCommand> create(
-            ProcessId process, ReplicaHostSettings settings, HandlerFactories factories, ReplicaListener listener) {
+            ProcessId process,
+            ReplicaHostSettings settings,
+            HandlerFactories factories,
+            ReplicaListener listener,
+            UserDispatchers dispatchers) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new ReplicaHostActor(context, timers, process, settings, factories, listener)));
+                timers -> new ReplicaHostActor(context, timers, process, settings, factories, listener, dispatchers)));
     }
 
     private ReplicaHostActor(
@@ -159,7 +164,8 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             ProcessId process,
             ReplicaHostSettings settings,
             HandlerFactories factories,
-            ReplicaListener listener) {
+            ReplicaListener listener,
+            UserDispatchers dispatchers) {
         super(context);
         this.timers = timers;
         this.process = process;
@@ -173,7 +179,8 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         this.reports =
                 new HostReports(process, settings, inventory, departure, this::node, link, timers, context.getSelf());
         this.removals = RemovedDeployments.get(context.getSystem());
-        this.gauges = new HostGauges(context, timers, process, settings, inventory, link);
+        this.gauges = new HostGauges(context, timers, process, settings, inventory, link, dispatchers);
+        this.localPools = new LocalPoolReplicas(context, timers, gauges, reports, listener);
         context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(settings.dispatcher()));
         ActorRef<HostCommand> self = context.getSelf();
         removals.onRemoved(deployment -> self.tell(new Removed(deployment)));
@@ -211,6 +218,14 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                         HostCommand.SetJobsPerCore.class, order -> accepts(order.term(), order), this::onSetJobsPerCore)
                 .onMessage(CheckHandlers.class, order -> accepts(order.term(), order), this::onCheck)
                 .onMessage(ReportReceived.class, order -> accepts(order.term(), order), this::onReportReceived)
+                .onMessage(LocalPoolReplicas.Message.class, message -> {
+                    localPools.receive(message);
+                    return this;
+                })
+                .onMessage(ReplicaNews.class, news -> localPools.has(news.replica()), news -> {
+                    localPools.receive(news);
+                    return this;
+                })
                 .onMessage(ReplicaNews.Started.class, this::onStarted)
                 .onMessage(ReplicaNews.Configured.class, this::onConfigured)
                 .onMessage(ReplicaNews.Failed.class, this::onFailed)

@@ -30,9 +30,10 @@ import java.util.function.Consumer;
  * Chooses the dispatcher for user code. With Swell's default, each deployment has its own pool of {@link SharedThreads}, so that replicas
  * that block do not affect other deployments. All deployments share a dispatcher that an operator configured.
  *
- * <p>Akka cannot unregister a dispatcher. So they are registered under numbers, and a deployment has a number only while it has replicas.
+ * <p>Akka cannot unregister a dispatcher. So they are registered under numbers, and a deployment has a number only while it has replicas, or
+ * from its first local pool on. Thread-safe.
  */
-final class UserDispatchers {
+public final class UserDispatchers {
 
     private static final String DEFAULT = "swell.replica-host.user-code-dispatcher";
 
@@ -64,29 +65,42 @@ final class UserDispatchers {
     private final Config template;
     private final boolean isCopied;
     private final boolean isLimitWritten;
-    private final Consumer<DeploymentId> threadArrives;
+    private volatile Consumer<DeploymentId> threadArrives = _ -> {};
     private final SharedThreads shared;
     private final Map<DeploymentId, Own> byDeployment = new HashMap<>();
     private final Queue<Registration> free = new ArrayDeque<>();
 
-    /**
-     * @param configured path of a dispatcher
-     * @param threadArrives is told of each thread that begins to work for a deployment, on that thread
-     */
-    UserDispatchers(ActorSystem<?> system, String configured, Consumer<DeploymentId> threadArrives) {
+    /** @param configured path of a dispatcher */
+    public UserDispatchers(ActorSystem<?> system, String configured) {
         this.dispatchers = Adapter.toClassic(system).dispatchers();
         this.configured = configured;
         this.template = dispatchers.config(DEFAULT);
         this.isCopied = configured.equals(DEFAULT) && template.getString("type").equals("Dispatcher");
         this.isLimitWritten = template.hasPath(LIMIT)
                 && !Origins.isReference(template.getValue(LIMIT).origin());
-        this.threadArrives = threadArrives;
+
         this.shared = new SharedThreads(
                 ThreadGauge.ofMovingThreads(dispatchers.prerequisites().threadFactory()));
     }
 
+    /** The listener is told of each thread that begins to work for a deployment, on that thread. */
+    void whenThreadArrives(Consumer<DeploymentId> listener) {
+        threadArrives = listener;
+    }
+
+    /** The dispatcher for an actor of a local pool, which starts before its replica. */
+    public synchronized String of(DeploymentId deployment) {
+        return isCopied
+                ? byDeployment
+                        .computeIfAbsent(deployment, this::create)
+                        .registration
+                        .present
+                        .id()
+                : configured;
+    }
+
     /** The dispatcher of a deployment that has so many replicas here. Each can block a thread of its own, unless the user has written a limit. */
-    String of(DeploymentId deployment, int replicas) {
+    synchronized String of(DeploymentId deployment, int replicas) {
         if (!isCopied) {
             return configured;
         }
@@ -96,7 +110,7 @@ final class UserDispatchers {
     }
 
     /** Its last replica has ended. Akka shuts down a dispatcher that has no actors. */
-    void release(DeploymentId deployment) {
+    synchronized void release(DeploymentId deployment) {
         Own own = byDeployment.remove(deployment);
         if (own != null) {
             own.registration.present = dispatchers.lookup(DEFAULT);
@@ -105,7 +119,7 @@ final class UserDispatchers {
     }
 
     /** It measures nothing if the deployment has no threads of its own. */
-    ThreadGauge gauge(DeploymentId deployment) {
+    synchronized ThreadGauge gauge(DeploymentId deployment) {
         Own own = byDeployment.get(deployment);
         return own == null ? new ThreadGauge() : own.gauge;
     }

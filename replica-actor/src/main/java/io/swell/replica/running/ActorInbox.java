@@ -66,12 +66,9 @@ final class ActorInbox {
     /** Null unless the actor is behind a router. */
     private volatile @Nullable ReplyOutbox outbox;
 
-    /** @param replica null in a test of the handler alone */
-    ActorInbox(ActorLife<?> life, @Nullable SpawningContext replica) {
-        ReplicaState.Terms terms =
-                replica == null ? new ReplicaState.Terms(0, 1, Long.MAX_VALUE, 0) : replica.termsOfActor();
+    ActorInbox(ActorLife<?> life, ActorPace pace, ReplicaState.Terms terms) {
         this.life = life;
-        this.pace = replica == null ? new ActorPace() : replica.gauge().pace();
+        this.pace = pace;
         this.isCapped = terms.isCapped();
         synchronized (pace) {
             this.state = new ReplicaState(pace, terms, System.nanoTime());

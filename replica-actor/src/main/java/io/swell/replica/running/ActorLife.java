@@ -29,6 +29,7 @@ import io.swell.shared.id.DeploymentId;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import scala.reflect.ClassTag;
@@ -38,7 +39,7 @@ import scala.reflect.ClassTag;
  * supervisors, and passes each message through. A classic actor runs below a {@link ClassicActor}, and has {@link ClassicTurns}.
  *
  * <p>A request may be at fault for an exception that would have stopped the actor, so the actor is restarted and its replica stays. An actor that fails by itself ends its replica,
- * and the controller delays the next start.
+ * and the controller delays the next start. In a local pool, the pool starts, supervises and stops the actor, and this class only observes it.
  *
  * @param <M> class of the actor's messages
  */
@@ -60,7 +61,8 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
         }
     }
 
-    private record Classic(ClassicActor above, ClassicTurns turns) {}
+    /** @param above null in a local pool */
+    private record Classic(@Nullable ClassicActor above, ClassicTurns turns) {}
 
     private static final AtomicLong LISTENERS = new AtomicLong();
 
@@ -70,13 +72,17 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
     private final CompletableFuture<Void> setUp = new CompletableFuture<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-    private @Nullable ActorRef<Object> actor;
+    private volatile @Nullable ActorRef<Object> actor;
     private @Nullable ReplicaLog log;
     private @Nullable ActorInbox inbox;
     /** Null outside of a replica, and for the actor of handles. */
     private @Nullable SpawningContext ofRouters;
 
     private Runnable releaseName = () -> {};
+
+    /** Is told the actor before its code runs. Null unless it belongs to a local pool. */
+    private @Nullable Consumer<ActorRef<Object>> whenPlaced;
+
     private volatile @Nullable TurnQueue queue;
     private volatile @Nullable Classic classic;
     private volatile Routee<M> routee;
@@ -142,6 +148,52 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
         return ready;
     }
 
+    /** To be called before {@code startInPool}, and in place of {@link #start}. */
+    void joinPool(ActorInbox requests, Consumer<ActorRef<Object>> placed) {
+        inbox = requests;
+        whenPlaced = placed;
+        var _ = setUp.thenRun(this::skipReadiness);
+    }
+
+    boolean isOfLocalPool() {
+        return whenPlaced != null;
+    }
+
+    void startInPool(akka.actor.ActorContext pool, akka.actor.Props props) {
+        ClassicTurns turns = new ClassicTurns(this, requireNonNull(inbox));
+        classic = new Classic(null, turns);
+        actor = Adapter.toTyped(ActorMailbox.actorOf(pool, props, null, turns));
+    }
+
+    void startInPool(ActorContext<?> pool, Props props) {
+        ActorMailbox.prepare(
+                ActorMailbox.anyChildOf(pool.getSelf().path()), pool.getSystem().classicSystem());
+        actor = pool.spawnAnonymous(
+                Behaviors.intercept(() -> this, routee.behavior().unsafeCast()),
+                MailboxSelector.fromConfig(ActorMailbox.ID).withNext(props));
+    }
+
+    /** Lets a replica end with the actor of its pool. The stage is that of {@link #start}. */
+    CompletionStage<Void> endWith(ActorContext<?> replica) {
+        replica.watch(actor());
+        return ready;
+    }
+
+    void skipReadiness() {
+        ready.complete(null);
+    }
+
+    /** The actor has its queue, and has not run yet. */
+    void isPlaced(TurnQueue its) {
+        if (whenPlaced != null) {
+            whenPlaced.accept(Adapter.toTyped(its.context().self()));
+        }
+    }
+
+    void classicHasThrown(Throwable cause) {
+        requireNonNull(classic).turns.hasThrown(cause);
+    }
+
     private Behavior<Object> behaviorOf(ActorContext<Object> own, DeploymentId deployment, int number) {
         if (routee.props().isEmpty()) {
             return routee.behavior().unsafeCast();
@@ -152,7 +204,13 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
         String name = ActorNames.nameOf(ActorNames.CLASSIC, number);
         PoolEntries.get(own.getSystem().classicSystem())
                 .applyBelow(own.getSelf().path().child(deployment.name()).child(name), deployment);
-        ClassicActor above = new ClassicActor(own, routee.props().get(), deployment.name(), name, turns);
+        ClassicActor above = new ClassicActor(
+                own,
+                routee.props().get(),
+                deployment.name(),
+                name,
+                turns,
+                () -> PoolEntries.get(own.getSystem().classicSystem()).parentOf(deployment));
         classic = new Classic(above, turns);
         turns.call(); // it may have started already, and its calls have gone to its predecessor
         return above;
@@ -222,7 +280,9 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
                 .catchUp()
                 .thenCompose(passedOn -> {
                     Classic below = classic;
-                    return below == null ? CompletableFuture.completedFuture(null) : below.above.catchUp(below.turns);
+                    return below == null || below.above == null
+                            ? CompletableFuture.completedFuture(null)
+                            : below.above.catchUp(below.turns);
                 })
                 .applyToEither(stopped, done -> null);
     }
@@ -268,6 +328,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
     @Override
     public void attach(TurnQueue own) {
         queue = own;
+        isPlaced(own);
     }
 
     @Override
@@ -504,7 +565,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
         unhandled = null;
         isReported = false;
         boolean mayBeOfRequest = isKnown || (hasHadRequest && hasEverAnswered);
-        if (!mayBeOfRequest || isStopping) {
+        if (!mayBeOfRequest || isStopping || isOfLocalPool()) {
             ready.completeExceptionally(cause);
             return unchecked(cause);
         }

@@ -49,16 +49,29 @@ public final class ActorMailbox implements MailboxType {
                 && system.mailboxes().getMailboxRequirement(dispatcher) == MessageQueue.class;
     }
 
-    /** Creates a classic actor whose props {@link #fits fit}. */
-    static ActorRef actorOf(akka.actor.ActorContext parent, Props props, String name, TurnQueue.Owner owner) {
+    /** A path that has the entries of an actor's children without a name. */
+    static ActorPath anyChildOf(ActorPath parent) {
+        return parent.child("$a");
+    }
+
+    /**
+     * Creates a classic actor whose props {@link #fits fit}.
+     *
+     * @param name null to let Akka choose one
+     */
+    static ActorRef actorOf(akka.actor.ActorContext parent, Props props, @Nullable String name, TurnQueue.Owner owner) {
         // The inner mailbox meets what the actor's class requires, so Akka must not ask that of the outer one.
         Props outer = parent.system().mailboxes().hasRequiredType(props.actorClass())
                 ? Props.create(Actor.class, props::newActor).withDeploy(props.deploy())
                 : props;
-        prepare(parent.self().path().child(name), parent.system());
+        prepare(
+                name == null
+                        ? anyChildOf(parent.self().path())
+                        : parent.self().path().child(name),
+                parent.system());
         CREATED.set(new Classic(props, owner));
         try {
-            return parent.actorOf(outer.withMailbox(ID), name);
+            return name == null ? parent.actorOf(outer.withMailbox(ID)) : parent.actorOf(outer.withMailbox(ID), name);
         } finally {
             CREATED.remove();
         }

@@ -18,8 +18,10 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.dispatch.Dispatchers;
 import akka.japi.pf.DeciderBuilder;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
     private record CatchUp(Runnable then) implements NoSerializationVerificationNeeded, DeadLetterSuppression {}
 
     private final ActorRef parent;
+    private final Supplier<Optional<PoolEntries.Parent>> pool;
 
     /** Why the actor could not be created. */
     private volatile @Nullable Throwable failedStart;
@@ -44,9 +47,16 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
     /**
      * @param parentName of the classic actor between this one and the user's
      * @param turns null outside of a replica
+     * @param pool the latest one that the actor stands in for
      */
     ClassicActor(
-            ActorContext<Object> context, Props props, String parentName, String name, @Nullable ClassicTurns turns) {
+            ActorContext<Object> context,
+            Props props,
+            String parentName,
+            String name,
+            @Nullable ClassicTurns turns,
+            Supplier<Optional<PoolEntries.Parent>> pool) {
+        this.pool = pool;
         akka.actor.ActorContext own = Adapter.toClassic(context);
         String dispatcher = own.props().dispatcher();
         Props placed =
@@ -61,7 +71,8 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
     }
 
     public static Behavior<Object> behavior(Props props) {
-        return Behaviors.setup(context -> new ClassicActor(context, props, "classic", ActorNames.CLASSIC, null));
+        return Behaviors.setup(
+                context -> new ClassicActor(context, props, "classic", ActorNames.CLASSIC, null, Optional::empty));
     }
 
     /** Completes when the classic actor has had the messages that were passed on so far. */
@@ -99,9 +110,7 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
                         if (turns != null) {
                             turns.hasThrown(cause);
                         }
-                        return cause instanceof Exception
-                                ? SupervisorStrategy.defaultDecider().apply(cause)
-                                : (SupervisorStrategy.Directive) SupervisorStrategy.restart();
+                        return directiveFor(cause);
                     })
                     .build());
             this.child = turns != null && fits
@@ -111,6 +120,18 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
             if (turns != null && !fits) {
                 turns.forwardTo(child);
             }
+        }
+
+        /** That of the pool's strategy, unless it escalates: the pool's parent may be on another node. */
+        private SupervisorStrategy.Directive directiveFor(Throwable cause) {
+            return pool.get()
+                    .map(it -> it.strategy().decider())
+                    .filter(written -> written.isDefinedAt(cause))
+                    .map(written -> written.apply(cause))
+                    .filter(directive -> !directive.equals(SupervisorStrategy.escalate()))
+                    .orElseGet(() -> cause instanceof Exception
+                            ? SupervisorStrategy.defaultDecider().apply(cause)
+                            : (SupervisorStrategy.Directive) SupervisorStrategy.restart());
         }
 
         @Override
@@ -124,6 +145,8 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
                     .match(Down.class, down -> child.forward(down.message(), getContext()))
                     .match(CatchUp.class, order -> order.then().run())
                     .match(akka.actor.Terminated.class, ended -> getContext().stop(getSelf()))
+                    .matchAny(message -> pool.get()
+                            .ifPresentOrElse(it -> it.pool().forward(message, getContext()), () -> unhandled(message)))
                     .build();
         }
     }

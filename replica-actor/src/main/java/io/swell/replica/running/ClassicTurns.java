@@ -65,6 +65,7 @@ final class ClassicTurns implements TurnTaker, TurnQueue.Owner {
     @Override
     public void attach(TurnQueue its) {
         queue = its;
+        life.isPlaced(its);
     }
 
     /** For a parent that has the queue, from its constructor. */

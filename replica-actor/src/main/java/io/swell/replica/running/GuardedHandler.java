@@ -184,6 +184,11 @@ final class GuardedHandler {
         return (Object) handler instanceof RouteeHandler<?>;
     }
 
+    boolean isOfLocalPool() {
+        return (Object) handler instanceof RouteeHandler<?> routee
+                && routee.actor().isOfLocalPool();
+    }
+
     RouteeTraits routeeTraits() {
         return (Object) handler instanceof RouteeHandler<?> routee ? routee.traits() : RouteeTraits.PLAIN;
     }

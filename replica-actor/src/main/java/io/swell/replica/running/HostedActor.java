@@ -7,6 +7,8 @@ import akka.actor.typed.ActorSystem;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestContext;
 import io.swell.replica.Routee;
+import io.swell.replica.pace.ActorPace;
+import io.swell.replica.pace.ReplicaState;
 import io.swell.replica.pace.Visit;
 import io.swell.shared.transport.ReplyRef;
 import java.util.Map;
@@ -42,12 +44,28 @@ public final class HostedActor<M> {
         this.life = new ActorLife<>(routee);
     }
 
-    /** Spawns the actor. The stage completes when it is ready, and fails if it ends before. */
+    /** One that a local pool has started. */
+    HostedActor(ActorLife<M> life, ActorInbox inbox) {
+        this.life = life;
+        this.inbox = inbox;
+    }
+
+    boolean isOfLocalPool() {
+        return life.isOfLocalPool();
+    }
+
+    /** Spawns the actor, unless its pool has. The stage completes when it is ready, and fails if it ends before. */
     public CompletionStage<Void> start(ReplicaContext context) {
         system = context.system();
         SpawningContext replica = context instanceof SpawningContext own ? own : null;
-        inbox = new ActorInbox(life, replica);
-        CompletionStage<Void> ready = life.start(context, inbox);
+        if (inbox == null) {
+            inbox = replica == null
+                    ? new ActorInbox(life, new ActorPace(), new ReplicaState.Terms(0, 1, Long.MAX_VALUE, 0))
+                    : new ActorInbox(
+                            life, replica.gauge().pace(), replica.gauge().termsOfActor(replica.spec(), system));
+        }
+        CompletionStage<Void> ready =
+                isOfLocalPool() ? life.endWith(requireNonNull(replica).actor()) : life.start(context, inbox);
         if (replica != null) {
             inbox.measureIn(replica);
         }

@@ -2,11 +2,13 @@ package io.swell.replica.running;
 
 import akka.actor.AbstractExtensionId;
 import akka.actor.ActorPath;
+import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import akka.actor.Deploy;
 import akka.actor.Deployer;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.Extension;
+import akka.actor.SupervisorStrategy;
 import akka.routing.BalancingPool;
 import akka.routing.RouterConfig;
 import io.swell.shared.id.DeploymentId;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Applies the entries of {@code akka.actor.deployment} below a replaced pool's routees to the children of Swell's actors. Akka finds an
+ * Applies the entries of {@code akka.actor.deployment} below the routees of a pool across nodes to the children of Swell's actors. Akka finds an
  * entry by an actor's path, and those actors are not below the pool. So each entry is repeated below them. Akka's own lookup decides which
  * entries those are. Thread-safe.
  */
@@ -29,6 +31,9 @@ public final class PoolEntries implements Extension {
 
     /** @param routee the path that a routee would have, without the guardian */
     private record Replaced(List<String> routee, Collection<String> keys) {}
+
+    /** What the routees of a pool would have as their parent. */
+    record Parent(ActorRef pool, SupervisorStrategy strategy) {}
 
     private static final AbstractExtensionId<PoolEntries> ID = new AbstractExtensionId<>() {
         @Override
@@ -47,6 +52,7 @@ public final class PoolEntries implements Extension {
 
     private final Deployer deployer;
     private final Map<DeploymentId, Replaced> pools = new HashMap<>();
+    private final Map<DeploymentId, Parent> parents = new HashMap<>();
 
     /** By the {@link #patternOf pattern} of an actor. */
     private final Map<String, Replaced> applied = new HashMap<>();
@@ -64,8 +70,15 @@ public final class PoolEntries implements Extension {
      *
      * @param keys the paths of all entries
      */
-    public synchronized void replace(ActorPath pool, DeploymentId deployment, Collection<String> keys) {
-        pools.put(deployment, new Replaced(join(asWritten(pool), List.of(GENERATED)), keys));
+    public synchronized void replace(
+            ActorRef pool, SupervisorStrategy strategy, DeploymentId deployment, Collection<String> keys) {
+        pools.put(deployment, new Replaced(join(asWritten(pool.path()), List.of(GENERATED)), keys));
+        parents.put(deployment, new Parent(pool, strategy));
+    }
+
+    /** Empty if the deployment replaces no pool. */
+    synchronized Optional<Parent> parentOf(DeploymentId deployment) {
+        return Optional.ofNullable(parents.get(deployment));
     }
 
     /** The actor's entry, with the path under which it was written. */

@@ -95,10 +95,41 @@ public final class ReplicaActor {
             ActorRef<HostCommand> host,
             RequestGauge gauge,
             FailedStarts failedStarts) {
+        return Behaviors.setup(context -> create(
+                replica,
+                spec,
+                factories,
+                host,
+                gauge,
+                failedStarts,
+                new ReplicaOrigin(replica.deployment(), CallGraph.of(context.getSystem()))));
+    }
+
+    /** The replica of an actor that a local pool has started. */
+    public static Behavior<ReplicaCommand> create(
+            PoolRoutee routee, ActorRef<HostCommand> host, FailedStarts failedStarts) {
+        return create(
+                routee.replica(),
+                routee.family().spec(),
+                routee.factories(),
+                host,
+                routee.gauge(),
+                failedStarts,
+                routee.origin());
+    }
+
+    private static Behavior<ReplicaCommand> create(
+            ReplicaId replica,
+            ReplicaSpec spec,
+            HandlerFactories factories,
+            ActorRef<HostCommand> host,
+            RequestGauge gauge,
+            FailedStarts failedStarts,
+            ReplicaOrigin origin) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             ReplicaLog log = new ReplicaLog(replica.toString());
             try {
-                SpawningContext userContext = SpawningContext.of(replica, spec, context, host, gauge);
+                SpawningContext userContext = SpawningContext.of(replica, spec, context, host, gauge, origin);
                 GuardedHandler handler = GuardedHandler.create(
                         spec.handler(), factories, userContext, context.getSelf(), gauge.thread());
                 gauge.setHandler(handler);
@@ -218,6 +249,9 @@ public final class ReplicaActor {
 
     private Behavior<ReplicaCommand> onStartEnded(StartEnded ended) {
         Throwable failure = ended.outcome().failure();
+        if (failure != null && handler.isOfLocalPool()) {
+            return endFailed("its actor has ended", false);
+        }
         if (failure != null) {
             end.leaveOutOfLog();
             String detail = "the handler could not start: " + Failures.rootCause(failure);
@@ -298,8 +332,11 @@ public final class ReplicaActor {
         return Behaviors.same();
     }
 
+    /** In a local pool, the end of an actor is the program's business, and Akka logs its exceptions. */
     private Behavior<ReplicaCommand> fail(String detail, boolean startPending) {
-        log.failed(detail);
+        if (!handler.isOfLocalPool()) {
+            log.failed(detail);
+        }
         return endFailed(detail, startPending);
     }
 

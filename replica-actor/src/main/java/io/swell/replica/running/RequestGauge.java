@@ -1,16 +1,20 @@
 package io.swell.replica.running;
 
+import akka.actor.typed.ActorSystem;
 import io.swell.replica.gate.FirstJobs;
 import io.swell.replica.gate.JobGate;
 import io.swell.replica.pace.ActorPace;
 import io.swell.replica.pace.ReplicaState;
+import io.swell.replica.pace.ReplicaState.Terms;
 import io.swell.replica.processors.BorrowedThreads;
 import io.swell.replica.processors.ChildActors;
 import io.swell.replica.processors.ThreadGauge;
 import io.swell.replica.processors.WaitGauge;
 import io.swell.shared.balancing.NodeLoads;
+import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.hosts.RouteeTraits;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
@@ -23,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  * replica's thread.
  */
 public final class RequestGauge {
+
+    /** What the replicas of one JVM have in common if they run the same code, or belong to the same local pool. */
+    static final class Shared {
+        private final ActorPace pace = new ActorPace();
+        private final AtomicReference<@Nullable FirstJobs> firstJobs = new AtomicReference<>();
+    }
 
     /** Fewer requests do not show how long the next ones take. */
     private static final int ENOUGH_TO_JUDGE = 100;
@@ -42,13 +52,13 @@ public final class RequestGauge {
     private final BorrowedThreads borrowed = new BorrowedThreads();
     private final WaitGauge waits = new WaitGauge();
     private final ThreadGauge jobThreads = new ThreadGauge();
-    private volatile ActorPace pace = new ActorPace();
+    private volatile Shared shared = new Shared();
     /** Both are null unless the handler is an actor. */
     private volatile @Nullable ActorInbox actor;
 
     private volatile @Nullable ChildActors children;
     private volatile @Nullable JobGate gate;
-    private volatile AtomicReference<@Nullable FirstJobs> pool = new AtomicReference<>();
+
     private volatile long expectedNanos;
     private volatile int ongoing;
     private volatile int setAside;
@@ -140,19 +150,17 @@ public final class RequestGauge {
 
     /** For the host, before the replica starts: another replica of this JVM runs the same code. */
     public void learnWith(RequestGauge sibling) {
-        pace = sibling.pace;
-        pool = sibling.pool;
+        shared = sibling.shared;
     }
 
-    /** For a replica of a pool, before its first request. The replicas that learn together count as one pool. */
-    private void joinPool(int size) {
-        pool.compareAndSet(null, new FirstJobs(size));
+    void share(Shared ofPool) {
+        shared = ofPool;
     }
 
     /** Null unless the replica replaces a routee of a pool. */
     @Nullable
     FirstJobs firstJobs() {
-        return pool.get();
+        return shared.firstJobs.get();
     }
 
     /** For the host, before the replica starts: how long the deployment's calls usually take; 0 if that is not known. */
@@ -169,10 +177,6 @@ public final class RequestGauge {
     @Nullable
     JobGate gate() {
         return gate;
-    }
-
-    long expectedNanos() {
-        return expectedNanos;
     }
 
     /** The handler is an actor, which limits the requests from now on. */
@@ -197,7 +201,7 @@ public final class RequestGauge {
     }
 
     public ActorPace pace() {
-        return pace;
+        return shared.pace;
     }
 
     /** The further requests that its actor takes now. */
@@ -239,15 +243,32 @@ public final class RequestGauge {
 
     void setHandler(GuardedHandler handler) {
         isActor = handler.asActor() != null;
-        routee = handler.routeeTraits();
-        isOfRouters = handler.isRoutee();
-        if (routee.poolSize() > 0) {
-            joinPool(routee.poolSize());
+        if (handler.isRoutee()) {
+            setRoutee(handler.routeeTraits());
         }
     }
 
+    /** The handler is an actor to which routers send. */
+    void setRoutee(RouteeTraits traits) {
+        isActor = true;
+        routee = traits;
+        isOfRouters = true;
+        if (traits.poolSize() > 0) {
+            shared.firstJobs.compareAndSet(null, new FirstJobs(traits.poolSize()));
+        }
+    }
+
+    /** For an actor, once the handler is known. */
+    Terms termsOfActor(ReplicaSpec spec, ActorSystem<?> system) {
+        return new Terms(
+                isCapped(spec.hasDefaultSlots()) ? spec.maxOngoingRequests() : 0,
+                measuredSlots > 0 ? spec.maxOngoingRequests() : Integer.MAX_VALUE,
+                system.settings().config().getDuration("swell.handle.request-timeout", TimeUnit.NANOSECONDS),
+                expectedNanos);
+    }
+
     /** Whether {@code max-ongoing-requests} caps its actor's window. The default of 5 does not for routers. */
-    boolean isCapped(boolean hasDefaultSlots) {
+    private boolean isCapped(boolean hasDefaultSlots) {
         return !isActor || (measuredSlots == 0 && !(isOfRouters && hasDefaultSlots));
     }
 

@@ -68,9 +68,18 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     /** The same for an actor that replaces a pool of this size. */
     public RouteeHandler(
             Class<? extends M> messageType, Supplier<Routee<M>> latest, int poolSize, ActorSystem<?> system) {
+        this(messageType, latest.get(), new HostedActor<>(latest), poolSize, system);
+    }
+
+    RouteeHandler(
+            Class<? extends M> messageType,
+            Routee<M> routee,
+            HostedActor<M> actor,
+            int poolSize,
+            ActorSystem<?> system) {
         this.messageType = MethodType.methodType(messageType).wrap().returnType();
-        this.routee = latest.get();
-        this.actor = new HostedActor<>(latest);
+        this.routee = routee;
+        this.actor = actor;
         this.system = system;
         this.poolSize = poolSize;
     }
@@ -98,7 +107,11 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
                     findings -> own.host().tell(new ReplicaNews.Findings(own.replica(), findings)),
                     new ReplicaLog(own.replica().toString()));
             notes = kept;
-            UnhandledListener.follow(Adapter.toClassic(own.actor().getSelf()), kept, system);
+            UnhandledListener.follow(
+                    Adapter.toClassic(
+                            actor.isOfLocalPool() ? actor.ref() : own.actor().getSelf()),
+                    kept,
+                    system);
         }
         CompletionStage<Void> ready = actor.start(context);
         actor.inbox().repliesThrough(way.outbox());

@@ -361,7 +361,7 @@ final class ServedCalls implements Work {
         }
         requests.begin(request);
         door.taken(execute);
-        boolean isChecked = localChecks.begins(execute, nowNanos);
+        boolean isChecked = !handler.isOfLocalPool() && localChecks.begins(execute, nowNanos);
         blockingCalls.begins(isChecked ? System.nanoTime() : request.begunNanos());
         request.waits().enter(nowNanos);
         CompletableFuture<Outcome> outcome = handler.handle(() -> read(execute), request);

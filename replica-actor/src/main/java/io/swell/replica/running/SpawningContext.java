@@ -14,7 +14,6 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.factory.HandlerUnusableException;
-import io.swell.replica.pace.ReplicaState.Terms;
 import io.swell.replica.threads.SpareThreads;
 import io.swell.shared.config.BatchConfig;
 import io.swell.shared.id.ReplicaId;
@@ -25,7 +24,6 @@ import io.swell.shared.trace.NestedCalls;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The {@link ReplicaContext} that a replica gives to its user code. */
@@ -46,7 +44,12 @@ record SpawningContext(
 
     /** @param host receives a message when user code records its first metric */
     static SpawningContext of(
-            ReplicaId replica, ReplicaSpec spec, ActorContext<?> actor, ActorRef<HostCommand> host, RequestGauge gauge)
+            ReplicaId replica,
+            ReplicaSpec spec,
+            ActorContext<?> actor,
+            ActorRef<HostCommand> host,
+            RequestGauge gauge,
+            ReplicaOrigin origin)
             throws HandlerUnusableException {
         Config config;
         try {
@@ -56,7 +59,7 @@ record SpawningContext(
                     "handler-config of deployment " + replica.deployment() + " cannot be read", e);
         }
         BatchConfig batch = spec.batch().orElse(BatchConfig.DEFAULT);
-        ReplicaOrigin origin = new ReplicaOrigin(replica.deployment(), CallGraph.of(actor.getSystem()));
+
         NestedCalls.of(actor.getSystem()).register(actor.getSelf(), origin);
         return new SpawningContext(
                 replica,
@@ -71,14 +74,6 @@ record SpawningContext(
                 origin,
                 actor,
                 host);
-    }
-
-    Terms termsOfActor() {
-        return new Terms(
-                gauge.isCapped(spec.hasDefaultSlots()) ? spec.maxOngoingRequests() : 0,
-                gauge.measuredSlots() > 0 ? spec.maxOngoingRequests() : Integer.MAX_VALUE,
-                system.settings().config().getDuration("swell.handle.request-timeout", TimeUnit.NANOSECONDS),
-                gauge.expectedNanos());
     }
 
     @Override

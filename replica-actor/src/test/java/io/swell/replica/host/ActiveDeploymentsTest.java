@@ -27,7 +27,7 @@ class ActiveDeploymentsTest {
     private final HostProcessors processors = new HostProcessors(
             new ProcessGauge(),
             active::used,
-            new UserDispatchers(kit.system(), "akka.actor.default-dispatcher", active::used),
+            new UserDispatchers(kit.system(), "akka.actor.default-dispatcher"),
             ServiceThreads.get(kit.system()),
             TestSystems.SETTINGS);
 
@@ -60,7 +60,7 @@ class ActiveDeploymentsTest {
     private int readingsAmong(int checks) {
         int readings = 0;
         for (int i = 0; i < checks; i++) {
-            Map<DeploymentId, List<HostedEntry>> hosted = active.next(inventory);
+            Map<DeploymentId, List<HostedEntry>> hosted = active.next(inventory::of);
             processors.check(hosted, cpu -> {});
             readings += hosted.size();
         }

@@ -67,12 +67,16 @@ public final class HostFixture implements AutoCloseable {
 
     HostFixture(ReplicaHostSettings settings) {
         host = kit.spawn(ReplicaHostActor.create(
-                PROCESS, settings, factories.register(SUMMARIZER, this::nextHandler), new ReplicaListener() {
+                PROCESS,
+                settings,
+                factories.register(SUMMARIZER, this::nextHandler),
+                new ReplicaListener() {
                     @Override
                     public void changed(ReplicaId replica, Optional<ReplicaPhase> phase) {
                         heard.add(phase.map(ReplicaPhase::name).orElse("ended"));
                     }
-                }));
+                },
+                new UserDispatchers(kit.system(), settings.dispatcher())));
     }
 
     private RequestHandler<?, ?> nextHandler(ReplicaContext context) {

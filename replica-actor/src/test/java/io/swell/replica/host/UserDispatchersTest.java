@@ -39,7 +39,7 @@ final class UserDispatchersTest {
 
     @Test
     void blockedThreadsOfOneDeploymentDoNotDelayAnother() throws Exception {
-        UserDispatchers dispatchers = new UserDispatchers(kit.system(), DEFAULT, any -> {});
+        UserDispatchers dispatchers = new UserDispatchers(kit.system(), DEFAULT);
         for (int i = 0; i < 10; i++) {
             executor(dispatchers.of(BLOCKS, 1)).execute(this::block);
         }
@@ -56,7 +56,7 @@ final class UserDispatchersTest {
     void eachOfThreeHundredReplicasCanBlockAThread() throws Exception {
         ActorTestKit shipped = ActorTestKit.create(ConfigFactory.load());
         try {
-            String id = new UserDispatchers(shipped.system(), DEFAULT, any -> {}).of(BLOCKS, 300);
+            String id = new UserDispatchers(shipped.system(), DEFAULT).of(BLOCKS, 300);
             CountDownLatch blocking = new CountDownLatch(300);
             for (int i = 0; i < 300; i++) {
                 shipped.system()
@@ -77,7 +77,7 @@ final class UserDispatchersTest {
 
     @Test
     void aWrittenLimitOfThreadsHoldsForAnyNumberOfReplicas() throws Exception {
-        Executor executor = executor(new UserDispatchers(kit.system(), DEFAULT, any -> {}).of(BLOCKS, 300));
+        Executor executor = executor(new UserDispatchers(kit.system(), DEFAULT).of(BLOCKS, 300));
         for (int i = 0; i < 3; i++) {
             executor.execute(this::block);
         }
@@ -92,7 +92,8 @@ final class UserDispatchersTest {
     @Test
     void theNextDeploymentGetsAReleasedIdWithThreadsOfItsOwn() throws Exception {
         Set<DeploymentId> withThreads = ConcurrentHashMap.newKeySet();
-        UserDispatchers dispatchers = new UserDispatchers(kit.system(), DEFAULT, withThreads::add);
+        UserDispatchers dispatchers = new UserDispatchers(kit.system(), DEFAULT);
+        dispatchers.whenThreadArrives(withThreads::add);
         String id = dispatchers.of(BLOCKS, 1);
         for (int i = 0; i < 10; i++) {
             executor(id).execute(this::block);
@@ -109,15 +110,14 @@ final class UserDispatchersTest {
 
     @Test
     void aDispatcherSetByTheOperatorIsUsedUnchanged() {
-        UserDispatchers dispatchers =
-                new UserDispatchers(kit.system(), "akka.actor.default-blocking-io-dispatcher", any -> {});
+        UserDispatchers dispatchers = new UserDispatchers(kit.system(), "akka.actor.default-blocking-io-dispatcher");
 
         assertThat(dispatchers.of(WORKS, 1)).isEqualTo("akka.actor.default-blocking-io-dispatcher");
     }
 
     @Test
     void tasksBeyondTheLimitWaitForAThread() throws Exception {
-        Executor executor = executor(new UserDispatchers(kit.system(), DEFAULT, any -> {}).of(WORKS, 1));
+        Executor executor = executor(new UserDispatchers(kit.system(), DEFAULT).of(WORKS, 1));
         AtomicInteger running = new AtomicInteger();
         List<CompletableFuture<Integer>> all = new ArrayList<>();
         CountDownLatch three = new CountDownLatch(3);
@@ -146,7 +146,7 @@ final class UserDispatchersTest {
                 ActorTestKit.create(ConfigFactory.parseString("swell.replica-host.virtual-threads = true")
                         .withFallback(ConfigFactory.load()));
         try {
-            String dispatcher = new UserDispatchers(virtual.system(), DEFAULT, any -> {}).of(WORKS, 1);
+            String dispatcher = new UserDispatchers(virtual.system(), DEFAULT).of(WORKS, 1);
             String thread = CompletableFuture.supplyAsync(
                             () -> Thread.currentThread().toString(),
                             virtual.system().dispatchers().lookup(DispatcherSelector.fromConfig(dispatcher)))

@@ -7,6 +7,8 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.javadsl.Behaviors;
 import io.swell.replica.Routee;
 import io.swell.replica.TestSystems;
+import io.swell.replica.pace.ActorPace;
+import io.swell.replica.pace.ReplicaState;
 import io.swell.replica.pace.Visit.Until;
 import io.swell.replica.processors.WaitGauge;
 import io.swell.shared.protocol.HandleCommand;
@@ -47,7 +49,8 @@ final class ActorInboxTest {
     }
 
     private final Routee<Object> routee = Routee.of(Behaviors.ignore());
-    private final ActorInbox inbox = new ActorInbox(new ActorLife<>(() -> routee), null);
+    private final ActorInbox inbox = new ActorInbox(
+            new ActorLife<>(() -> routee), new ActorPace(), new ReplicaState.Terms(0, 1, Long.MAX_VALUE, 0));
 
     private Delivery deliver() {
         Execute execute = new Execute(

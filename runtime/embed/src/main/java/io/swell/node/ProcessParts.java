@@ -41,6 +41,8 @@ import io.swell.node.providers.ProcessPools;
 import io.swell.node.requests.RequestBook;
 import io.swell.node.requests.RequestBookActor;
 import io.swell.node.requests.ServiceTimesActor;
+import io.swell.node.routers.LocalPoolHost;
+import io.swell.node.routers.ReplacedPools;
 import io.swell.node.servers.Servers;
 import io.swell.node.services.HttpEndpoint;
 import io.swell.node.shutdown.Leaving;
@@ -49,6 +51,7 @@ import io.swell.node.shutdown.ShutdownPhases;
 import io.swell.node.workers.QueueWorkers;
 import io.swell.replica.factory.HandlerFactories;
 import io.swell.replica.host.ReplicaHostActor;
+import io.swell.replica.host.UserDispatchers;
 import io.swell.replica.processors.ProcessGauge;
 import io.swell.replica.running.CurrentReplica;
 import io.swell.replica.running.KeyLookups;
@@ -91,6 +94,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and connects the actors of one process, once per actor system. Its roles decide which there are. */
@@ -222,10 +227,16 @@ public final class ProcessParts implements HandleRegistry {
                         new SplittableRandom()),
                 "swell-metrics-pusher");
         laterPusher.set(pusher); // nothing is routed before the pusher has reported
+        UserDispatchers dispatchers =
+                new UserDispatchers(system, settings.replicaHost().dispatcher());
         this.host = Cluster.get(system).selfMember().hasRole(REPLICA_ROLE)
                 ? Optional.of(spawn(
                         ReplicaHostActor.create(
-                                process, settings.replicaHost(), handlers, time.watching(metrics.replicas())),
+                                process,
+                                settings.replicaHost(),
+                                handlers,
+                                time.watching(metrics.replicas()),
+                                dispatchers),
                         "swell-replica-host"))
                 : Optional.empty();
         this.recorder = settings.recorder()
@@ -245,6 +256,16 @@ public final class ProcessParts implements HandleRegistry {
         host.ifPresent(ref -> ref.tell(new ReplicaHostActor.Measure(
                 new ProcessGauge(), stateFolder(system.settings().config()))));
         NodeHealth.get(system).needs(system, needed);
+        ReplacedPools.connect(
+                system,
+                new LocalPoolHost(
+                        LastingNode.get(system),
+                        host,
+                        dispatchers,
+                        this::spawnHandleOfPool,
+                        handlers,
+                        settings.deployments().stream()
+                                .collect(Collectors.toMap(it -> it.id().name(), it -> it))));
         this.leaving =
                 new Leaving(system, settings, time, new Leaving.Parts(controller, pusher, host, recorder, this::http));
         RequestBookActor.start(system, requests);
@@ -325,10 +346,20 @@ public final class ProcessParts implements HandleRegistry {
     }
 
     public ActorRef<HandleCommand> spawnHandle(DeploymentId deployment) {
+        return spawnHandle(
+                deployment,
+                id -> HandleActor.create(
+                        id, settings.handle(), directory, this, System::nanoTime, new SplittableRandom()));
+    }
+
+    private ActorRef<HandleCommand> spawnHandleOfPool(DeploymentId deployment) {
+        return spawnHandle(deployment, id -> HandleActor.createForPool(id, settings.handle(), directory, this));
+    }
+
+    private ActorRef<HandleCommand> spawnHandle(
+            DeploymentId deployment, Function<HandleId, Behavior<HandleCommand>> handle) {
         HandleId id = new HandleId(deployment, lastHandle.incrementAndGet());
-        Behavior<HandleCommand> handle =
-                HandleActor.create(id, settings.handle(), directory, this, System::nanoTime, new SplittableRandom());
-        return spawn(handle, "swell-handle-" + deployment + "-" + id.number(), handleProps);
+        return spawn(handle.apply(id), "swell-handle-" + deployment + "-" + id.number(), handleProps);
     }
 
     @Override

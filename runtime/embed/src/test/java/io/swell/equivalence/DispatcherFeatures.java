@@ -82,6 +82,7 @@ final class DispatcherFeatures {
         return classic(DispatcherFeatures::namingClassic)
                 .whenSent("a")
                 .shows("caller: default-dispatcher")
+                .butInLocalPool(PoolDifference.DISPATCHER, "caller: swell")
                 .butWithSwell(Difference.DISPATCHER, "caller: swell");
     }
 

@@ -67,6 +67,7 @@ final class Feature {
     private UnaryOperator<RoundRobinPool> classicPool = pool -> pool;
     private Script script = caller -> {};
     private final Set<Difference> differences = EnumSet.noneOf(Difference.class);
+    private final Set<PoolDifference> localDifferences = EnumSet.noneOf(PoolDifference.class);
 
     private Feature(Subject subject) {
         this.subject = subject;
@@ -130,6 +131,11 @@ final class Feature {
         return expect(lines, Place.values());
     }
 
+    Feature butInLocalPool(PoolDifference row, String... lines) {
+        localDifferences.add(row);
+        return expect(lines, Place.LOCAL_POOL);
+    }
+
     Feature butWithSwell(Difference row, String... lines) {
         differences.add(row);
         return expect(lines, Place.ONE_NODE, Place.TWO_NODES);
@@ -155,6 +161,10 @@ final class Feature {
         return differences;
     }
 
+    Set<PoolDifference> localDifferences() {
+        return localDifferences;
+    }
+
     int actors() {
         return actors;
     }
@@ -172,6 +182,13 @@ final class Feature {
                 ? Adapter.props(() ->
                         typedPool.apply(Routers.pool(actors, typed.behavior().apply(trace))))
                 : classicPool.apply(new RoundRobinPool(actors)).props(classicProps(trace));
+    }
+
+    Props localPool(Trace trace) {
+        return subject instanceof Typed typed
+                ? Adapter.props(() -> typedPool.apply(
+                        Swell.pool(trace.id(), actors, typed.behavior().apply(trace))))
+                : Swell.pool(trace.id(), classicPool.apply(new RoundRobinPool(actors)), classicProps(trace));
     }
 
     void register(NodeBuilder node, Trace trace) {

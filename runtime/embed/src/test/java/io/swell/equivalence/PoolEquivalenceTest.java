@@ -37,7 +37,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Plays each feature of Akka's manual behind a pool, and behind Swell on one node and on two. The traces must be equal, unless the feature
+ * Plays each feature of Akka's manual in Akka's pool, in Swell's local pool, and behind Swell's router on one node and on two. The traces must be equal, unless the feature
  * names a row of the manual's table of differences. A feature is a static method of a chapter that returns a {@link Feature}.
  */
 class PoolEquivalenceTest {
@@ -65,12 +65,12 @@ class PoolEquivalenceTest {
             return Objects.requireNonNull(traces.get(place));
         }
 
-        Stream<Trace> behindSwell() {
+        Stream<Trace> behindRouter() {
             return Stream.of(trace(Place.ONE_NODE), trace(Place.TWO_NODES));
         }
     }
 
-    private @Nullable NearAndFar started;
+    private @Nullable AutoCloseable running;
 
     @TestFactory
     Stream<DynamicTest> anActorDoesBehindSwellWhatItDoesInAPool(@TempDir Path snapshots) throws Exception {
@@ -78,7 +78,7 @@ class PoolEquivalenceTest {
         List<Case> cases =
                 cases().stream().filter(it -> chosen.matcher(it.name()).find()).toList();
         NearAndFar nodes = new NearAndFar(settings(cases, snapshots), node -> node, node -> register(cases, node));
-        started = nodes;
+        running = nodes;
         List<Callable<Object>> plays = Stream.of(Place.values())
                 .flatMap(place -> cases.stream().map(it -> Executors.callable(() -> play(it, place, nodes))))
                 .toList();
@@ -94,9 +94,9 @@ class PoolEquivalenceTest {
     }
 
     @AfterEach
-    void stop() {
-        if (started != null) {
-            started.close();
+    void stop() throws Exception {
+        if (running != null) {
+            running.close();
         }
     }
 
@@ -104,16 +104,30 @@ class PoolEquivalenceTest {
     void theManualHasARowForEachDifference() throws Exception {
         assertThat(cases().stream().flatMap(it -> it.feature().differences().stream()))
                 .contains(Difference.values());
-        assertThat(rowsOfTheManual())
+        assertThat(rows("routers.md", "| | in a pool | across nodes |"))
                 .containsAll(Stream.of(Difference.values()).map(it -> it.title).toList());
+        assertThat(cases().stream().flatMap(it -> it.feature().localDifferences().stream()))
+                .contains(PoolDifference.values());
+        assertThat(rows("actors.md", "| | in Akka's pool | in Swell's pool |"))
+                .containsAll(
+                        Stream.of(PoolDifference.values()).map(it -> it.title).toList())
+                .hasSizeLessThanOrEqualTo(6);
     }
 
-    private static List<String> rowsOfTheManual() throws IOException {
-        return new ManualPage("actors.md")
+    @TestFactory
+    Stream<DynamicTest> aProgramHasTheSameResultWithRouterSwell() {
+        OrdinaryPrograms programs = new OrdinaryPrograms();
+        running = programs;
+        return programs.all();
+    }
+
+    private static List<String> rows(String page, String header) throws IOException {
+        return new ManualPage(page)
                 .text()
                 .lines()
-                .dropWhile(line -> !line.equals("| | in a pool | with Swell |"))
+                .dropWhile(line -> !line.equals(header))
                 .takeWhile(line -> line.startsWith("|"))
+                .skip(2)
                 .map(line -> line.substring(1, line.indexOf('|', 1)).strip())
                 .toList();
     }
@@ -144,14 +158,14 @@ class PoolEquivalenceTest {
                 + SerializationFeatures.SETTINGS
                 + PersistenceFeatures.settings(snapshots)
                 + cases.stream()
-                        .flatMap(it -> it.behindSwell()
+                        .flatMap(it -> Stream.concat(it.behindRouter(), Stream.of(it.trace(Place.LOCAL_POOL)))
                                 .map(trace -> "swell.deployments.%s.replicas = %d\n"
                                         .formatted(trace.id(), it.feature().actors())))
                         .collect(joining());
     }
 
     private static NodeBuilder register(List<Case> cases, NodeBuilder node) {
-        cases.forEach(it -> it.behindSwell().forEach(trace -> it.feature().register(node, trace)));
+        cases.forEach(it -> it.behindRouter().forEach(trace -> it.feature().register(node, trace)));
         return node;
     }
 
@@ -160,7 +174,11 @@ class PoolEquivalenceTest {
         Trace trace = played.trace(place);
         Swell home = place == Place.TWO_NODES ? nodes.far : nodes.near;
         try {
-            Props router = place == Place.POOL ? feature.pool(trace) : feature.router(home, trace);
+            Props router = switch (place) {
+                case POOL -> feature.pool(trace);
+                case LOCAL_POOL -> feature.localPool(trace);
+                case ONE_NODE, TWO_NODES -> feature.router(home, trace);
+            };
             feature.script().play(new Caller(home.system().classicSystem(), router, feature.isTyped(), trace));
             int expected = feature.expectedTrace(place).size();
             trace.await("the other lines", lines -> lines.size() >= expected);

@@ -144,6 +144,7 @@ final class SerializationFeatures {
     static Feature takesARecordWithAReplyTo() {
         return comparing(caller -> new Ask("a", caller.replyTo()))
                 .shows("actor: the same")
+                .butInLocalPool(PoolDifference.EQUAL_MESSAGE, "actor: equal")
                 .butWithSwell(Difference.EQUAL_MESSAGE, "actor: equal")
                 .butBetweenNodes(Difference.COPIES, "actor: a copy");
     }

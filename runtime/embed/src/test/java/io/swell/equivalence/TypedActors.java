@@ -422,6 +422,7 @@ final class TypedActors {
                 }))
                 .when(caller -> caller.sendWhileHeld("waiting"))
                 .shows("actor: holds", "actor: waiting", "actor: own")
+                .butInLocalPool(PoolDifference.WAITING, "actor: holds", "actor: own", "actor: waiting")
                 .butWithSwell(Difference.OWN_MESSAGES, "actor: holds", "actor: own", "actor: waiting");
     }
 

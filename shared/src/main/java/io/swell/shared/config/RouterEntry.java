@@ -67,12 +67,24 @@ public record RouterEntry(String path, ConfigObject settings) {
                         .toLowerCase(Locale.ROOT);
     }
 
-    /** Whether Akka would put the pool or its routees on other nodes. */
-    public boolean deploysRemotely() {
-        return settings.containsKey("remote") || settings.containsKey("target") || isClusterAware();
+    /** The router of Akka that obeys the entry's keys, if Swell cannot: those for remote routees, and for a rule that chooses routees. */
+    public Optional<String> routerOfAkka() {
+        if (settings.containsKey("virtual-nodes-factor")) {
+            return Optional.of("consistent-hashing-pool");
+        }
+        if (settings.containsKey("tail-chopping-router")) {
+            return Optional.of("tail-chopping-pool");
+        }
+        if (settings.containsKey("within")) {
+            return Optional.of("scatter-gather-pool");
+        }
+        return settings.containsKey("remote") || settings.containsKey("target")
+                ? Optional.of("round-robin-pool")
+                : Optional.empty();
     }
 
-    private boolean isClusterAware() {
+    /** Whether the program lets the pool spread over nodes. */
+    public boolean isClusterAware() {
         return ConfigSection.find(settings, "cluster.enabled")
                 .filter(value -> TRUE_IN_HOCON.contains(String.valueOf(value.unwrapped())))
                 .isPresent();
@@ -95,7 +107,7 @@ public record RouterEntry(String path, ConfigObject settings) {
     }
 
     /** Whether the pool's size is 1 in writing, and not only by default. */
-    public boolean isWrittenAsOne() {
+    private boolean isWrittenAsOne() {
         return !isClusterAware()
                 && ConfigSection.find(settings, SIZE)
                         .flatMap(RouterEntry::count)
@@ -103,7 +115,7 @@ public record RouterEntry(String path, ConfigObject settings) {
     }
 
     /** The path of the entry that Akka applies to a pool's routees. */
-    public String routeesPath() {
+    private String routeesPath() {
         return path + "/*";
     }
 
@@ -116,16 +128,11 @@ public record RouterEntry(String path, ConfigObject settings) {
         return resolved.getObject(SECTION).containsKey(routeesPath() + "*");
     }
 
-    /** What is written for the pool and its routees, but only serves a pool of Akka. */
+    /** What is written for a pool across nodes and its routees, but only serves a pool of Akka. */
     public List<String> withoutEffect(Config resolved) {
         List<String> keys = new ArrayList<>(new TreeMap<>(settings).keySet());
-        keys.removeAll(isClusterAware() ? Set.of(ROUTER, DEPLOYMENT) : Set.of(ROUTER, DEPLOYMENT, SIZE));
-        if (hasRouteesEntry(resolved)) {
-            keys.add("the entry " + routeesPath());
-        }
-        if (hasEntryForAllBelow(resolved)) {
-            keys.add("the entry " + routeesPath() + "* (except on the routees' children)");
-        }
+        keys.removeAll(Set.of(ROUTER, DEPLOYMENT, "cluster", "pool-dispatcher", "dispatcher", "mailbox"));
+
         new TreeMap<>(resolved.getObject(SECTION)).forEach((other, entry) -> {
             if (entry instanceof ConfigObject group && routesToRoutees(group)) {
                 keys.add("the routees.paths of " + other + " that lie below it");
@@ -179,7 +186,7 @@ public record RouterEntry(String path, ConfigObject settings) {
                             .orElse("");
             return Optional.of(new ConfigProblem(DeploymentsReader.DEPLOYMENTS + "." + name, rule, "", origin));
         }
-        // Pools that only happen to have the same name would get each other's actors.
+        // Pools that only happen to have the same name would share their settings and their status.
         return byDeployment.getOrDefault(name, List.of()).stream()
                 .filter(other -> !isWritten && !other.path.equals(path) && !other.settings.containsKey(DEPLOYMENT))
                 .findFirst()

@@ -18,6 +18,7 @@ import io.swell.shared.measure.ServerGauge;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostReportParts;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.LocalPoolCounts;
 import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import io.swell.shared.protocol.hosts.RouteeTraits;
@@ -68,6 +69,7 @@ public sealed interface ControllerCommand {
      * @param replicas present states of replicas that are new or changed since the base
      * @param removed replicas that ended since the base
      * @param handlers only in the first part, and only if they have changed since the base
+     * @param localPools those whose counts have changed since {@code base}
      */
     record HostReport(
             ProcessId process,
@@ -81,7 +83,8 @@ public sealed interface ControllerCommand {
             List<ReplicaId> removed,
             ActorRef<HostCommand> host,
             Optional<HostNode> node,
-            Optional<RegisteredHandlers> handlers)
+            Optional<RegisteredHandlers> handlers,
+            List<LocalPoolCounts> localPools)
             implements ControllerCommand, WireMessage {
 
         /** Base of a report that needs none; also the sequence of a controller that has no report. */
@@ -102,7 +105,12 @@ public sealed interface ControllerCommand {
         }
 
         /** The same message with other replicas. */
-        public HostReport with(int newPart, int newParts, List<HostedReplica> newReplicas, List<ReplicaId> newRemoved) {
+        public HostReport with(
+                int newPart,
+                int newParts,
+                List<HostedReplica> newReplicas,
+                List<ReplicaId> newRemoved,
+                List<LocalPoolCounts> newPools) {
             return new HostReport(
                     process,
                     base,
@@ -115,7 +123,8 @@ public sealed interface ControllerCommand {
                     newRemoved,
                     host,
                     node,
-                    newPart == 0 ? handlers : Optional.empty());
+                    newPart == 0 ? handlers : Optional.empty(),
+                    newPools);
         }
     }
 

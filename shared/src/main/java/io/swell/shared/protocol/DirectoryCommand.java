@@ -9,6 +9,7 @@ import io.swell.shared.config.RoutingConfig;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.routes.BroadcastHold;
+import io.swell.shared.protocol.routes.LocalPoolLimits;
 import io.swell.shared.protocol.routes.ReplicaPlace;
 import io.swell.shared.protocol.routes.RoutesPiece;
 import io.swell.shared.protocol.routes.RoutesReader;
@@ -77,6 +78,7 @@ public sealed interface DirectoryCommand {
      * @param mostBusyActors that may have messages of routers at a time; 0 for no limit
      * @param atMaximum whether {@code max-replicas} run or the actors are held, so that no message should wait for a further one
      * @param hold whether a broadcast may go to the actors
+     * @param localPools present if the actors belong to local pools, and so have no routes
      */
     record RoutingLimits(
             int maxOngoingRequests,
@@ -85,32 +87,70 @@ public sealed interface DirectoryCommand {
             RoutingConfig routing,
             int mostBusyActors,
             boolean atMaximum,
-            BroadcastHold hold) {
+            BroadcastHold hold,
+            Optional<LocalPoolLimits> localPools) {
 
         /** Limits under which all actors may be busy. */
         public RoutingLimits(
                 int maxOngoingRequests, int maxQueuedRequests, Optional<Duration> sloWait, RoutingConfig routing) {
-            this(maxOngoingRequests, maxQueuedRequests, sloWait, routing, 0, false, BroadcastHold.NONE);
+            this(
+                    maxOngoingRequests,
+                    maxQueuedRequests,
+                    sloWait,
+                    routing,
+                    0,
+                    false,
+                    BroadcastHold.NONE,
+                    Optional.empty());
         }
 
         public RoutingLimits withMostBusyActors(int most) {
             return most == mostBusyActors
                     ? this
-                    : new RoutingLimits(maxOngoingRequests, maxQueuedRequests, sloWait, routing, most, atMaximum, hold);
+                    : new RoutingLimits(
+                            maxOngoingRequests, maxQueuedRequests, sloWait, routing, most, atMaximum, hold, localPools);
         }
 
         public RoutingLimits withAtMaximum(boolean is) {
             return is == atMaximum
                     ? this
                     : new RoutingLimits(
-                            maxOngoingRequests, maxQueuedRequests, sloWait, routing, mostBusyActors, is, hold);
+                            maxOngoingRequests,
+                            maxQueuedRequests,
+                            sloWait,
+                            routing,
+                            mostBusyActors,
+                            is,
+                            hold,
+                            localPools);
         }
 
         public RoutingLimits withHold(BroadcastHold other) {
             return other == hold
                     ? this
                     : new RoutingLimits(
-                            maxOngoingRequests, maxQueuedRequests, sloWait, routing, mostBusyActors, atMaximum, other);
+                            maxOngoingRequests,
+                            maxQueuedRequests,
+                            sloWait,
+                            routing,
+                            mostBusyActors,
+                            atMaximum,
+                            other,
+                            localPools);
+        }
+
+        public RoutingLimits withLocalPools(Optional<LocalPoolLimits> allowed) {
+            return allowed.equals(localPools)
+                    ? this
+                    : new RoutingLimits(
+                            maxOngoingRequests,
+                            maxQueuedRequests,
+                            sloWait,
+                            routing,
+                            mostBusyActors,
+                            atMaximum,
+                            hold,
+                            allowed);
         }
 
         /** Limits with the default routing. */

@@ -62,12 +62,12 @@ class RouterEntryTest {
     }
 
     @Test
-    void allOtherSettingsOfThePoolAndItsRouteesHaveNoEffect() {
+    void acrossNodesOtherSettingsThanDispatcherAndMailboxHaveNoEffect() {
         Config config = config("""
-                /a { router = swell, deployment = pricers, nr-of-instances = 3, resizer.enabled = on }
+                /a { router = swell, deployment = pricers, cluster.enabled = on, nr-of-instances = 3, mailbox = mine }
                 "/a/*".dispatcher = blocking
                 """);
 
-        assertThat(RouterEntry.allIn(config).get(0).withoutEffect(config)).containsExactly("resizer", "the entry /a/*");
+        assertThat(RouterEntry.allIn(config).get(0).withoutEffect(config)).containsExactly("nr-of-instances");
     }
 }

@@ -46,6 +46,8 @@ import io.swell.shared.protocol.hosts.GateState;
 import io.swell.shared.protocol.hosts.HostHeap;
 import io.swell.shared.protocol.hosts.HostNode;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.LocalPoolCounts;
+import io.swell.shared.protocol.hosts.LocalPoolHold;
 import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
 import io.swell.shared.protocol.hosts.RouteeTraits;
@@ -219,7 +221,19 @@ final class WireSamples {
                                                 "it crashed",
                                                 List.of(new AbruptEnd.CutOff(
                                                         new DeploymentId("echo"), "v1", true, 900)))))),
-                        Optional.of(RegisteredHandlers.of(List.of(ECHO)))),
+                        Optional.of(RegisteredHandlers.of(List.of(ECHO))),
+                        List.of(new LocalPoolCounts(
+                                new DeploymentId("writers"),
+                                2,
+                                3,
+                                2,
+                                LocalPoolHold.BROADCAST,
+                                new LocalPoolCounts.Actors(1, 4, 0, 1, 0, true),
+                                900,
+                                List.of(new LocalPoolCounts.Sick(
+                                        new ReplicaId(new DeploymentId("writers"), "pool-1"),
+                                        new Sickness(ServingState.STUCK, "it hangs"))),
+                                MessageFindings.NONE))),
                 new ControllerCommand.HostMetrics(
                         PROCESS,
                         Long.MAX_VALUE,

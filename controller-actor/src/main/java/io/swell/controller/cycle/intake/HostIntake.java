@@ -44,6 +44,8 @@ public final class HostIntake {
         Reception reception = fleet.hostReported(hosts.changes(report), nowMicros);
         if (reception == Reception.NEWS) {
             hosts.file(report);
+            fleet.localPoolsReported(
+                    report.process(), report.localPools(), report.handlers().isPresent());
         }
         long held = reception == Reception.BASELESS ? HostReport.EVERYTHING : report.sequence();
         report.host().tell(new HostCommand.ReportReceived(term, held));

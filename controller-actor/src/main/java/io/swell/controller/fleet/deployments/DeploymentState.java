@@ -16,7 +16,6 @@ import io.swell.controller.load.slots.IdleTerms;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
-import io.swell.shared.protocol.hosts.HostUse;
 import io.swell.shared.protocol.routes.BroadcastHold;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -778,16 +777,6 @@ public final class DeploymentState {
     public ProcessorUse processors() {
         Map<Host, Integer> byHost = new HashMap<>();
         withIdle(Replica::isRunning).forEach(replica -> byHost.merge(replica.host(), 1, Integer::sum));
-        ProcessorUse sum = new ProcessorUse(id());
-        byHost.forEach((host, count) -> {
-            sum.offers(host.resources().amounts().getOrDefault("cpu", 0.0));
-            HostUse use = host.use();
-            if (use == null) {
-                sum.add(count);
-            } else {
-                sum.add(count, use);
-            }
-        });
-        return sum;
+        return Host.processorsOf(id(), byHost);
     }
 }

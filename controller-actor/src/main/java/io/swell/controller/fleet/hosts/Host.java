@@ -3,6 +3,7 @@ package io.swell.controller.fleet.hosts;
 import io.swell.controller.fleet.crashes.Restraint.Sharing;
 import io.swell.controller.fleet.hosts.Holdings.Holding;
 import io.swell.controller.fleet.hosts.ReplicaLife.Stopped;
+import io.swell.controller.load.bottleneck.ProcessorUse;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
@@ -170,6 +171,21 @@ public final class Host implements NodeFilter.Node<HostNeed> {
 
     void setUse(@Nullable HostUse measured) {
         use = measured;
+    }
+
+    /** What these hosts have measured of a deployment that has so many running replicas on each. */
+    public static ProcessorUse processorsOf(DeploymentId deployment, Map<Host, Integer> byHost) {
+        ProcessorUse sum = new ProcessorUse(deployment);
+        byHost.forEach((host, count) -> {
+            sum.offers(host.resources().amounts().getOrDefault("cpu", 0.0));
+            HostUse use = host.use();
+            if (use == null) {
+                sum.add(count);
+            } else {
+                sum.add(count, use);
+            }
+        });
+        return sum;
     }
 
     /** Null before it has measured. */

@@ -10,6 +10,7 @@ import io.swell.controller.fleet.hosts.Replica;
 import io.swell.controller.load.slots.ActorCounts;
 import io.swell.controller.load.slots.IdleTerms;
 import io.swell.shared.config.ResourceAmounts;
+import io.swell.shared.protocol.hosts.LocalPoolHold;
 import io.swell.shared.protocol.routes.BroadcastHold;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,7 +50,8 @@ public final class IdleActors {
                         .sum(),
                 byHost.size(),
                 actors.stream().anyMatch(it -> it.routee().hasStopMessage()),
-                (int) actors.stream().filter(it -> it.isIdle() && it.isPinned()).count());
+                (int) actors.stream().filter(it -> it.isIdle() && it.isPinned()).count(),
+                LocalPoolHold.NONE);
     }
 
     /** The actors that start or run on hosts that keep them. */

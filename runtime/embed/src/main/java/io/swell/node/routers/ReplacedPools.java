@@ -1,43 +1,56 @@
 package io.swell.node.routers;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.AbstractExtensionId;
 import akka.actor.ActorPath;
+import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import akka.actor.ClassicActorSystemProvider;
 import akka.actor.Deploy;
 import akka.actor.Deployer;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.Extension;
+import akka.actor.InternalActorRef;
 import akka.actor.NoScopeGiven;
 import akka.actor.Props;
-import akka.actor.typed.Behavior;
+import akka.actor.SupervisorStrategy;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.dispatch.Dispatchers;
 import akka.routing.NoRouter;
 import akka.routing.RouterConfig;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
 import io.swell.Swell;
 import io.swell.handle.SpawnedRouter;
 import io.swell.node.NodeMain;
 import io.swell.node.NodeRoles;
+import io.swell.node.ProcessParts;
 import io.swell.node.checks.LibraryVersions;
 import io.swell.node.checks.MissingCluster;
+import io.swell.replica.host.LocalPoolReplicas;
 import io.swell.replica.running.PoolEntries;
+import io.swell.replica.running.RouteeFamily;
+import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.RouterEntry;
 import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.input.NearestKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts Swell in an actor system whose settings have {@code router = swell}, and registers the actor of each such pool.
+ * Starts Swell in an actor system whose settings have {@code router = swell}, and gives each replaced pool what it needs of the node.
  *
  * <p>Swell starts with the system, not with the first pool. A node that never creates the pool may have to host the controller, and the
  * first message should not wait for the start.
@@ -56,7 +69,15 @@ public final class ReplacedPools implements Extension {
         }
     }
 
-    private record Registered(ActorPath pool, Props routees) {}
+    private record Registered(ActorRef pool, Props routees) {
+
+        /** A parent that restarts creates its pool again, at the same path. */
+        boolean isRivalOf(Registered later) {
+            return !routees.equals(later.routees)
+                    && !pool.path().equals(later.pool.path())
+                    && !((InternalActorRef) pool).isTerminated();
+        }
+    }
 
     /** Not {@link AtStart}, whose creation a pool would have to wait for. */
     private static final AbstractExtensionId<ReplacedPools> ID = new AbstractExtensionId<>() {
@@ -72,15 +93,19 @@ public final class ReplacedPools implements Extension {
     private final List<RouterEntry> entries;
     private final Map<String, Integer> sizes;
 
-    private final Map<String, Registered> latest = new ConcurrentHashMap<>();
+    private final Map<String, Registered> acrossNodes = new ConcurrentHashMap<>();
     private final Set<String> paths = ConcurrentHashMap.newKeySet();
-    private final Set<List<String>> warned = ConcurrentHashMap.newKeySet();
+    private final Set<DeploymentId> leftToAkka = ConcurrentHashMap.newKeySet();
+
+    /** Null until Swell starts. */
+    private volatile @Nullable LocalPoolHost host;
 
     private ReplacedPools(ExtendedActorSystem system) {
         this.system = system;
         Config config = system.settings().config();
         this.entries = RouterEntry.allIn(config);
         this.sizes = entries.stream()
+                .filter(RouterEntry::isClusterAware)
                 .collect(Collectors.toMap(RouterEntry::deployment, entry -> entry.size(config), Math::max));
     }
 
@@ -88,7 +113,7 @@ public final class ReplacedPools implements Extension {
         return ID.get(system);
     }
 
-    /** The actors that the deployment's pool has on this node; 0 if it replaces no pool. */
+    /** The actors that the deployment's pool across nodes has on this node; 0 if it replaces none. */
     public static int sizeOf(DeploymentId deployment, ClassicActorSystemProvider system) {
         return ID.get(system.classicSystem()).sizes.getOrDefault(deployment.name(), 0);
     }
@@ -111,14 +136,9 @@ public final class ReplacedPools implements Extension {
         }
         // A mistake fails the system's creation, and does not end the JVM.
         LibraryVersions.require(config);
-        List<DeploymentConfig> deployments = SwellSettings.fromConfig(config).deployments();
+        var _ = SwellSettings.fromConfig(config);
         paths.addAll(config.getObject(RouterEntry.SECTION).keySet());
-        for (RouterEntry entry : entries) {
-            prepare(entry);
-            deployments.stream()
-                    .filter(it -> it.id().name().equals(entry.deployment()))
-                    .forEach(it -> warnOfOrder(entry, it));
-        }
+        entries.forEach(this::prepare);
         if (config.getBoolean(STARTS) && !NodeMain.hasCreated(system.settings())) {
             Swell.node(system).start();
         }
@@ -127,13 +147,25 @@ public final class ReplacedPools implements Extension {
     private void prepare(RouterEntry entry) {
         Config config = system.settings().config();
         Config defaults = config.getConfig(RouterEntry.SECTION + ".default");
-        if (entry.deploysRemotely()) { // Akka has wrapped the pool into one that creates the routees itself
-            Config settings = entry.settings().toConfig().withFallback(defaults);
+        Config settings = entry.settings().toConfig().withFallback(defaults);
+        Optional<String> ofAkka = entry.routerOfAkka();
+        if (ofAkka.isPresent()) {
+            logStaying(entry.path(), "its entry has keys for remote routees or for the rule of a " + ofAkka.get());
+            deployer()
+                    .deploy(deployer()
+                            .parseConfig(
+                                    entry.path(),
+                                    settings.withValue("router", ConfigValueFactory.fromAnyRef(ofAkka.get())))
+                            .get());
+        } else if (entry.isClusterAware()) {
+            // Akka has wrapped the pool into one that creates the routees itself.
             deploy(entry.path(), settings, new SwellPool(settings));
-            log().warn(
-                            "The actors of {} run only on nodes whose code creates this pool, since it has router = swell.",
-                            entry.path());
+            prepareAcrossNodes(entry, defaults);
         }
+    }
+
+    private void prepareAcrossNodes(RouterEntry entry, Config defaults) {
+        Config config = system.settings().config();
         if (entry.hasRouteesEntry(config) || entry.hasEntryForAllBelow(config)) { // it would apply to Swell's router
             deploy(entry.path() + "/" + SwellPool.CHILD, defaults, NoRouter.getInstance());
         }
@@ -144,19 +176,6 @@ public final class ReplacedPools implements Extension {
                             entry.path(),
                             entry.deployment(),
                             String.join(", ", unused));
-        }
-    }
-
-    /** A pool of one is a common way to keep messages in order. */
-    private static void warnOfOrder(RouterEntry entry, DeploymentConfig deployment) {
-        int most = deployment.autoscaling().maxReplicas();
-        if (entry.isWrittenAsOne() && most > 1) {
-            log().warn(
-                            "The pool {} has nr-of-instances = 1, but may get {} actors, so its messages can lose their order. If the"
-                                    + " order matters, set swell.deployments.{}.autoscaling.max-replicas = 1.",
-                            entry.path(),
-                            most,
-                            entry.deployment());
         }
     }
 
@@ -176,52 +195,121 @@ public final class ReplacedPools implements Extension {
         return system.provider().deployer();
     }
 
-    /**
-     * Swell's router for a pool. It registers the routees' actor at its own start: an exception in the pool's creation could end the
-     * whole actor system.
-     *
-     * @param unused parts of the pool's code that have no effect
-     */
-    Props routerOf(ActorPath pool, Props routees, List<String> unused) {
-        return SpawnedRouter.props(Behaviors.setup(context -> register(pool, routees, unused)));
+    /** To be called when Swell starts. */
+    public static void connect(ClassicActorSystemProvider system, LocalPoolHost parts) {
+        ReplacedPools pools = ID.get(system);
+        pools.host = parts;
+        pools.entries.stream()
+                .filter(entry -> entry.routerOfAkka().isPresent())
+                .forEach(entry -> pools.noteStaying(new DeploymentId(entry.deployment())));
     }
 
-    private Behavior<Object> register(ActorPath pool, Props routees, List<String> unused) {
-        String deployment = entryOf(pool).deployment();
-        if (routees.actorClass().equals(Props.empty().actorClass())) {
-            throw new IllegalArgumentException(
-                    pool + " is a group, but router = swell replaces a pool: give it the Props of its actors");
-        }
+    /** The deployment of a pool that is replaced by a setting. */
+    DeploymentConfig deploymentOf(ActorPath pool) {
         if (!Swell.runsIn(Adapter.toTyped(system))) {
             throw new IllegalStateException(
                     pool + " has router = swell, but Swell does not run: call Swell.node(system).start() first");
         }
-        if (!unused.isEmpty() && warned.add(List.of(deployment, "code"))) {
-            log().warn(
-                            "The {} of {} has no effect, since Swell starts, restarts and stops its actors.",
-                            String.join(" and ", unused),
-                            pool);
-        }
-        Registered earlier = latest.put(deployment, new Registered(pool, routees));
-        if (earlier != null
-                && !earlier.pool.equals(pool)
-                && !earlier.routees.equals(routees)
-                && warned.add(List.of(deployment, "props"))) {
-            log().warn(
-                            "{} and {} share the deployment {}, but have unequal Props, so both get the actors of the latter. Give each"
-                                    + " pool a deployment of its own if that matters.",
-                            earlier.pool,
-                            pool,
-                            deployment);
-        }
-        PoolEntries.get(system).replace(pool, new DeploymentId(deployment), paths);
-        return Swell.node(system)
-                .actor(deployment, Object.class, routees)
-                .start()
-                .router(deployment, Object.class);
+        return startFor(new DeploymentId(entryOf(pool).deployment()));
     }
 
-    private RouterEntry entryOf(ActorPath pool) {
+    /** The deployment of a pool that is replaced in code. Swell starts, unless it runs. */
+    DeploymentConfig startFor(DeploymentId deployment) {
+        Swell.startUnlessRunning(Adapter.toTyped(system));
+        Map<String, DeploymentConfig> declared = host().deployments();
+        DeploymentConfig config = declared.get(deployment.name());
+        if (config == null) {
+            String rule = "must be declared, since this program has a pool for it"
+                    + NearestKey.near(deployment.name(), declared.keySet())
+                            .map(nearest -> " (nearest: " + nearest + ")")
+                            .orElse("");
+            throw new InvalidConfiguration(List.of(new ConfigProblem("swell.deployments." + deployment, rule, "", "")));
+        }
+        return config;
+    }
+
+    private LocalPoolHost host() {
+        return requireNonNull(host);
+    }
+
+    /** Why a local pool with these actors cannot be Swell's; empty if it can. */
+    Optional<String> obstacleIn(Props routees) {
+        return host().replicaHost().isEmpty()
+                ? Optional.of("this node lacks the role " + ProcessParts.REPLICA_ROLE)
+                : RouteeFamily.obstacleIn(routees, system);
+    }
+
+    /** Akka lets the entry for a pool's children override their dispatcher and their mailbox. */
+    Props asDeployed(ActorPath pool, Props routees) {
+        return PoolEntries.get(system)
+                .entryOf(pool.child("$a"))
+                .map(entry -> {
+                    Props placed = entry.dispatcher().isEmpty() ? routees : routees.withDispatcher(entry.dispatcher());
+                    return entry.mailbox().isEmpty() ? placed : placed.withMailbox(entry.mailbox());
+                })
+                .orElse(routees);
+    }
+
+    /** The actors of a deployment across nodes are interchangeable, so it cannot serve two pools with different actors. */
+    Optional<String> rivalOf(ActorRef pool, Props routees) {
+        Registered holder = requireNonNull(acrossNodes.merge(
+                entryOf(pool.path()).deployment(),
+                new Registered(pool, routees),
+                (earlier, later) -> earlier.isRivalOf(later) ? earlier : later));
+        return holder.routees().equals(routees)
+                ? Optional.empty()
+                : Optional.of(holder.pool().path()
+                        + " has other Props and the same deployment; give each a deployment of its own");
+    }
+
+    /** Logs the obstacle, once for each deployment, and returns whether there is one. */
+    boolean leavesToAkka(ActorPath pool, DeploymentId deployment, Optional<String> obstacle) {
+        if (obstacle.isPresent() && leftToAkka.add(deployment)) {
+            logStaying(pool.toStringWithoutAddress(), obstacle.get());
+            noteStaying(deployment);
+        }
+        return obstacle.isPresent();
+    }
+
+    static void logStaying(String pool, String why) {
+        log().warn("The pool {} stays a pool of Akka, and Swell does not scale it: {}.", pool, why);
+    }
+
+    /** The controller must not wait for a node that registers the deployment's actor. */
+    private void noteStaying(DeploymentId deployment) {
+        host().replicaHost().ifPresent(it -> it.tell(new LocalPoolReplicas.Recount(deployment)));
+    }
+
+    /** Swell's dispatcher for the deployment, on which actors may block; empty if the program has chosen one. */
+    Optional<String> dispatcherFor(DeploymentId deployment, Props routees) {
+        return routees.dispatcher().equals(Dispatchers.DefaultDispatcherId())
+                ? Optional.of(host().dispatchers().of(deployment))
+                : Optional.empty();
+    }
+
+    LocalPool local(akka.actor.ActorContext pool, LocalPool.Plan plan) {
+        DeploymentId deployment = plan.deployment().id();
+        if (host().handlers().registered(deployment).isPresent()) {
+            throw new IllegalArgumentException(
+                    pool.self().path() + " is a local pool, but this node has registered a handler for " + deployment
+                            + ": give the pool a deployment of its own");
+        }
+        return new LocalPool(pool, plan, host());
+    }
+
+    /** Swell's router for a pool across nodes. It registers the routees' actor at its own start. */
+    Props routerOf(ActorRef pool, Props routees, SupervisorStrategy strategy) {
+        String deployment = entryOf(pool.path()).deployment();
+        return SpawnedRouter.props(Behaviors.setup(_ -> {
+            PoolEntries.get(system).replace(pool, strategy, new DeploymentId(deployment), paths);
+            return Swell.node(system)
+                    .actor(deployment, Object.class, routees)
+                    .start()
+                    .router(deployment, Object.class);
+        }));
+    }
+
+    RouterEntry entryOf(ActorPath pool) {
         return findEntry(pool)
                 .orElseThrow(() -> new IllegalStateException(
                         pool + " must have an entry with router = swell in " + RouterEntry.SECTION));

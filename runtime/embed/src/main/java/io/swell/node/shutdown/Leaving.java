@@ -170,16 +170,22 @@ public final class Leaving {
      */
     CompletionStage<Done> handOverMessages(Duration patience, Duration rest) {
         Duration limit = Collections.max(List.of(rest, shorter(HAND_OVER_LIMIT, leavingLimit.dividedBy(10))));
+        return askHandles(replyTo -> new HandleActor.HandOver(patience, replyTo), limit);
+    }
+
+    private CompletionStage<Done> askHandles(
+            akka.japi.function.Function<ActorRef<Done>, HandleCommand> order, Duration limit) {
         return AskPattern.ask(parts.pusher(), MetricsPusherActor.GetHandles::new, ASK_LIMIT, system.scheduler())
                 .thenCompose(handles -> CompletableFuture.allOf(handles.refs().stream()
-                        .map(handle -> AskPattern.<HandleCommand, Done>ask(
-                                        handle,
-                                        replyTo -> new HandleActor.HandOver(patience, replyTo),
-                                        limit,
-                                        system.scheduler())
+                        .map(handle -> AskPattern.<HandleCommand, Done>ask(handle, order, limit, system.scheduler())
                                 .toCompletableFuture())
                         .toArray(CompletableFuture[]::new)))
                 .handle((done, failure) -> Done.getInstance());
+    }
+
+    /** Lets the local pools work off their messages, for as long as a drain would take. */
+    CompletionStage<Done> finishLocalPools(Supplier<Duration> rest) {
+        return askHandles(HandleActor.AwaitLocalPool::new, shorter(rest.get(), jobLimit));
     }
 
     /** Leaves within the configured time. */

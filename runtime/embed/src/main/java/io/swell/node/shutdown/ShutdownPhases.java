@@ -156,6 +156,7 @@ public final class ShutdownPhases {
         return leaving.handOverReplicas(rest)
                 .thenCompose(done -> announce(Stop.REPLICAS_ENDED))
                 .thenCompose(done -> finishCalls(rest))
+                .thenCompose(done -> leaving.isClosing() ? DONE : leaving.finishLocalPools(rest))
                 .thenCompose(done -> leaving.isClosing() ? DONE : leaving.handOverMessages(Duration.ZERO, rest.get()))
                 .thenCompose(done -> announce(Stop.CALLS_ENDED));
     }

@@ -51,6 +51,8 @@ class RouteesChildrenTest {
         }
     }
 
+    private static final String ACROSS_NODES = "swell, cluster { enabled = on, max-nr-of-instances-per-node = 2 }";
+
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final String NODE = """
@@ -64,7 +66,7 @@ class RouteesChildrenTest {
             my-box.mailbox-type = akka.dispatch.UnboundedDequeBasedMailbox
             akka.actor.deployment {
               /office/a-pool { router = ROUTER, nr-of-instances = 2 }
-              /office/b-pool.router = ROUTER
+              /office/b-pool { router = ROUTER }
             }
             """;
 
@@ -80,7 +82,7 @@ class RouteesChildrenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"round-robin-pool", "swell"})
+    @ValueSource(strings = {"round-robin-pool", "swell", ACROSS_NODES})
     void eachPoolsChildrenGetTheirOwnEntries(String router) {
         ActorRef office = office(router, """
                 "/office/a-pool/*/writer" { dispatcher = my-first, mailbox = my-box }
@@ -102,7 +104,7 @@ class RouteesChildrenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"round-robin-pool", "swell"})
+    @ValueSource(strings = {"round-robin-pool", "swell", ACROSS_NODES})
     void theNearestEntryForAllDepthsApplies(String router) {
         ActorRef office = office(router, """
                 "/**".dispatcher = my-second
@@ -118,10 +120,10 @@ class RouteesChildrenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"round-robin-pool", "swell"})
+    @ValueSource(strings = {"round-robin-pool", "swell", ACROSS_NODES})
     void aPoolInsideARouteeMayBeReplacedToo(String router) {
         ActorRef office = office(router, """
-                "/office/a-pool/*/inner-pool".router = ROUTER
+                "/office/a-pool/*/inner-pool" { router = ROUTER }
                 "/office/a-pool/*/inner-pool/*/writer".dispatcher = my-first
                 """);
 
@@ -129,7 +131,7 @@ class RouteesChildrenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"round-robin-pool", "swell"})
+    @ValueSource(strings = {"round-robin-pool", "swell", ACROSS_NODES})
     void eachRouteeHasTheEntries(String router) {
         ActorSystem system = system(router, """
                 /top { router = ROUTER, nr-of-instances = 2, deployment = a-pool }
@@ -145,7 +147,7 @@ class RouteesChildrenTest {
     @Test
     void theStartNamesWhatCannotApply() {
         try (LoggedLines log = new LoggedLines()) {
-            system("swell", """
+            system(ACROSS_NODES, """
                     "/office/b-pool/**".dispatcher = my-first
                     /writers { router = round-robin-group, routees.paths = ["/user/office/b-pool/*/writer"] }
                     """);
@@ -153,7 +155,6 @@ class RouteesChildrenTest {
             assertThat(log.all())
                     .contains(
                             "The pool /office/b-pool follows swell.deployments.b-pool, so these settings have no effect:"
-                                    + " the entry /office/b-pool/** (except on the routees' children),"
                                     + " the routees.paths of /writers that lie below it.");
         }
     }

@@ -22,10 +22,10 @@ import akka.routing.Broadcast;
 import akka.routing.ConsistentHashingRouter.ConsistentHashableEnvelope;
 import akka.routing.FromConfig;
 import akka.routing.GetRoutees;
-import akka.routing.RoundRobinPool;
 import akka.testkit.javadsl.TestKit;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.swell.PoolNodes;
 import io.swell.Swell;
 import io.swell.node.LoggedLines;
 import io.swell.shared.config.InvalidConfiguration;
@@ -56,6 +56,9 @@ class SwellPoolTest {
         public Receive createReceive() {
             return receiveBuilder()
                     .matchEquals("name", any -> getSender().tell(name, getSelf()))
+                    .matchEquals(
+                            "thread",
+                            _ -> getSender().tell(Thread.currentThread().getName(), getSelf()))
                     .matchEquals("slow", any -> {
                         Thread.sleep(100);
                         getSender().tell("done", getSelf());
@@ -95,23 +98,22 @@ class SwellPoolTest {
 
     private static final String POOLS = """
             akka.actor.deployment {
-              /far { router = swell, nr-of-instances = 5, resizer.enabled = off }
-              "/far/*".dispatcher = missing
+              /far { router = swell, cluster.enabled = on, nr-of-instances = 5 }
+              "/spread/*".dispatcher = akka.actor.default-blocking-io-dispatcher
               /all { router = swell, deployment = three }
               /growing.router = swell
               /sized { router = swell, nr-of-instances = 6 }
-              /journal { router = swell, nr-of-instances = 1 }
               /owner/owned.router = swell
-              /commands.router = swell
-              /coded.router = swell
+              /commands { router = swell, cluster.enabled = on }
+              /coded { router = swell, cluster.enabled = on }
+              "/rivals/*" { router = swell, cluster.enabled = on, deployment = rivals }
               /group.router = swell
               /spread { router = swell, cluster { enabled = on, max-nr-of-instances-per-node = 4 } }
               "/stopping/*" { router = swell, deployment = stopping }
             }
-            swell.deployments { far {}, three.replicas = 3, owned {}, commands {}, coded {}, group {}, spread {}, stopping {} }
+            swell.deployments { far {}, three.replicas = 3, owned {}, commands {}, coded {}, group {}, spread {}, stopping {}, rivals {} }
             swell.deployments.growing.autoscaling { max-replicas = 4, slo.wait = 200ms }
             swell.deployments.sized.autoscaling { max-replicas = 10, slo.wait = 500ms }
-            swell.deployments.journal.autoscaling { max-replicas = 10, slo.wait = 500ms }
             """;
 
     private static final String ONE_POOL =
@@ -144,15 +146,6 @@ class SwellPoolTest {
             clerks.add(probe.getLastSender());
         }
         assertThat(clerks).hasSize(6);
-    }
-
-    @Test
-    void aPoolOfOneThatMayGrowGetsAWarningAboutOrder() {
-        system(NODE + POOLS);
-
-        assertThat(log.all())
-                .anyMatch(it -> it.contains("/journal") && it.contains("order"))
-                .noneMatch(it -> it.contains("/growing") && it.contains("order"));
     }
 
     @Test
@@ -235,7 +228,7 @@ class SwellPoolTest {
     }
 
     @Test
-    void commandsAndOtherEnvelopesAreDeadLettersAndLeaveThePoolAsItIs() {
+    void acrossNodesCommandsAndOtherEnvelopesAreDeadLetters() {
         ActorRef pool = node.actorOf(fromConfig("a"), "commands");
         TestKit dead = new TestKit(node);
         dead.ignoreMsg(
@@ -253,25 +246,55 @@ class SwellPoolTest {
     }
 
     @Test
-    void theLogNamesWhatHasNoEffect() {
-        SupervisorStrategy resuming = new OneForOneStrategy(
-                DeciderBuilder.matchAny(any -> SupervisorStrategy.resume()).build());
-        Props coded = new RoundRobinPool(3).withSupervisorStrategy(resuming).props(Props.create(Clerk.class, "a"));
-
-        assertThat(ask(node.actorOf(coded, "coded"))).isEqualTo("a");
-
+    void theLogNamesWhatHasNoEffectAcrossNodes() {
         assertThat(log.all())
-                .contains("The pool /far follows swell.deployments.far, so these settings have no effect:"
-                        + " resizer, the entry /far/*.")
-                .filteredOn(line -> line.contains("supervisor strategy"))
-                .singleElement()
-                .asString()
-                .contains("/user/coded has no effect");
+                .contains(
+                        "The pool /far follows swell.deployments.far, so these settings have no effect: nr-of-instances.");
+    }
+
+    @Test
+    void acrossNodesThePoolsStrategyAppliesAndItsParentIsThePool() {
+        SupervisorStrategy resuming = new OneForOneStrategy(
+                DeciderBuilder.matchAny(_ -> SupervisorStrategy.resume()).build());
+        Props counting = PoolNodes.stateful(() -> {
+            AtomicInteger count = new AtomicInteger();
+            return (self, message) -> {
+                count.incrementAndGet();
+                if (message.equals("up")) {
+                    self.getContext().getParent().forward("count", self.getContext());
+                } else {
+                    PoolNodes.reply(self, message.equals("count") ? count.get() : Integer.parseInt("no number"));
+                }
+            };
+        });
+        ActorRef pool = node.actorOf(
+                FromConfig.getInstance().withSupervisorStrategy(resuming).props(counting), "coded");
+
+        pool.tell("fail", ActorRef.noSender());
+
+        assertThat(PoolNodes.ask(pool, "up")).isEqualTo(3);
+    }
+
+    @Test
+    void acrossNodesASecondPoolWithOtherActorsStaysAkkas() {
+        ActorRef parent = node.actorOf(
+                PoolNodes.actor(
+                        (self, name) -> PoolNodes.reply(self, self.getContext().actorOf(fromConfig((String) name)))),
+                "rivals");
+        ActorRef ann = (ActorRef) PoolNodes.ask(parent, "ann");
+        assertThat(ask(ann)).isEqualTo("ann");
+
+        assertThat(ask((ActorRef) PoolNodes.ask(parent, "bob"))).isEqualTo("bob");
+
+        assertThat(ask(ann)).isEqualTo("ann");
     }
 
     @Test
     void aClusterPoolIsReplacedToo() {
-        assertThat(answerers(new TestKit(node), node.actorOf(fromConfig("a"), "spread"), "name", 8))
+        ActorRef pool = node.actorOf(fromConfig("a"), "spread");
+
+        assertThat(PoolNodes.ask(pool, "thread")).asString().contains("blocking-io");
+        assertThat(answerers(new TestKit(node), pool, "name", 8))
                 .singleElement()
                 .satisfies(clerk ->
                         assertThat(clerk.path().toStringWithoutAddress()).startsWith("/system/"));

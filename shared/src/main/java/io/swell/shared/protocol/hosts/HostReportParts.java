@@ -32,6 +32,7 @@ public final class HostReportParts {
     private static final class Share {
         private final List<HostedReplica> replicas = new ArrayList<>();
         private final List<ReplicaId> removed = new ArrayList<>();
+        private final List<LocalPoolCounts> localPools = new ArrayList<>();
         private int bytes;
 
         boolean isFullFor(int more) {
@@ -64,9 +65,12 @@ public final class HostReportParts {
         for (ReplicaId replica : report.removed()) {
             shareFor(BYTES_AROUND_AN_ID + bytes(replica), shares).removed.add(replica);
         }
+        for (LocalPoolCounts counts : report.localPools()) {
+            shareFor(bytes(counts), shares).localPools.add(counts);
+        }
         List<HostReport> parts = new ArrayList<>(shares.size());
         for (Share share : shares) {
-            parts.add(report.with(parts.size(), shares.size(), share.replicas, share.removed));
+            parts.add(report.with(parts.size(), shares.size(), share.replicas, share.removed, share.localPools));
         }
         return parts;
     }
@@ -90,15 +94,17 @@ public final class HostReportParts {
         known.parts()[part.part()] = part;
         List<HostedReplica> replicas = new ArrayList<>();
         List<ReplicaId> removed = new ArrayList<>();
+        List<LocalPoolCounts> localPools = new ArrayList<>();
         for (HostReport each : known.parts()) {
             if (each == null) {
                 return Optional.empty();
             }
             replicas.addAll(each.replicas());
             removed.addAll(each.removed());
+            localPools.addAll(each.localPools());
         }
         gathered.remove(part.process());
-        return Optional.of(known.parts()[0].with(0, 1, replicas, removed));
+        return Optional.of(known.parts()[0].with(0, 1, replicas, removed, localPools));
     }
 
     /** The process has ended: missing parts are not waited for. */
@@ -130,6 +136,18 @@ public final class HostReportParts {
                                 + replica.findings().map(it -> it.characters()).orElse(0))
                 + replica.ref().path().toStringWithoutAddress().length()
                 + MOST_HOST_NAME;
+    }
+
+    private static int bytes(LocalPoolCounts counts) {
+        int ofSick = counts.sick().stream()
+                .mapToInt(it -> BYTES_AROUND_A_REPLICA
+                        + bytes(it.replica())
+                        + MOST_BYTES_PER_CHARACTER * it.sickness().why().length())
+                .sum();
+        return 2 * BYTES_AROUND_A_REPLICA
+                + counts.deployment().name().length()
+                + MOST_BYTES_PER_CHARACTER * counts.findings().characters()
+                + ofSick;
     }
 
     private static int bytes(ReplicaId replica) {

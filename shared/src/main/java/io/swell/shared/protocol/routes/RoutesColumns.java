@@ -37,6 +37,7 @@ public record RoutesColumns(
         int mostBusyActors,
         boolean atMaximum,
         BroadcastHold hold,
+        List<LocalPoolLimits> localPools,
         boolean idempotent,
         double retryBudget,
         int hedgePercentile,
@@ -96,6 +97,7 @@ public record RoutesColumns(
                 limits.mostBusyActors(),
                 limits.atMaximum(),
                 limits.hold(),
+                limits.localPools().stream().toList(),
                 routing.idempotent(),
                 routing.retryBudget(),
                 routing.hedgePercentile().orElse(0),
@@ -132,7 +134,8 @@ public record RoutesColumns(
                 routing,
                 mostBusyActors,
                 atMaximum,
-                hold);
+                hold,
+                localPools.stream().findFirst());
     }
 
     ReplicaId replica(int row) {

@@ -115,7 +115,8 @@ final class HostReportPartsTest {
                 List.of(),
                 HOST,
                 Optional.empty(),
-                Optional.of(handlers));
+                Optional.of(handlers),
+                List.of());
 
         Optional<HostReport> whole = Optional.empty();
         for (HostReport part : HostReportParts.split(report)) {
@@ -185,7 +186,8 @@ final class HostReportPartsTest {
                 IntStream.range(0, removed).mapToObj(i -> id("gone" + i)).toList(),
                 HOST,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     private static final String DETAIL = "世".repeat(500);

@@ -48,7 +48,8 @@ class RoutesPieceTest {
         RoutingLimits limits = new RoutingLimits(7, -1, Optional.empty())
                 .withMostBusyActors(5)
                 .withAtMaximum(true)
-                .withHold(BroadcastHold.HELD);
+                .withHold(BroadcastHold.HELD)
+                .withLocalPools(Optional.of(new LocalPoolLimits(1, 2, 3, 4, 5, true, false)));
         RoutesPiece piece =
                 RoutesPiece.of(new DeploymentId("echo"), Availability.DEPLOYED, "", limits, true, List.of(), List.of());
 

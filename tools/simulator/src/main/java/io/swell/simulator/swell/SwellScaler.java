@@ -10,6 +10,7 @@ import io.swell.controller.status.DecisionText;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.load.LoadMeter;
 import io.swell.shared.protocol.hosts.HostUse;
+import io.swell.shared.protocol.hosts.LocalPoolHold;
 import io.swell.simulator.Cadence;
 import io.swell.simulator.Conditions;
 import io.swell.simulator.Heap;
@@ -130,7 +131,9 @@ final class SwellScaler extends MeteredCalls {
                         0,
                         0,
                         actor.hasWindow(),
-                        actor.hasWindow() ? new ActorCounts(pool.running(), 0, 1, false, 0) : ActorCounts.NONE));
+                        actor.hasWindow()
+                                ? new ActorCounts(pool.running(), 0, 1, false, 0, LocalPoolHold.NONE)
+                                : ActorCounts.NONE));
     }
 
     /** What {@code explain} says about a missed goal. */

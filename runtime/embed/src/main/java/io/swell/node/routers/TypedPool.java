@@ -1,0 +1,135 @@
+package io.swell.node.routers;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.PreRestart;
+import akka.actor.typed.Props;
+import akka.actor.typed.Terminated;
+import akka.actor.typed.TypedActorContext;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.PoolRouter;
+import akka.actor.typed.javadsl.Routers;
+import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.id.DeploymentId;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** What {@link io.swell.Swell#pool} returns for a typed actor: a {@link LocalPool} with the options of Akka's pool. Immutable. */
+public final class TypedPool<M> extends PoolRouter<M> {
+
+    /** The name that Akka gives the dispatcher of {@code DispatcherSelector.sameAsParent()}. */
+    private static final String SAME_AS_PARENT = "..";
+
+    private final DeploymentId deployment;
+    private final int size;
+    private final Behavior<M> actor;
+    private final Props actorProps;
+    private final Predicate<M> isBroadcast;
+
+    public TypedPool(DeploymentId deployment, int size, Behavior<M> actor) {
+        this(deployment, size, actor, Props.empty(), _ -> false);
+    }
+
+    private TypedPool(
+            DeploymentId deployment, int size, Behavior<M> actor, Props actorProps, Predicate<M> isBroadcast) {
+        if (size < 1) {
+            throw new IllegalArgumentException(
+                    "the size of the pool " + deployment + " must be at least 1, was: " + size);
+        }
+        this.deployment = deployment;
+        this.size = size;
+        this.actor = actor;
+        this.actorProps = actorProps;
+        this.isBroadcast = isBroadcast;
+    }
+
+    @Override
+    public PoolRouter<M> withPoolSize(int other) {
+        return new TypedPool<>(deployment, other, actor, actorProps, isBroadcast);
+    }
+
+    @Override
+    public PoolRouter<M> withRouteeProps(Props other) {
+        return new TypedPool<>(deployment, size, actor, other, isBroadcast);
+    }
+
+    @Override
+    public PoolRouter<M> withBroadcastPredicate(Predicate<M> other) {
+        return new TypedPool<>(deployment, size, actor, actorProps, other);
+    }
+
+    /** Any actor may get any message, which includes the next free one. */
+    @Override
+    public PoolRouter<M> withRandomRouting() {
+        return this;
+    }
+
+    @Override
+    public PoolRouter<M> withRoundRobinRouting() {
+        return this;
+    }
+
+    @Override
+    public PoolRouter<M> withConsistentHashingRouting(int virtualNodesFactor, Function<M, String> key) {
+        ReplacedPools.logStaying(deployment.name(), "it routes by consistent hashing");
+        return akkas().withConsistentHashingRouting(virtualNodesFactor, key);
+    }
+
+    private PoolRouter<M> akkas() {
+        return Routers.pool(size, actor).withRouteeProps(actorProps).withBroadcastPredicate(isBroadcast);
+    }
+
+    @Override
+    public Behavior<M> apply(TypedActorContext<M> typed) {
+        ActorContext<M> context = typed.asJava();
+        akka.actor.ActorContext classic = Adapter.toClassic(context);
+        if (!classic.system().settings().HasCluster()) {
+            return akkas();
+        }
+        ReplacedPools pools = ReplacedPools.get(classic.system());
+        DeploymentConfig config = pools.startFor(deployment);
+        akka.actor.Props written = Adapter.props(() -> actor, actorProps);
+        akka.actor.Props placed = written.dispatcher().equals(SAME_AS_PARENT)
+                ? written.withDispatcher(classic.props().dispatcher())
+                : written;
+        if (pools.leavesToAkka(
+                classic.self().path(),
+                deployment,
+                pools.obstacleIn(pools.asDeployed(classic.self().path(), placed)))) {
+            return akkas();
+        }
+        Props props = pools.dispatcherFor(deployment, written)
+                .map(actorProps::withDispatcherFromConfig)
+                .orElse(actorProps);
+        return serve(pools.local(
+                        classic,
+                        new LocalPool.Plan(config, size, false, family -> family.spawn(context, actor, props))))
+                .unsafeCast();
+    }
+
+    @SuppressWarnings("unchecked") // all other messages are the program's
+    private Behavior<Object> serve(LocalPool pool) {
+        return Behaviors.receive(
+                (_, message) -> {
+                    if (message instanceof LocalPool.Event event) {
+                        pool.onEvent(event);
+                    } else if (isBroadcast.test((M) message)) {
+                        pool.broadcast(message, akka.actor.ActorRef.noSender());
+                    } else {
+                        pool.send(message, akka.actor.ActorRef.noSender());
+                    }
+                    return pool.hasEnded() ? Behaviors.stopped() : Behaviors.same();
+                },
+                (_, signal) -> {
+                    if (signal instanceof PostStop || signal instanceof PreRestart) {
+                        pool.close();
+                    } else if (signal instanceof Terminated ended) {
+                        pool.actorHasEnded(Adapter.toClassic(ended.getRef()));
+                        return pool.hasEnded() ? Behaviors.stopped() : Behaviors.same();
+                    }
+                    return Behaviors.same();
+                });
+    }
+}
