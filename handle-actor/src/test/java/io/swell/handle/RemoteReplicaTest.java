@@ -170,8 +170,7 @@ class RemoteReplicaTest {
     }
 
     private static Payload encodedBy(int serializer, String manifest) throws JsonProcessingException {
-        String json =
-                "{\"serializerId\":%d,\"manifest\":\"%s\",\"bytes\":\"\",\"reads\":2}".formatted(serializer, manifest);
+        String json = "{\"serializerId\":%d,\"manifest\":\"%s\",\"bytes\":\"\"}".formatted(serializer, manifest);
         return new ObjectMapper().readValue(json, Payload.class);
     }
 

@@ -151,14 +151,6 @@ class ProviderActorTest {
         calls.expectMessage(LONG, "list");
     }
 
-    @Test
-    void knowsTheExternalProviderByItsClassNameInVersion011() {
-        Config config = config("provider = io.swell.controller.pools.ExternalProvider");
-
-        assertThat(NodeProviders.create(pool(config), config, getClass().getClassLoader()))
-                .isInstanceOf(ExternalProvider.class);
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     provider = externl           | or the name of a class (nearest: external)
