@@ -199,7 +199,7 @@ public final class ControllerActor extends AbstractBehavior<ControllerCommand> {
     private void begin(AppliedDeployments deployments, long nowMicros) {
         ActorContext<ControllerCommand> context = getContext();
         for (RouterEntry pool : RouterEntry.allIn(context.getSystem().settings().config())) {
-            state.fleet().replacesPool(new DeploymentId(pool.deployment()), pool.path());
+            state.fleet().replacesPool(new DeploymentId(pool.deployment()), pool.path(), !pool.isClusterAware());
         }
         state.fleet()
                 .runsController(ClusterWatch.processOf(

@@ -77,6 +77,7 @@ public final class ReplicaFleet {
     private final Map<DeploymentId, Integer> targetSizes = new HashMap<>();
     private final Spreading spreading = new Spreading();
     private final LocalPools localPools = new LocalPools();
+    private final Set<DeploymentId> declaredLocal = new HashSet<>();
     private Set<DeploymentId> local = Set.of();
 
     private final Quarantine quarantine = new Quarantine(deployments, attention);
@@ -296,6 +297,11 @@ public final class ReplicaFleet {
         return local.contains(deployment);
     }
 
+    /** Whether a further node would get none of its actors. An entry says that before the program has created its pool. */
+    public boolean needsNoNodes(DeploymentId deployment) {
+        return isLocal(deployment) || declaredLocal.contains(deployment);
+    }
+
     public LocalPools localPools() {
         return localPools;
     }
@@ -359,7 +365,10 @@ public final class ReplicaFleet {
     }
 
     /** Notes the path of a pool with {@code router = swell}. A node gets the deployment's actor by creating that pool. */
-    public void replacesPool(DeploymentId deployment, String path) {
+    public void replacesPool(DeploymentId deployment, String path, boolean isLocal) {
+        if (isLocal) {
+            declaredLocal.add(deployment);
+        }
         replacedPools.put(deployment, path);
         DeploymentState known = deployments.get(deployment);
         if (known != null) {

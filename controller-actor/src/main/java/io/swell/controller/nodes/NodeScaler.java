@@ -319,7 +319,7 @@ public final class NodeScaler {
 
     private int toBuyFor(DeploymentId id) {
         DeploymentConfig config = specs.config(id);
-        if (config == null || !config.hosted() || fleet.isLocal(id)) {
+        if (config == null || !config.hosted() || fleet.needsNoNodes(id)) {
             return 0;
         }
         return Math.min(need(id, limitsOnNodes), worthNodes(id));

@@ -7,7 +7,11 @@ import io.swell.controller.fleet.FleetView.DeploymentHealth;
 import io.swell.controller.fleet.deployments.ReplicaOperation;
 import io.swell.controller.nodes.machines.NodeCommand;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.hosts.LocalPoolCounts;
+import io.swell.shared.protocol.hosts.LocalPoolHold;
+import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.RegisteredHandlers;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -78,7 +82,7 @@ class RegisteredHandlersTest {
     @Test
     void aReplacedPoolThatNoCodeHasCreatedIsCalledThat() {
         PooledCluster cluster = new PooledCluster(DEPLOYMENTS);
-        cluster.fleet.replacesPool(TAX, "/office/tax");
+        cluster.fleet.replacesPool(TAX, "/office/tax", false);
         SimulatedHost host = add(cluster, "a", "shipping");
 
         assertThat(cluster.scale("tax", 1).run(5).fleet.of(TAX).detail())
@@ -86,6 +90,30 @@ class RegisteredHandlersTest {
 
         host.handlers = handlers("shipping", "tax");
         assertThat(cluster.run(2).fleet.of(TAX).detail()).isEmpty();
+    }
+
+    @Test
+    void aLocalPoolGetsNoNodeBeforeOrAfterItsCreation() {
+        PooledCluster control = new PooledCluster(ONE_POOL);
+        add(control, "a", "shipping");
+        assertThat(control.scale("tax", 8).run(60).orders).isNotEmpty();
+
+        PooledCluster declared = new PooledCluster(ONE_POOL);
+        declared.fleet.replacesPool(TAX, "/office/tax", true);
+        add(declared, "a", "shipping");
+        assertThat(declared.scale("tax", 8).run(60).orders).isEmpty();
+
+        PooledCluster inCode = new PooledCluster(ONE_POOL);
+        SimulatedHost host = add(inCode, "a", "shipping");
+        LocalPoolCounts.Actors actors = new LocalPoolCounts.Actors(0, 8, 0, 0, 0, true);
+        inCode.fleet.localPoolsReported(
+                host.process,
+                List.of(new LocalPoolCounts(
+                        TAX, 1, 8, 2, LocalPoolHold.NONE, actors, 900, List.of(), MessageFindings.NONE)),
+                false);
+        assertThat(inCode.scale("tax", 8).run(60).orders).isEmpty();
+        assertThat(inCode.fleet.running(TAX)).isEqualTo(8);
+        assertThat(inCode.fleet.health(TAX)).isEqualTo(DeploymentHealth.HEALTHY);
     }
 
     @Test
