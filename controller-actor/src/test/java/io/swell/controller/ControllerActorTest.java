@@ -142,7 +142,7 @@ class ControllerActorTest {
         cluster.pusher.expectMessageClass(ReportAcknowledged.class);
         assertThat(echo().ongoing()).isEqualTo(3);
 
-        controller.tell(new SayGoodbye(cluster.process, 2));
+        controller.tell(new SayGoodbye(cluster.process));
 
         ClusterStatus status = cluster.status(controller);
         assertThat(status.deployments().get(0).ongoing()).isZero();

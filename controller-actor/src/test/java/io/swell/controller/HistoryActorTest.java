@@ -125,7 +125,7 @@ class HistoryActorTest {
         ActorRef<HistoryCommand> keeper = startHistory();
         ActorRef<ControllerCommand> controller = startController(keeper);
         long startMillis = lastMinutes(keeper).knownMillis();
-        controller.tell(new SayGoodbye(cluster.process, 2));
+        controller.tell(new SayGoodbye(cluster.process));
         pass(3, controller);
         await(keeper, latest -> assertThat(latest.knownMillis()).isEqualTo(startMillis + 3_000));
         pass(60, controller);

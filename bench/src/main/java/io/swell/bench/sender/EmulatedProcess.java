@@ -108,8 +108,6 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
     /** Whether new requests are not reported yet, since another report was in flight when theirs was forced. */
     private boolean isUnsent;
 
-    private long lastSequence;
-
     static Behavior<PusherCommand> create(
             ProcessId process,
             EmulatedHandles handles,
@@ -237,7 +235,6 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
         messages.forEach(controller::tell);
         traffic.messages.add(messages.size());
         parts.forEach(part -> traffic.entries.add(part.load().rows()));
-        lastSequence = parts.getFirst().sequence();
         last = messages;
     }
 
@@ -287,7 +284,7 @@ final class EmulatedProcess extends AbstractBehavior<PusherCommand> {
 
     private Behavior<PusherCommand> onLeave() {
         timer.close();
-        controller.tell(new SayGoodbye(process, lastSequence + 1));
+        controller.tell(new SayGoodbye(process));
         return Behaviors.stopped();
     }
 }

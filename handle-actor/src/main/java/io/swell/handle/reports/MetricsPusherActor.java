@@ -263,7 +263,7 @@ public final class MetricsPusherActor extends AbstractBehavior<PusherCommand> {
 
     private Behavior<PusherCommand> onLeave(Leave message) {
         push(nanoTime.getAsLong()); // its failures would else be lost
-        controller.tell(new SayGoodbye(process, reports.nextSequence()));
+        controller.tell(new SayGoodbye(process));
         message.replyTo().tell(Done.getInstance());
         return Behaviors.stopped();
     }

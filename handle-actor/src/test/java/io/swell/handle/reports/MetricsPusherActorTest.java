@@ -323,7 +323,7 @@ class MetricsPusherActorTest {
 
         leaver.expectMessage(Done.getInstance());
         assertThat(process.nextReport().sequence()).isEqualTo(last.sequence() + 1);
-        process.controller.expectMessage(new SayGoodbye(PROCESS, last.sequence() + 2));
+        process.controller.expectMessage(new SayGoodbye(PROCESS));
         leaver.expectTerminated(process.pusher);
     }
 

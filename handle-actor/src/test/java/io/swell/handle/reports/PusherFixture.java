@@ -130,7 +130,7 @@ final class PusherFixture implements AutoCloseable {
     void nothingSent() {
         letPusherCatchUp();
         // A report of the pusher, if there is one, arrives before this marker.
-        SayGoodbye marker = new SayGoodbye(PROCESS, Long.MAX_VALUE);
+        SayGoodbye marker = new SayGoodbye(new ProcessId("marker", 0));
         controller.getRef().tell(marker);
         controller.expectMessage(marker);
     }

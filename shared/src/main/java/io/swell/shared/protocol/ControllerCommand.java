@@ -46,7 +46,7 @@ public sealed interface ControllerCommand {
             implements ControllerCommand, WireMessage {}
 
     /** The process leaves the cluster: its handles and their load have ended. */
-    record SayGoodbye(ProcessId process, long sequence) implements ControllerCommand, WireMessage {}
+    record SayGoodbye(ProcessId process) implements ControllerCommand, WireMessage {}
 
     // From replica hosts
 

@@ -153,11 +153,6 @@ public final class ProcessReports {
         schedule.skipWait(nowNanos);
     }
 
-    /** Returns a sequence that is higher than those of all earlier reports. */
-    public long nextSequence() {
-        return session.nextSequence();
-    }
-
     /** Makes the next report urgent. */
     public boolean hurry() {
         schedule.want();

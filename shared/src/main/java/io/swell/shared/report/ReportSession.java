@@ -189,11 +189,6 @@ final class ReportSession {
         return hasRow(meters) ? rowOf(meters).lastSentOngoing() : 0;
     }
 
-    /** Returns a sequence that is higher than those of all earlier reports. */
-    long nextSequence() {
-        return ++sequence;
-    }
-
     private boolean accept(Term from, long answered) {
         if (from.isBefore(term)) {
             return false;

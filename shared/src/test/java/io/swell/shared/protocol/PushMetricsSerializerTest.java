@@ -54,7 +54,7 @@ class PushMetricsSerializerTest {
         assertThat(serializer).isInstanceOf(PushMetricsSerializer.class);
         assertThat(serializer.identifier()).isEqualTo(7301);
         assertThat(manifest).isEqualTo("report");
-        assertThat(SERIALIZATION.findSerializerFor(new ControllerCommand.SayGoodbye(WireSamples.PROCESS, 1)))
+        assertThat(SERIALIZATION.findSerializerFor(new ControllerCommand.SayGoodbye(WireSamples.PROCESS)))
                 .isNotInstanceOf(PushMetricsSerializer.class);
     }
 

@@ -189,7 +189,7 @@ final class WireSamples {
                                 List.of(new ErrorCounts(ECHO, 4, 3, 2, 1)),
                                 List.of(new HoldUp(ECHO, true, 7_000)),
                                 List.of(new RouterNeeds(ECHO, true, RouterNeeds.Staying.OVERDUE, 12)))),
-                new ControllerCommand.SayGoodbye(PROCESS, Long.MAX_VALUE),
+                new ControllerCommand.SayGoodbye(PROCESS),
                 new ControllerCommand.TermRefused(new Term(3, -17)),
                 new ControllerCommand.HostReport(
                         PROCESS,

@@ -239,14 +239,6 @@ class ReportSessionTest {
     }
 
     @Test
-    void aGoodbyeHasAHigherSequenceThanAnyReport() {
-        collect(0);
-
-        assertThat(session.nextSequence()).isEqualTo(2);
-        assertThat(collect(1).sequence()).isEqualTo(3);
-    }
-
-    @Test
     void aReportHasTheRoutingVersionAndWhetherItIsUrgent() {
         List<MetricsReport> parts = session.collect(load, new RoutingState(TERM, 17), true, nanos(5));
 
