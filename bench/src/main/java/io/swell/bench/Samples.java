@@ -14,10 +14,6 @@ public final class Samples {
         values.add(value);
     }
 
-    boolean isEmpty() {
-        return values.isEmpty();
-    }
-
     /** The samples, each reduced by {@code less}. */
     public Samples minus(double less) {
         Samples samples = new Samples();

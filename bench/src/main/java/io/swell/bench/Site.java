@@ -20,7 +20,6 @@ public final class Site implements AutoCloseable {
 
     public final ChildJvm controller;
     public final ChildJvm sender;
-    final int controllerPort;
 
     private final List<ChildJvm> successors = new ArrayList<>();
     private int seedPort;
@@ -38,7 +37,6 @@ public final class Site implements AutoCloseable {
             String overrides,
             int controllerHeapMebibytes,
             int senderHeapMebibytes) {
-        this.controllerPort = controllerPort;
         this.seedPort = controllerPort;
         this.controller =
                 controller(controllerName, controllerPort, controllerPort, overrides, controllerHeapMebibytes);

@@ -70,11 +70,6 @@ public record CompiledSamples(Path folder, ClassLoader loader) {
         }
     }
 
-    /** The tests' class path and these classes, for a {@link ForkedJvm}. */
-    public String classPath() {
-        return ForkedJvmCommand.testsClassPath() + File.pathSeparator + folder;
-    }
-
     private static Path compiled(String name, int scalaVersion) throws IOException {
         List<String> sources;
         try (Stream<Path> files = Files.walk(Path.of("src/test/samples", name))) {

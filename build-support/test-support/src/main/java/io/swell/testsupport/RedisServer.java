@@ -21,10 +21,6 @@ public final class RedisServer {
         process = start();
     }
 
-    public static boolean isInstalled() {
-        return Programs.find(PROGRAM).isPresent();
-    }
-
     public int port() {
         return port;
     }
