@@ -77,7 +77,7 @@ public final class Reconfiguration {
             return Optional.empty();
         }
         orderDueMicros = Micros.after(now, orderTimeoutMicros);
-        return Optional.of(new Reconfigure(present.id(), present.host().id(), deployment.template()));
+        return Optional.of(new Reconfigure(present.id(), present.host().id()));
     }
 
     /** When the deployment must be planned again. */

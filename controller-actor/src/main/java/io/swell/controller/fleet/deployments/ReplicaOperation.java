@@ -20,8 +20,8 @@ public sealed interface ReplicaOperation {
     record Drain(ReplicaId replica, ProcessId host, String reason, boolean withoutDeadline)
             implements ReplicaOperation {}
 
-    /** Take the {@code handler-config} of this template. */
-    record Reconfigure(ReplicaId replica, ProcessId host, ReplicaTemplate template) implements ReplicaOperation {}
+    /** Take the {@code handler-config} that its deployment now has. */
+    record Reconfigure(ReplicaId replica, ProcessId host) implements ReplicaOperation {}
 
     /** End it now, with its running requests; also removes a replica that failed or has drained. */
     record Stop(ReplicaId replica, ProcessId host, String reason) implements ReplicaOperation {}

@@ -190,7 +190,7 @@ public final class ActorWindows implements Capacity {
     /** The fullness of the latest step. Messages in flight do not count. */
     @Override
     public Fullness fullness(double running, int replicas) {
-        return new Fullness(busy(), fullest(), reach(), 1);
+        return new Fullness(busy(), reach(), 1);
     }
 
     private double busy() {

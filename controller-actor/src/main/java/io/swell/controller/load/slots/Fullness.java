@@ -1,13 +1,10 @@
 package io.swell.controller.load.slots;
 
-import io.swell.shared.load.Part;
-
 /**
  * How full a deployment is.
  *
  * @param busyReplicas replicas that the running calls fill, without what a warm-up adds
- * @param fullest the part of a replica that gives that number
  * @param callsPerReplica running calls that fill one replica; more than 0
  * @param curableShare of the queued calls, the share that more replicas would help
  */
-public record Fullness(double busyReplicas, Part fullest, double callsPerReplica, double curableShare) {}
+public record Fullness(double busyReplicas, double callsPerReplica, double curableShare) {}

@@ -130,8 +130,7 @@ public final class MeasuredCalls {
         double byActor = isActorFullBefore(slots) ? busyActors(replicas) : 0;
         double byCpu = headroom.factor() * busyByCpu(running, cpuOfReplica);
         double busy = Math.max(byCpu, Math.max(bySlots, byActor));
-        Part fullest = busy == bySlots ? Part.LIMIT : busy == byActor ? Part.ACTOR : Part.CPU;
-        return new Fullness(busy, fullest, callsPerReplica(slots), 1);
+        return new Fullness(busy, callsPerReplica(slots), 1);
     }
 
     /** Hosts report later than handles, so only the time of a call is taken from them. No actor ends more calls than that time allows. */

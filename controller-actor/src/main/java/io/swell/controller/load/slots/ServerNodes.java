@@ -299,8 +299,7 @@ public final class ServerNodes implements Capacity {
         Summary all = summary();
         // When a burst begins, the capacity may still be that of a few cold requests.
         double each = Math.max(all.capacity(), running / Math.max(1, replicas));
-        return new Fullness(
-                all.busy() - cold.busy(), all.fullest(), each > 0 ? each : MeasuredSlots.FIRST, all.curable());
+        return new Fullness(all.busy() - cold.busy(), each > 0 ? each : MeasuredSlots.FIRST, all.curable());
     }
 
     @Override
