@@ -105,7 +105,7 @@ final class HandleBench implements AutoCloseable {
 
     /** Replicas whose names have the same letters are on one node. */
     ReplicaLoad loadOf(String name) {
-        return loads.computeIfAbsent(name, n -> new ReplicaLoad(id(n), n.replaceAll("[0-9]", "")));
+        return loads.computeIfAbsent(name, n -> new ReplicaLoad(id(n), n.replaceAll("[0-9]", ""), false));
     }
 
     static ReplicaId id(String name) {

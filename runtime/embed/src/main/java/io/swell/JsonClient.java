@@ -6,10 +6,7 @@ import io.swell.service.outside.JsonStream;
 import io.swell.service.outside.OutsideCalls;
 import io.swell.service.outside.OutsideReply;
 import io.swell.shared.protocol.JsonCall;
-import io.swell.shared.protocol.service.JsonDescription;
 import io.swell.shared.protocol.service.SplitJson;
-import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
@@ -121,16 +118,6 @@ public final class JsonClient implements AutoCloseable {
 
     private static Threw threwOf(OutsideReply.ExpectedException thrown) {
         return new Threw(thrown.type(), thrown.message(), thrown.fields(), thrown.status());
-    }
-
-    /**
-     * The schemas of requests and responses. If this process lacks the types, it calls a replica, which may have to start.
-     *
-     * @return empty if the handler declares no types
-     * @hidden
-     */
-    public CompletionStage<Optional<JsonDescription>> schemas(Duration timeout) {
-        return calls.schemas(timeout);
     }
 
     /** Accepts no more calls. Those under way are answered. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,7 @@ class SavedStateTest {
         first.read();
         first.write(Stream.of(OLD));
         Files.writeString(folder.resolve("node-1.state.node"), "second\n");
-        StateFile.write(folder.resolve("node-1.state"), Stream.of(OTHER));
+        StateFile.write(folder.resolve("node-1.state"), Stream.of(OTHER), List.of());
 
         first.write(Stream.of(NEW));
         first.close();
@@ -98,7 +99,7 @@ class SavedStateTest {
         node.write(Stream.of(OLD));
         node.close();
 
-        StateFile.write(folder.resolve("node-1.state.unread"), Stream.of(NEW, OTHER));
+        StateFile.write(folder.resolve("node-1.state.unread"), Stream.of(NEW, OTHER), List.of());
 
         assertThat(read("first")).containsExactlyInAnyOrder(NEW, OTHER);
     }

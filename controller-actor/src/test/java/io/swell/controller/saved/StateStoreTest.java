@@ -109,7 +109,8 @@ class StateStoreTest {
                 file(),
                 Stream.of(
                         new SavedEntry(Kind.TERM, "controller", 3, "3:1"),
-                        new SavedEntry(Kind.TARGET, "echo", (3L << 32) + 5, "3:1:1")));
+                        new SavedEntry(Kind.TARGET, "echo", (3L << 32) + 5, "3:1:1")),
+                List.of());
         try (ControllerFixture cluster = start()) {
             ActorRef<ControllerCommand> controller = cluster.start();
             long number = cluster.introduced(controller).number();
@@ -147,7 +148,8 @@ class StateStoreTest {
                                 Kind.TARGET,
                                 "echo",
                                 EntryTime.ofCommand(0, yesterday),
-                                "3:1:2:scale:2:" + Long.MAX_VALUE)));
+                                "3:1:2:scale:2:" + Long.MAX_VALUE)),
+                List.of());
         for (int i = 0; i < 3; i++) {
             try (ControllerFixture cluster = start()) {
                 ActorRef<ControllerCommand> controller = cluster.start();
@@ -283,7 +285,8 @@ class StateStoreTest {
                         new SavedEntry(Kind.TARGET, "echo", (3L << 32) + 5, "3:1:2"),
                         new SavedEntry(Kind.TARGET, "added", (3L << 32) + 5, "3:1:2:boost:9"),
                         new SavedEntry(Kind.APPLIED, "added", (3L << 32) + 5, later),
-                        new SavedEntry(Kind.POLICY, "Not a name", (3L << 32) + 5, later)));
+                        new SavedEntry(Kind.POLICY, "Not a name", (3L << 32) + 5, later)),
+                List.of());
         try (ControllerFixture cluster = start()) {
             ActorRef<ControllerCommand> controller = LoggingTestKit.warn(
                             "Ignored saved targets that this version of Swell cannot read. Upgrade this node to use them. entries=1 first=[added]")

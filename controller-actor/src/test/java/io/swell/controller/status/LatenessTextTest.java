@@ -74,7 +74,7 @@ class LatenessTextTest {
 
     @Test
     void theHeapIsTheCauseOnlyIfItsPausesAccountForTheLateShare() {
-        seen.hosts.add(1, new HostUse(1, 0.2, false, 0, 0, List.of()).withPaused(0.05));
+        seen.hosts.add(1, new HostUse(1, 0.2, false, 0, 0, List.of()).withPauses(0.05, 0));
 
         assertThat(play(20, 4, 0, 0).cause()).isEqualTo("heap");
         assertThat(play(20, 60, 0, 0).cause()).isEqualTo("limit");

@@ -71,11 +71,6 @@ public final class ReplicaLoad {
         this(replica, "", true);
     }
 
-    /** Of a replica in another process. */
-    public ReplicaLoad(ReplicaId replica, String node) {
-        this(replica, node, false);
-    }
-
     /** @param node the same for all replicas of one JVM */
     public ReplicaLoad(ReplicaId replica, String node, boolean isHere) {
         this.isHere = isHere;

@@ -42,10 +42,6 @@ public final class ReplicaScore {
         }
     }
 
-    public void answered(boolean wasSlow) {
-        answered(wasSlow, 1);
-    }
-
     /** One answer for so many messages. */
     public synchronized void answered(boolean wasSlow, int messages) {
         attempts += messages;

@@ -168,7 +168,7 @@ class LoadRecorderActorTest {
         DeploymentId echo = new DeploymentId("echo");
         Path file = folder.resolve("load.rec");
         replicas = Map.of(echo, 3);
-        served.count(echo, 1_100_000);
+        served.count(echo, 1_100_000, 1);
 
         finish(record(file));
         answer(0, 100, 0);

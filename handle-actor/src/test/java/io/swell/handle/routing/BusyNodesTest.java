@@ -150,7 +150,7 @@ class BusyNodesTest {
     }
 
     private ReplicaLoad replica(String name, String node) {
-        ReplicaLoad replica = new ReplicaLoad(new ReplicaId(Loads.ECHO, name), node);
+        ReplicaLoad replica = new ReplicaLoad(new ReplicaId(Loads.ECHO, name), node, false);
         replica.balanceBy(nodes);
         return replica;
     }

@@ -146,7 +146,7 @@ class MessageRoutingTest {
     @Test
     void allProcessesSpreadALimitOverTheSameNodes() {
         List<ReplicaLoad> actors = IntStream.range(0, 5)
-                .mapToObj(i -> new ReplicaLoad(Loads.replica(i).replica(), i < 3 ? "a" : "b"))
+                .mapToObj(i -> new ReplicaLoad(Loads.replica(i).replica(), i < 3 ? "a" : "b", false))
                 .toList();
         List<ReplicaLoad> reversed = new ArrayList<>(actors);
         Collections.reverse(reversed);

@@ -34,7 +34,7 @@ class StayingMessagesTest {
     private static final ReplicaPace QUICK = new ReplicaPace(ServingState.SERVING, 1_000, 1, true);
 
     private final ReplicaLoad here = Loads.replica(0);
-    private final ReplicaLoad far = new ReplicaLoad(new ReplicaId(Loads.ECHO, "far"), "far");
+    private final ReplicaLoad far = new ReplicaLoad(new ReplicaId(Loads.ECHO, "far"), "far", false);
 
     @Test
     void laterMessagesPassThoseThatWaitForABusyLocalActor() {
@@ -75,7 +75,7 @@ class StayingMessagesTest {
                 "this node stops", story -> story.routing.handOver(),
                 "for a minute", story -> story.pass(LocalActorWait.LONGEST_NANOS));
         causes.forEach((words, event) -> {
-            Story story = new Story(SLOW, new ReplicaLoad(new ReplicaId(Loads.ECHO, "far"), "far"));
+            Story story = new Story(SLOW, new ReplicaLoad(new ReplicaId(Loads.ECHO, "far"), "far", false));
             story.isUnsendable = number -> true;
             story.send(2);
             assertThat(story.failed).isEmpty();
@@ -227,7 +227,7 @@ class StayingMessagesTest {
         for (int seed = 0; seed < 300; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             ReplicaLoad[] all = {
-                Loads.replica(0), Loads.replica(1), new ReplicaLoad(new ReplicaId(Loads.ECHO, "far"), "far")
+                Loads.replica(0), Loads.replica(1), new ReplicaLoad(new ReplicaId(Loads.ECHO, "far"), "far", false)
             };
             Story story = new Story(random.nextBoolean() ? SLOW : QUICK, all);
             int period = 1 + random.nextInt(6);

@@ -9,9 +9,6 @@ import java.util.Optional;
 /** Receives events of a process's replicas, from several threads. Must not block. */
 public interface ReplicaListener {
 
-    /** No listener. */
-    ReplicaListener NONE = new ReplicaListener() {};
-
     /**
      * The controller has ordered a replica.
      *

@@ -44,10 +44,6 @@ public final class KnownClasses {
     private final List<LibraryModule> modules;
     private final Map<Class<?>, List<Class<?>>> foundByModules = new ConcurrentHashMap<>();
 
-    public KnownClasses(TypeFactory types) {
-        this(types, List.of());
-    }
-
     public KnownClasses(TypeFactory types, List<LibraryModule> modules) {
         this.modules = modules;
         this.types = types;

@@ -42,11 +42,6 @@ public final class InputLines implements Closeable {
         }
     }
 
-    /** Number of the line that {@link #next} returned last. */
-    public long number() {
-        return number;
-    }
-
     /** A problem with the current line. */
     public BadInput refuse(String key, String rule, @Nullable Object value) {
         return BadInput.at(source, number, key, rule, String.valueOf(value));

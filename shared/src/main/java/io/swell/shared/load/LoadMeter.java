@@ -101,10 +101,6 @@ public final class LoadMeter {
     }
 
     /** An assigned request was refused by its replica and waits again. */
-    public void returned(long nowNanos) {
-        returned(nowNanos, 1);
-    }
-
     public void returned(long nowNanos, int requests) {
         int next = begin(nowNanos);
         values[RUNNING] -= requests;
@@ -139,10 +135,6 @@ public final class LoadMeter {
     }
 
     /** A waiting request was refused to make room for a more important one. */
-    public void displaced(long nowNanos) {
-        displaced(nowNanos, 1);
-    }
-
     public void displaced(long nowNanos, int requests) {
         int next = begin(nowNanos);
         values[QUEUED] -= requests;

@@ -14,11 +14,6 @@ public final class LoadSum {
     /** A meter copies its counters here, and has them added if the copy is consistent. */
     final long[] reading = new long[LoadCounters.ALL];
 
-    /** Queued plus running. */
-    public int ongoing() {
-        return (int) (values[QUEUED] + values[RUNNING]);
-    }
-
     /** Resets the sum to a start value. */
     public LoadSum set(LoadSnapshot start) {
         for (int counter = 0; counter < LoadCounters.ALL; counter++) {

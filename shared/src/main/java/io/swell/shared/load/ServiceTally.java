@@ -17,11 +17,7 @@ public final class ServiceTally {
 
     private final Map<DeploymentId, long[]> deployments = new ConcurrentHashMap<>();
 
-    /** Counts a request that has used a replica for this long. */
-    public void count(DeploymentId deployment, long nanos) {
-        count(deployment, nanos, 1);
-    }
-
+    /** Counts requests that have each used a replica for this long. */
     public void count(DeploymentId deployment, long nanos, int requests) {
         deployments.compute(deployment, (id, known) -> {
             long[] cells = known == null ? new long[SUM + 1] : known;

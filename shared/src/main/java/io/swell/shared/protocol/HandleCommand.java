@@ -38,20 +38,7 @@ public sealed interface HandleCommand {
             CallChain chain,
             boolean idempotent,
             @Nullable String key)
-            implements HandleCommand {
-
-        /** A call without a key. */
-        public Call(
-                Object request,
-                Optional<Duration> timeout,
-                ActorRef<RequestOutcome> replyTo,
-                Ticket ticket,
-                CallContext context,
-                CallChain chain,
-                boolean idempotent) {
-            this(request, timeout, replyTo, ticket, context, chain, idempotent, null);
-        }
-    }
+            implements HandleCommand {}
 
     /**
      * Cancels a request. If it has not begun, it never begins; if it is running, the handler is told that the caller no

@@ -102,7 +102,7 @@ class OtherCollectionsTest {
     private final ValueCodecs reader = codecs();
 
     private static ValueCodecs codecs() {
-        return new ValueCodecs(new ObjectMapper(), new KnownClasses(TypeFactory.defaultInstance()));
+        return new ValueCodecs(new ObjectMapper(), new KnownClasses(TypeFactory.defaultInstance(), List.of()));
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})

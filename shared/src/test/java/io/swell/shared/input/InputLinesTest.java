@@ -53,7 +53,6 @@ class InputLinesTest {
         lines.next();
         lines.next();
 
-        assertThat(lines.number()).isEqualTo(2);
         assertThat(lines.refuse("key", "must be so", "b")).hasMessage("x.csv:2: key must be so, was: b");
     }
 

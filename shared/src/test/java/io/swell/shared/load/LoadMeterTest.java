@@ -48,7 +48,7 @@ class LoadMeterTest {
         assertThat(sum.snapshot())
                 .isEqualTo(left.plus(first.read(3 * SECOND)).plus(second.read(3 * SECOND)))
                 .isEqualTo(new LoadSnapshot(1, 1, 4_000_007, 2_000_008, 7, 1, 2, 3, 5, 6));
-        assertThat(sum.ongoing()).isEqualTo(2);
+        assertThat(sum.snapshot().ongoing()).isEqualTo(2);
         assertThat(second.ongoing()).isEqualTo(1);
     }
 
@@ -87,7 +87,7 @@ class LoadMeterTest {
         meter.failedInQueue(0);
         meter.queued(0);
         meter.assigned(0, true);
-        meter.returned(0);
+        meter.returned(0, 1);
         meter.assigned(0, false);
         meter.failed(0);
         meter.queued(0);

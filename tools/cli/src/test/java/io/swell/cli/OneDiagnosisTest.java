@@ -106,7 +106,7 @@ class OneDiagnosisTest {
                     Nodes.DO_NOT_HELP,
                     "",
                     "larger heap",
-                    seen -> seen.hosts.add(1, new HostUse(1, 1, true, 0, 0, List.of()).withPaused(0.5))),
+                    seen -> seen.hosts.add(1, new HostUse(1, 1, true, 0, 0, List.of()).withPauses(0.5, 0))),
             new Row(
                     Cause.UNEVEN,
                     "balancer",

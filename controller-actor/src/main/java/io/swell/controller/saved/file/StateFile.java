@@ -16,7 +16,6 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,13 +46,8 @@ public final class StateFile {
 
     private StateFile() {}
 
-    /** Replaces the file, and creates its folder if there is none. */
-    public static void write(Path file, Stream<SavedEntry> entries) throws IOException {
-        write(file, entries, Set.of());
-    }
-
     /**
-     * Replaces the file, and keeps lines that this version cannot read.
+     * Replaces the file, and keeps lines that this version cannot read. Creates its folder if there is none.
      *
      * @param more these lines, as {@link #read} found them
      */

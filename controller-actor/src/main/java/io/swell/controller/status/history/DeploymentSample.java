@@ -38,8 +38,5 @@ public record DeploymentSample(DeploymentId deployment, Requests requests, doubl
 
     /** Requests and replicas at an instant. */
     public record Levels(
-            int ongoing, int queued, int target, int running, int starting, int draining, int slots, CallUse use) {
-
-        public static final Levels NONE = new Levels(0, 0, 0, 0, 0, 0, 0, CallUse.NONE);
-    }
+            int ongoing, int queued, int target, int running, int starting, int draining, int slots, CallUse use) {}
 }

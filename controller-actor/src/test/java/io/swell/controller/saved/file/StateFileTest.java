@@ -29,10 +29,10 @@ class StateFileTest {
     void entriesSurviveWritingAndReading() throws IOException {
         Path file = folder.resolve("new/node-1.state");
 
-        StateFile.write(file, ENTRIES.stream());
+        StateFile.write(file, ENTRIES.stream(), List.of());
         assertThat(read(file)).isEqualTo(ENTRIES);
 
-        StateFile.write(file, ENTRIES.stream().limit(1));
+        StateFile.write(file, ENTRIES.stream().limit(1), List.of());
         assertThat(read(file)).isEqualTo(ENTRIES.subList(0, 1));
         assertThat(file.getParent()).isDirectoryNotContaining(each -> !each.equals(file));
     }
@@ -92,7 +92,7 @@ class StateFileTest {
     @Test
     void detectsEveryWrongByteAndEveryMissingEnd() throws IOException {
         Path file = folder.resolve("it");
-        StateFile.write(file, ENTRIES.stream());
+        StateFile.write(file, ENTRIES.stream(), List.of());
         byte[] whole = Files.readAllBytes(file);
         for (int i = 0; i < whole.length; i++) {
             Files.write(file, Arrays.copyOf(whole, i));

@@ -80,7 +80,7 @@ final class SimulatedProcess {
             }
             case 5 -> {
                 if (is.running() > 0) {
-                    meter.returned(now);
+                    meter.returned(now, 1);
                 }
             }
             default -> {

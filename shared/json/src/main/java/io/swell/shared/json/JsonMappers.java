@@ -57,11 +57,6 @@ public final class JsonMappers implements Extension {
         customizers.add(customizer);
     }
 
-    /** Those that were added in code. */
-    public List<Consumer<ObjectMapper>> customizers() {
-        return List.copyOf(customizers);
-    }
-
     /** @param isStrict whether it refuses a field that is given twice, and a record without one of its {@link RequiredFields} */
     ObjectMapper create(boolean isStrict) {
         ObjectMapper mapper = JacksonObjectMapperProvider.get(node.system())

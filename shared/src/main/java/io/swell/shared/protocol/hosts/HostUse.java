@@ -101,10 +101,6 @@ public record HostUse(
                 mib);
     }
 
-    public HostUse withPaused(double share) {
-        return withPauses(share, longestPauseMillis);
-    }
-
     public HostUse withPauses(double share, int longestMillis) {
         return new HostUse(
                 processors,

@@ -140,7 +140,6 @@ public final class PayloadFormat implements Extension {
     private final KnownClasses known;
     private final PayloadClasses classes;
     private final ValueCodecs codecs;
-    private final int maxSize;
     private final TypeCodec ofObject;
     private final List<ValueModule> modules = new CopyOnWriteArrayList<>();
     private final ObjectMapper mapper;
@@ -174,8 +173,7 @@ public final class PayloadFormat implements Extension {
                 .forEach(classes::add);
         mapper.registerModule(new SimpleModule("swell-source-refs").addDeserializer(SourceRef.class, new SourceRefs()));
         Config config = system.settings().config();
-        this.maxSize = maxSize(config);
-        this.codecs = new ValueCodecs(mapper, known, maxSize);
+        this.codecs = new ValueCodecs(mapper, known, maxSize(config));
         codecs.registerModulesOf(loader);
         this.ofObject = codecs.of(Object.class);
         this.copiesLocalValues = config.hasPath(COPY_LOCAL) && config.getBoolean(COPY_LOCAL);
@@ -192,12 +190,10 @@ public final class PayloadFormat implements Extension {
         return this;
     }
 
-    /** Of an encoded request or response, in bytes. What fits into one frame is always allowed. */
-    public int maxSize() {
-        return maxSize;
-    }
-
-    /** The same without a format, which a node with only servers never creates. */
+    /**
+     * Of an encoded request or response, in bytes. What fits into one frame is always allowed. It needs no format, which a node with
+     * only servers never creates.
+     */
     public static int maxSize(Config config) {
         return (int) Math.min(
                 1 << 30,

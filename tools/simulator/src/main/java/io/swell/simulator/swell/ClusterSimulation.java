@@ -16,7 +16,6 @@ import io.swell.simulator.Conditions;
 import io.swell.simulator.NodeSeries;
 import io.swell.simulator.SteeredPool;
 import io.swell.simulator.Trace;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,10 +42,6 @@ public final class ClusterSimulation {
 
         public Load(DeploymentConfig deployment, Trace trace, Conditions conditions) {
             this(deployment, trace, conditions, false);
-        }
-
-        public Load withWarmUp(Duration time) {
-            return new Load(deployment, trace, conditions.withWarmUp(time), isBehindHandle);
         }
     }
 

@@ -100,7 +100,7 @@ class ReplayerTest {
         for (int second = 0; second < seconds; second++) {
             int first = next;
             while (next < BURSTS.size() && BURSTS.arrival(next) < second + 1) {
-                served.count(ECHO, (long) (BURSTS.service(next++) * 1e9));
+                served.count(ECHO, (long) (BURSTS.service(next++) * 1e9), 1);
             }
             long from = start + second * 1_000L;
             int running = second < SECONDS ? (int) Math.round(replicas.get(second)) : 1;
