@@ -35,7 +35,7 @@ public record QueueFacts(Kind kind, boolean isRead, int partitions, Optional<Job
         } else if (!isRead) {
             return "the backlog is not known";
         }
-        return ages.flatMap(JobAges::unmeasured).orElse("");
+        return ages.map(known -> known.unmeasured().orElse("")).orElse("the ages of its jobs are not known");
     }
 
     /** The most slots that can shorten the backlog, since a partition runs one job at a time. */
