@@ -41,7 +41,8 @@ class ManualTest {
 
     /** Attributes of traces, observations, a package, files and Spring's keys, which look like keys. */
     private static final Set<String> NO_KEYS = Set.of(
-            "resources.limits.cpu",
+            "cluster.enabled",
+"resources.limits.cpu",
             "spring.http.converters.preferred-json-mapper",
             "spring.netty.leak-detection",
             "spring.datasource.hikari.maximum-pool-size",

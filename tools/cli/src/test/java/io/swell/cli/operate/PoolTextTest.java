@@ -62,6 +62,7 @@ class PoolTextTest {
     void explainBeginsWithAllNodesOfAServerAndThePolicysReason() throws Exception {
         String answer = """
                 {"deployments": [{"name": "shop", "hosts": ["a:1", "b:1", "c:1"], "reason": "holds 3: they stay for another 112 s",
+                                  "deadJobs": 0, "fixed": false, "failed": 0, "troubles": [], "unit": "request",
                                   "ongoing": 0, "queued": 0, "target": 3, "server": {"nodes": 3, "wanted": 3, "advises": false}}],
                  "nodes": {"pools": [], "outside": [{"address": "a:1", "replicas": 1, "used": 0},
                                                     {"address": "d:1", "replicas": 0, "used": 0}], "troubles": []}}
