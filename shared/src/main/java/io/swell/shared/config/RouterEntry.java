@@ -107,7 +107,7 @@ public record RouterEntry(String path, ConfigObject settings) {
     }
 
     /** Whether the pool's size is 1 in writing, and not only by default. */
-    private boolean isWrittenAsOne() {
+    public boolean isWrittenAsOne() {
         return !isClusterAware()
                 && ConfigSection.find(settings, SIZE)
                         .flatMap(RouterEntry::count)

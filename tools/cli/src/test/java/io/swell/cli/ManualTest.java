@@ -42,7 +42,7 @@ class ManualTest {
     /** Attributes of traces, observations, a package, files and Spring's keys, which look like keys. */
     private static final Set<String> NO_KEYS = Set.of(
             "cluster.enabled",
-"resources.limits.cpu",
+            "resources.limits.cpu",
             "spring.http.converters.preferred-json-mapper",
             "spring.netty.leak-detection",
             "spring.datasource.hikari.maximum-pool-size",

@@ -32,6 +32,7 @@ import io.swell.node.checks.MissingCluster;
 import io.swell.replica.host.LocalPoolReplicas;
 import io.swell.replica.running.PoolEntries;
 import io.swell.replica.running.RouteeFamily;
+import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.config.ConfigProblem;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.shared.config.InvalidConfiguration;
@@ -136,9 +137,13 @@ public final class ReplacedPools implements Extension {
         }
         // A mistake fails the system's creation, and does not end the JVM.
         LibraryVersions.require(config);
-        var _ = SwellSettings.fromConfig(config);
+        Map<String, AutoscalingConfig> scalings = SwellSettings.fromConfig(config).deployments().stream()
+                .collect(Collectors.toMap(it -> it.id().name(), DeploymentConfig::autoscaling));
         paths.addAll(config.getObject(RouterEntry.SECTION).keySet());
-        entries.forEach(this::prepare);
+        for (RouterEntry entry : entries) {
+            prepare(entry);
+            warnOfOrder(entry, requireNonNull(scalings.get(entry.deployment())));
+        }
         if (config.getBoolean(STARTS) && !NodeMain.hasCreated(system.settings())) {
             Swell.node(system).start();
         }
@@ -176,6 +181,17 @@ public final class ReplacedPools implements Extension {
                             entry.path(),
                             entry.deployment(),
                             String.join(", ", unused));
+        }
+    }
+
+    /** A pool of one is a common way to keep messages in order, and a maximum may have been copied from another entry. */
+    private static void warnOfOrder(RouterEntry entry, AutoscalingConfig scaling) {
+        if (entry.isWrittenAsOne() && scaling.hasWrittenMaximum() && scaling.maxReplicas() > 1) {
+            log().warn(
+                            "The pool {} has nr-of-instances = 1, but max-replicas allows it {} actors. If the order of its messages matters, remove that key from swell.deployments.{}.",
+                            entry.path(),
+                            scaling.maxReplicas(),
+                            entry.deployment());
         }
     }
 

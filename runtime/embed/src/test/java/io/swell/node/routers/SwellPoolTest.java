@@ -101,7 +101,7 @@ class SwellPoolTest {
               /far { router = swell, cluster.enabled = on, nr-of-instances = 5 }
               "/spread/*".dispatcher = akka.actor.default-blocking-io-dispatcher
               /all { router = swell, deployment = three }
-              /growing.router = swell
+              /growing { router = swell, nr-of-instances = 1 }
               /sized { router = swell, nr-of-instances = 6 }
               /owner/owned.router = swell
               /commands { router = swell, cluster.enabled = on }
@@ -162,6 +162,14 @@ class SwellPoolTest {
         probe.expectMsg(PATIENCE, "of the first node");
         assertThat(probe.getLastSender().path().address())
                 .isEqualTo(Cluster.get(node).selfAddress());
+    }
+
+    @Test
+    void aPoolOfOneThatMayGrowGetsAWarningAboutOrder() {
+        assertThat(log.all())
+                .filteredOn(line -> line.contains("order of its messages"))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("/growing"));
     }
 
     @Test

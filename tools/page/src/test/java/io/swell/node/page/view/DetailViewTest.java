@@ -36,8 +36,8 @@ class DetailViewTest {
     })
     void whatIfOffersTheKeysThatThePolicyReads(String policy, String read, String ignored) {
         DeploymentConfig config = SwellSettings.fromConfig(ConfigFactory.parseString(
-                                "swell.deployments.a.autoscaling { min-replicas = 2, max-replicas = 9, slo.wait = 1s, policy = " + policy
-                                        + " }")
+                                "swell.deployments.a.autoscaling { min-replicas = 2, max-replicas = 9, slo.wait = 1s, policy = "
+                                        + policy + " }")
                         .withFallback(ConfigFactory.load()))
                 .deployments()
                 .get(0);
