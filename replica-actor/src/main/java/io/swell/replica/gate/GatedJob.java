@@ -40,6 +40,9 @@ public final class GatedJob implements CallWaits.Threads {
     volatile boolean hasEnded;
     boolean isLong;
 
+    /** Whether its request was given up while its thread goes on. It then holds its heap, but keeps no other job from a core. */
+    boolean hangs;
+
     /** Whether it was seen to wait for something other than a processor. */
     boolean waits;
 
@@ -117,6 +120,11 @@ public final class GatedJob implements CallWaits.Threads {
             thread = null;
             allocatedBytes = Math.max(0, threadBytes - bytesAtEntry);
         }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // identity is meant
+    boolean runsOnAnotherThread() {
+        return thread != null && thread != Thread.currentThread();
     }
 
     boolean hasThread() {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Says whether one more request of a deployment may begin on this node. A begun {@link GatedJob} cannot move, while a refused request waits at its
- * router or handle, where any node can take it. The deployment's replicas share the gate, and it always lets one job run.
+ * router or handle, where any node can take it. The deployment's replicas share the gate, and it always lets one job run beside those that hang.
  *
  * <pre>
  * cores  Long jobs get a core each, or as many share one as the controller says. A young job counts as long until it is seen
@@ -99,6 +99,9 @@ public final class JobGate {
     private final Map<Runnable, Waiter> waiters = new LinkedHashMap<>();
     private long endlessNanos = LEAST_ENDLESS.toNanos();
     private JobKind latestKind = new JobKind();
+    /** Of the {@link #jobs}. */
+    private int hanging;
+
     private int jobsPerCore;
     private long expectedBytes;
     private long toldBytes;
@@ -206,7 +209,7 @@ public final class JobGate {
 
     private boolean hasRoom(JobKind kind, boolean follows, long nowNanos) {
         return !node.mayLimit
-                || jobs.size() <= (follows ? 1 : 0)
+                || jobs.size() - hanging <= (follows ? 1 : 0)
                 || (fitsHeap(follows ? 0 : kind.bytes(), nowNanos) && (follows || findsCore(kind, nowNanos)));
     }
 
@@ -240,6 +243,9 @@ public final class JobGate {
         double filled = 0;
         int young = 0;
         for (GatedJob job : jobs) {
+            if (job.hangs) {
+                continue;
+            }
             if (job.isLong || job.kind.longShare > 0) {
                 filled += job.cores(endlessNanos);
             } else if (job.kind == kind) {
@@ -315,7 +321,7 @@ public final class JobGate {
             }
             job.look(probe, nowNanos);
             job.kind.see(job);
-            if (job.provesLong()) {
+            if (!job.hangs && job.provesLong()) {
                 job.isLong = true;
                 job.kind.longJobs++;
             }
@@ -336,6 +342,8 @@ public final class JobGate {
 
     private void uncount(GatedJob job) {
         job.isCounted = false;
+        hanging -= job.hangs ? 1 : 0;
+        job.hangs = false;
         jobs.remove(job);
         expect(job, 0);
     }
@@ -392,7 +400,14 @@ public final class JobGate {
     synchronized void drop(GatedJob job) {
         if (!job.hasEnded) {
             job.kind.longJobs -= job.isLong ? 1 : 0;
-            release(job, probe.nanoTime());
+            job.isLong = false;
+            if (job.isCounted && job.runsOnAnotherThread()) {
+                hanging += job.hangs ? 0 : 1;
+                job.hangs = true;
+                wake(1, probe.nanoTime());
+            } else {
+                release(job, probe.nanoTime());
+            }
         }
     }
 
@@ -404,6 +419,6 @@ public final class JobGate {
 
     synchronized boolean computes(GatedJob job) {
         lookIfDue(probe.nanoTime());
-        return !job.hasEnded && job.computes(endlessNanos);
+        return !job.hasEnded && !job.hangs && job.computes(endlessNanos);
     }
 }

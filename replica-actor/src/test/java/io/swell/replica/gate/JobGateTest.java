@@ -172,6 +172,31 @@ final class JobGateTest {
     }
 
     @Test
+    void aJobThatSeemsToHangStaysAFirstJobOfItsPool() {
+        cores = 16;
+        pool = new FirstJobs(2);
+        List<Replica> first = batch(2, "download", Activity.WAITS, 0);
+
+        first.forEach(it -> requireNonNull(it.job).drop());
+
+        assertThat(batch(5, "download", Activity.WAITS, 0)).isEmpty();
+        first.getFirst().ends();
+        assertThat(batch(5, "download", Activity.WAITS, 0)).hasSize(5);
+    }
+
+    @Test
+    void jobsThatHangKeepTheirHeapButLetOneMoreRun() {
+        cores = 16;
+        oneByOne(3, "render", 10, 40);
+        List<Replica> first = batch(10, "render", Activity.WAITS, 40);
+        assertThat(first).hasSizeBetween(2, 4);
+
+        first.forEach(it -> requireNonNull(it.job).drop());
+
+        assertThat(batch(10, "render", Activity.WAITS, 40)).hasSize(1);
+    }
+
+    @Test
     void eachPoolHasItsOwnFirstJobs() {
         cores = 16;
         pool = new FirstJobs(2);
