@@ -100,7 +100,7 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
                 own.host().tell(new ReplicaNews.OnlyLocal(own.replica(), type, finding));
             }
         };
-        RouteeReplies way = new RouteeReplies(context.replica().deployment(), system, found);
+        RouteeReplies way = new RouteeReplies(context.replica().deployment(), actor.isOfLocalPool(), system, found);
         replies = way;
         if (context instanceof SpawningContext own) {
             MessageNotes kept = new MessageNotes(

@@ -53,6 +53,7 @@ final class RouteeReplies {
     private static final Logger LOG = LoggerFactory.getLogger(RouteeReplies.class);
 
     private final DeploymentId deployment;
+    private final boolean isOfLocalPool;
     private final ActorSystem<?> system;
     private final PayloadFormat format;
     private final PayloadChannel channel;
@@ -62,9 +63,14 @@ final class RouteeReplies {
     private final StayRequests stayRequests;
     private final TraceLimit warnings = new TraceLimit();
 
-    /** @param found gets the name of a class and why it cannot be sent, once */
-    RouteeReplies(DeploymentId deployment, ActorSystem<?> system, BiConsumer<String, String> found) {
+    /**
+     * @param isOfLocalPool whether the actor stays on its pool's node, so that a local reply need not be able to travel
+     * @param found gets the name of a class and why it cannot be sent, once
+     */
+    RouteeReplies(
+            DeploymentId deployment, boolean isOfLocalPool, ActorSystem<?> system, BiConsumer<String, String> found) {
         this.deployment = deployment;
+        this.isOfLocalPool = isOfLocalPool;
         this.system = system;
         this.format = PayloadFormat.get(system);
         this.channel = PayloadChannel.get(system);
@@ -125,7 +131,8 @@ final class RouteeReplies {
 
     /** The reply to a call in JSON is converted on this node. */
     private boolean couldBeRemote(ActorRef recipient) {
-        return !(recipient instanceof ReplyRef)
+        return !isOfLocalPool
+                && !(recipient instanceof ReplyRef)
                 && !recipient.path().equals(system.ignoreRef().path());
     }
 

@@ -62,7 +62,7 @@ class LocalPoolTest {
             swell.values.copy-local = true
             swell.deployment-defaults.autoscaling.slo.wait = 50ms
             swell.deployments {
-              orders {}, urgent {}, keyed {}, copies {}, passing {}, commands {}, mortal {}, pricers {}, workers {}
+              orders {}, urgent {}, keyed {}, copies {}, passing {}, commands {}, mortal {}, pricers {}, workers {}, receipts {}
               one.autoscaling {}
               unwritten.autoscaling {}
               busy.autoscaling.max-replicas = 4
@@ -294,6 +294,19 @@ class LocalPoolTest {
                 "orders");
 
         assertThat(ask(pool, "thread")).asString().contains("/orders.pool-dispatcher");
+    }
+
+    @Test
+    void repliesNeedNoWayToAnotherNode() {
+        record Receipt(Thread writer) {}
+        ActorRef pool = node.actorOf(Swell.pool(
+                "receipts", 1, actor((self, _) -> reply(self, new Receipt(Thread.currentThread())))));
+
+        assertThat(Stream.generate(() -> ask(pool, Thread.currentThread())).limit(3))
+                .hasOnlyElementsOfType(Receipt.class);
+
+        assertThat(log.all())
+                .noneMatch(line -> line.contains("receipts") && line.matches("(?s).*(fail|another node).*"));
     }
 
     @Test
