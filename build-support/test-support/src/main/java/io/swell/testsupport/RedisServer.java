@@ -21,6 +21,10 @@ public final class RedisServer {
         process = start();
     }
 
+    public static boolean isInstalled() {
+        return Programs.find(PROGRAM).isPresent();
+    }
+
     public int port() {
         return port;
     }
