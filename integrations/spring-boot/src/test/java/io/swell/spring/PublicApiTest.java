@@ -48,7 +48,7 @@ class PublicApiTest {
     @Test
     void callsNoHiddenMember() throws IOException {
         Set<String> hidden = hiddenMembers();
-        assertThat(hidden).contains("Swell.controller", "JsonClient.schemas", "DeploymentHandle.DeploymentHandle");
+        assertThat(hidden).contains("Swell.controller", "ServiceMethod.returns", "DeploymentHandle.DeploymentHandle");
 
         assertThat(starter.stream()
                         .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
