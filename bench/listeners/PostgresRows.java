@@ -1,15 +1,18 @@
 package io.swell.spring.listeners;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.swell.testsupport.PostgresServer;
 import java.sql.SQLException;
 
 /** A database that serves two jobs at a time, since each locks one of two rows. */
 final class PostgresRows {
 
-    private final PostgresTables server = new PostgresTables();
+    private final PostgresServer server = new PostgresServer(
+            PostgresServer.installed().orElseThrow(() -> new IllegalStateException("PostgreSQL is not installed")));
     private final HikariDataSource pool = new HikariDataSource();
 
     PostgresRows() throws Exception {
+        server.start();
         pool.setJdbcUrl(server.url());
         pool.setMaximumPoolSize(IncidentTrial.MOST_REPLICAS);
         execute("CREATE UNLOGGED TABLE stock AS SELECT generate_series(0, 1) AS id, 0 AS sold");
@@ -28,6 +31,10 @@ final class PostgresRows {
 
     void close() {
         pool.close();
-        server.kill();
+        try {
+            server.remove();
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
     }
 }
