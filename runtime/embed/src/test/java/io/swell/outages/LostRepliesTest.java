@@ -25,7 +25,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Two members of a cluster, with a proxy before the one that gets the replies. */
@@ -46,8 +47,9 @@ class LostRepliesTest {
                 ConfigFactory.parseString(settings.formatted(port, boundPort)).withFallback(ConfigFactory.load()));
     }
 
-    @Test
-    void theLogCountsExactlyTheRepliesThatAResetLoses() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 40_000})
+    void theLogCountsExactlyTheRepliesThatAResetLoses(int padding) throws Exception {
         AtomicLong logged = new AtomicLong();
         AppenderBase<ILoggingEvent> counting = new AppenderBase<>() {
             @Override
@@ -86,8 +88,9 @@ class LostRepliesTest {
             clock.awaitAssert(PATIENCE, () -> assertThat(heard).containsExactly(0));
 
             for (int i = 1; i <= 2 * BURST; i++) {
-                String reply = String.valueOf(i);
-                outbox.send(i % 2 == 0 ? reply : EncodedReply.of(reply, EXPORTS, format), 3, recipient, null);
+                String reply = i + " ".repeat(padding);
+                outbox.send(
+                        i % 2 == 0 ? reply : EncodedReply.of(reply, EXPORTS, format), reply.length(), recipient, null);
                 if (i == BURST) {
                     clock.awaitAssert(PATIENCE, () -> assertThat(heard).hasSize(1 + BURST));
                     Links.Choice ordinary = Links.to(proxy, Links.ORDINARY);

@@ -74,8 +74,10 @@ public final class ReplyOutbox {
         Peer peer = Objects.requireNonNull(channel.peerOf(Adapter.toTyped(recipient)));
         EncodedReply large =
                 reply instanceof EncodedReply encoded && !PayloadChannel.fitsAnyFrame(bytes) ? encoded : null;
-        // A large reply for Akka's serializers is left as it is, so that Akka names its class if it fits no frame.
-        SentReplies count = large != null || PayloadChannel.fitsAnyFrame(bytes)
+        // A reply for Akka's serializers that may fit no frame is left as it is, so that Akka names its class.
+        SentReplies count = large != null
+                        || PayloadChannel.fitsAnyFrame(bytes)
+                        || peer.frames().known().fitsOrdinary(bytes)
                 ? losses.countFor(deployment, recipient, peer)
                 : null;
         Consumer<Object> tell = message -> recipient.tell(count == null ? message : count.count(message), sender);
