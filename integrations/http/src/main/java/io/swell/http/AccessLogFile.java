@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.swell.shared.input.PrivateFiles;
 import io.swell.shared.text.ShortText;
 import java.io.IOException;
 import java.io.Writer;
@@ -65,6 +66,7 @@ final class AccessLogFile implements AutoCloseable {
 
     AccessLogFile(Path file) {
         this.file = file;
+        PrivateFiles.restrict(file);
         var _ = thread.scheduleWithFixedDelay(this::write, BATCH_MILLIS, BATCH_MILLIS, MILLISECONDS);
     }
 
@@ -88,7 +90,7 @@ final class AccessLogFile implements AutoCloseable {
         if (waiting.drainTo(batch) == 0) {
             return;
         }
-        try (Writer out = Files.newBufferedWriter(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+        try (Writer out = PrivateFiles.writer(file, StandardOpenOption.APPEND)) {
             for (Entry entry : batch) {
                 out.append(line(entry)).append('\n');
             }

@@ -309,6 +309,7 @@ class FilesTest {
 
         eventually(() -> Files.exists(log) && Files.readString(log).matches("(?s).*logged-2[^\n]*\n.*"));
 
+        assertThat(Files.getPosixFilePermissions(log)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(Files.readAllLines(log))
                 .anyMatch(line -> line.matches(
                         "\\{\"time\":\"[^\"]+Z\",\"request_time\":\\d+\\.\\d{6},\"remote_addr\":\"127.0.0.1\",\"remote_user\":\"shop\","

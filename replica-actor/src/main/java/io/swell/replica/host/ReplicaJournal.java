@@ -3,6 +3,7 @@ package io.swell.replica.host;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.id.ReplicaId;
+import io.swell.shared.input.PrivateFiles;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.hosts.AbruptEnd;
 import io.swell.shared.protocol.hosts.AbruptEnd.CutOff;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -162,10 +164,11 @@ final class ReplicaJournal {
         noted.applyTo(replicas);
         try {
             if (lines == 0 || lines > 2 * replicas.size() + MOST_STALE_LINES) {
-                Files.createDirectories(to.toAbsolutePath().getParent());
+                PrivateFiles.createFolder(
+                        Objects.requireNonNull(to.toAbsolutePath().getParent()));
                 String header =
                         FORMAT + process.uid() + " " + ProcessHandle.current().pid();
-                Files.write(
+                PrivateFiles.write(
                         to,
                         Stream.concat(
                                         Stream.of(header),

@@ -135,6 +135,7 @@ public final class ProcessParts implements HandleRegistry {
         ManagementEndpoint.check(settings.management());
         HttpEndpoint.check(system.settings().config());
         Config config = system.settings().config();
+        stateFolder(config).ifPresent(StateFolder::restrict);
         PlatformFile.logIgnored(config, System.getenv());
         LeavingTime time = new LeavingTime(
                 ShutdownPhases.timeoutOf(system, CoordinatedShutdown.PhaseServiceRequestsDone()), config);

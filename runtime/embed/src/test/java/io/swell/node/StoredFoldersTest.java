@@ -25,6 +25,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -118,6 +119,8 @@ class StoredFoldersTest {
         ActorSystem system = ActorSystem.create("swell", ConfigFactory.load(ConfigFactory.parseString(settings)));
         try {
             URI url = start(system);
+            assertThat(Files.getPosixFilePermissions(folder.resolve("node-" + port + ".state.node")))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
             await().atMost(PATIENCE).untilAsserted(() -> {
                 assertOrders(url);
                 assertApplied(url, startTime);

@@ -1,5 +1,6 @@
 package io.swell.shared.recording;
 
+import io.swell.shared.input.PrivateFiles;
 import io.swell.shared.input.SetAsideFile;
 import java.io.Closeable;
 import java.io.IOException;
@@ -40,7 +41,7 @@ public final class RecordingWriter implements Closeable {
     }
 
     /**
-     * Opens a file to append to it, or creates it.
+     * Opens a file to append to it, or creates it. Only its owner can then read it.
      *
      * @param maxBytes most bytes of the file and {@code FILE.old} together
      * @throws IOException if it cannot be written, is not a recording, or another process writes it; the message is for
@@ -49,6 +50,8 @@ public final class RecordingWriter implements Closeable {
     public static RecordingWriter open(Path file, long maxBytes) throws IOException {
         requireRecording(file);
         requireRecording(old(file));
+        PrivateFiles.restrict(file);
+        PrivateFiles.restrict(old(file));
         RecordingWriter writer = new RecordingWriter(file, maxBytes);
         try {
             writer.goToValidEnd();
@@ -72,7 +75,7 @@ public final class RecordingWriter implements Closeable {
 
     private static FileChannel locked(Path file) throws IOException {
         FileChannel channel =
-                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.READ);
+                PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.READ);
         try {
             @Nullable FileLock lock = channel.tryLock();
             if (lock != null) {

@@ -4,8 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class RecordingLockTest {
@@ -35,6 +42,22 @@ class RecordingLockTest {
             assertThat(otherProcess(file)).isEqualTo(file + " must not be written by another process, but is");
         }
         assertThat(otherProcess(file)).isEqualTo("opened");
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX file permissions; use WSL")
+    void otherUsersCannotReadNewOrOldRecordings(@TempDir Path folder) throws IOException {
+        Set<PosixFilePermission> owners = PosixFilePermissions.fromString("rw-------");
+        Path file = folder.resolve("load.rec");
+        RecordingWriter.open(file, Long.MAX_VALUE).close();
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(owners);
+
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        Path older = Files.copy(file, RecordingWriter.old(file), StandardCopyOption.COPY_ATTRIBUTES);
+        RecordingWriter.open(file, Long.MAX_VALUE).close();
+
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(owners);
+        assertThat(Files.getPosixFilePermissions(older)).isEqualTo(owners);
     }
 
     private static String otherProcess(Path file) throws IOException, InterruptedException {

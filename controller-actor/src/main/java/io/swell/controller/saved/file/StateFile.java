@@ -1,6 +1,7 @@
 package io.swell.controller.saved.file;
 
 import io.swell.controller.saved.file.SavedEntry.Kind;
+import io.swell.shared.input.PrivateFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -47,18 +48,18 @@ public final class StateFile {
     private StateFile() {}
 
     /**
-     * Replaces the file, and keeps lines that this version cannot read. Creates its folder if there is none.
+     * Replaces the file, and keeps lines that this version cannot read. Creates its folder if there is none. Both are private.
      *
      * @param more these lines, as {@link #read} found them
      */
     public static void write(Path file, Stream<SavedEntry> entries, Collection<String> more) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         if (folder != null) {
-            Files.createDirectories(folder);
+            PrivateFiles.createFolder(folder);
         }
         Path next = file.resolveSibling(file.getFileName() + ".new");
         try {
-            try (FileChannel channel = FileChannel.open(
+            try (FileChannel channel = PrivateFiles.open(
                     next, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
                 write(new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16), entries, more);
                 channel.force(true);

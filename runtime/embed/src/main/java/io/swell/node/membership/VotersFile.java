@@ -1,9 +1,9 @@
 package io.swell.node.membership;
 
+import io.swell.shared.input.PrivateFiles;
 import io.swell.shared.protocol.SeedCommand.Profile;
 import io.swell.shared.protocol.SeedCommand.Stop;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -112,8 +113,9 @@ final class VotersFile {
         lines.add(END);
         Path next = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            Files.write(next, lines, StandardCharsets.UTF_8);
+            PrivateFiles.createFolder(
+                    Objects.requireNonNull(file.toAbsolutePath().getParent()));
+            PrivateFiles.write(next, lines);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             LOG.warn(

@@ -2,11 +2,13 @@ package io.swell.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.swell.shared.input.PrivateFiles;
 import io.swell.shared.protocol.SeedCommand.Profile;
 import io.swell.shared.protocol.SeedCommand.Stop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +24,7 @@ class VotersFileTest {
     private Path folder;
 
     @Test
-    void remembersTheMembers() {
+    void remembersTheMembers() throws IOException {
         Path file = folder.resolve("new").resolve("node-25520.voters");
         LastCluster last = new LastCluster(
                 Map.of(
@@ -36,6 +38,9 @@ class VotersFileTest {
         new VotersFile(file).write(last);
 
         assertThat(new VotersFile(file).read(SELF)).isEqualTo(last);
+        if (PrivateFiles.hasPermissions(file)) {
+            assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
         assertThat(file).content().isEqualToNormalizingNewlines("""
                 swell-voters 3
                 [::4]:25520 replica singletons machine general/i 4
