@@ -2,6 +2,7 @@ package io.swell.replica.host;
 
 import akka.actor.typed.ActorRef;
 import io.swell.replica.running.RequestGauge;
+import io.swell.shared.config.HandlerSecrets;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.measure.WarmUp;
 import io.swell.shared.protocol.ControllerCommand.HostedReplica;
@@ -43,6 +44,7 @@ public final class HostedEntry {
     private Optional<MessageFindings> findings = Optional.empty();
     private boolean hasWindow;
     private String version;
+    private String latestConfig = "";
     private boolean isReconfigurable;
     private boolean stopping;
     private boolean withoutDeadline;
@@ -188,18 +190,29 @@ public final class HostedEntry {
             return false;
         }
         phase = phase == ReplicaPhase.STARTING ? ReplicaPhase.START_FAILED : ReplicaPhase.CRASHED;
-        detail = ShortText.of(cause, LONGEST_DETAIL);
+        detail = reported(cause);
         return true;
     }
 
     /** @param why empty if it has recovered; ignored if it no longer serves */
     boolean needsReplacing(String why) {
-        String cause = ShortText.of(why, LONGEST_DETAIL);
+        String cause = reported(why);
         boolean isNews = phase == ReplicaPhase.RUNNING && !detail.equals(cause);
         if (isNews) {
             detail = cause;
         }
         return isNews;
+    }
+
+    /** It is about to get another {@code handler-config}. */
+    void reconfigures(String handlerConfig) {
+        latestConfig = handlerConfig;
+    }
+
+    /** The status shows a cause to all who may read it, and an exception may quote a password of the handler. */
+    private String reported(String cause) {
+        return ShortText.of(
+                HandlerSecrets.hide(HandlerSecrets.hide(cause, spec.handlerConfig()), latestConfig), LONGEST_DETAIL);
     }
 
     /** Its handler limits it: each call blocks its thread for this time while requests wait. */

@@ -330,11 +330,10 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> onReconfigure(ReconfigureReplica order) {
-        inventory
-                .find(order.replica())
-                .filter(HostedEntry::isRunning)
-                .ifPresent(entry ->
-                        entry.ref().tell(new ReplicaActor.Reconfigure(order.version(), order.handlerConfig())));
+        inventory.find(order.replica()).filter(HostedEntry::isRunning).ifPresent(entry -> {
+            entry.reconfigures(order.handlerConfig());
+            entry.ref().tell(new ReplicaActor.Reconfigure(order.version(), order.handlerConfig()));
+        });
         return this;
     }
 

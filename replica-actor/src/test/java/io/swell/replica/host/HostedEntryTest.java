@@ -13,6 +13,7 @@ import io.swell.replica.TestSystems;
 import io.swell.shared.measure.WarmUp;
 import io.swell.shared.protocol.ControllerCommand.ReplicaPhase;
 import io.swell.shared.protocol.ReplicaCommand;
+import io.swell.testsupport.Messages;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +53,25 @@ final class HostedEntryTest {
         assertThat(entry.drained()).isFalse();
         entry.stop();
         assertThat(entry.stop()).isFalse();
+    }
+
+    @Test
+    void aCauseNamesTheKeysOfTheConfiguredTextsThatItQuotes() {
+        HostedEntry configured = new HostedEntry(
+                TestSystems.replica("b"),
+                Messages.replicaSpec(
+                        "1", "", "db { url = \"jdbc:x?password=first\", driver = no }", 1, Duration.ZERO, 0),
+                ref.getRef(),
+                TestSystems.gauge(),
+                new WarmUp(Duration.ZERO, Duration.ZERO));
+        configured.started();
+        configured.reconfigures("keys = [second-word]");
+
+        configured.needsReplacing("second-word has expired");
+        assertThat(configured.toReport().detail()).isEqualTo("<handler-config.keys> has expired");
+
+        configured.failed("SQLException: no driver for jdbc:x?password=first");
+        assertThat(configured.toReport().detail()).isEqualTo("SQLException: no driver for <handler-config.db.url>");
     }
 
     @Test

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One deployment's configuration as a line of JSON, to be sent and saved: the keys whose values are not Swell's defaults. All nodes
@@ -76,7 +77,7 @@ public final class DeploymentText {
      * A key that two configurations have different values for.
      *
      * @param key within the deployment, as in {@code autoscaling.max-replicas}
-     * @param before as HOCON has it; {@code null} where it was not set
+     * @param before as HOCON has it; {@code null} where it was not set, and {@code (hidden)} for a text of {@code handler-config}
      * @param after the same
      */
     public record Difference(String key, String before, String after) {
@@ -166,13 +167,13 @@ public final class DeploymentText {
 
     /** The same for any values, with sections as maps. */
     static List<Difference> differences(Map<String, Object> before, Map<String, Object> after) {
-        Map<String, String> old = flat(before);
-        Map<String, String> changed = flat(after);
+        Map<String, Object> old = flat(before);
+        Map<String, Object> changed = flat(after);
         TreeSet<String> keys = new TreeSet<>(old.keySet());
         keys.addAll(changed.keySet());
         return keys.stream()
-                .filter(key -> !Objects.equals(old.get(key), changed.get(key)))
-                .map(key -> new Difference(key, old.getOrDefault(key, "null"), changed.getOrDefault(key, "null")))
+                .filter(key -> !Objects.equals(written(old.get(key)), written(changed.get(key))))
+                .map(key -> new Difference(key, shown(key, old.get(key)), shown(key, changed.get(key))))
                 .toList();
     }
 
@@ -243,7 +244,7 @@ public final class DeploymentText {
             values.put("max-ongoing-requests", "auto");
             values.put("max-auto-requests", config.maxOngoingRequests());
         }
-        values.put("handler-config", parse(config.handlerConfig()).unwrapped());
+        values.put(HandlerSecrets.KEY, parse(config.handlerConfig()).unwrapped());
         return values;
     }
 
@@ -278,20 +279,29 @@ public final class DeploymentText {
         return (Map<String, Object>) Objects.requireNonNull(values.get(key));
     }
 
-    private static Map<String, String> flat(Map<String, Object> values) {
-        Map<String, String> flat = new LinkedHashMap<>();
+    private static Map<String, Object> flat(Map<String, Object> values) {
+        Map<String, Object> flat = new LinkedHashMap<>();
         values.forEach((key, value) -> {
             String name = ConfigUtil.joinPath(key);
             if (value instanceof Map) {
-                flat(section(values, key)).forEach((inner, text) -> flat.put(name + "." + inner, text));
+                flat(section(values, key)).forEach((inner, its) -> flat.put(name + "." + inner, its));
             } else if (value != null) {
-                flat.put(name, shown(value));
+                flat.put(name, value);
             }
         });
         return flat;
     }
 
-    private static String shown(Object value) {
+    private static String shown(String key, @Nullable Object value) {
+        return key.startsWith(HandlerSecrets.KEY + ".") && HandlerSecrets.hasText(value)
+                ? HandlerSecrets.HIDDEN
+                : Objects.requireNonNullElse(written(value), "null");
+    }
+
+    private static @Nullable String written(@Nullable Object value) {
+        if (value == null) {
+            return null;
+        }
         if (value instanceof String text) {
             return text.isBlank() ? "\"" + text + "\"" : text;
         }

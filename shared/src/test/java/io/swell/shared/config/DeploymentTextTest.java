@@ -147,6 +147,20 @@ class DeploymentTextTest {
     }
 
     @Test
+    void differencesShowNoTextOfHandlerConfig() {
+        DeploymentConfig before =
+                read("handler-config { db.url = \"jdbc:x?password=a\", keys = [{ id = a }], same = a }");
+        DeploymentConfig after =
+                read("handler-config { db.url = \"jdbc:x?password=b\", keys = [1], same = a, pin = \"12\" }");
+
+        assertThat(DeploymentText.differences(before, after))
+                .containsExactly(
+                        new Difference("handler-config.db.url", "(hidden)", "(hidden)"),
+                        new Difference("handler-config.keys", "(hidden)", "[1]"),
+                        new Difference("handler-config.pin", "null", "(hidden)"));
+    }
+
+    @Test
     void includesNoFiles() {
         assertThatThrownBy(() -> DeploymentText.read(ECHO, "include file(\"/etc/hostname\")"))
                 .isInstanceOf(InvalidConfiguration.class);

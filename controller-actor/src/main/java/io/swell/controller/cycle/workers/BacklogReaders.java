@@ -7,6 +7,7 @@ import io.swell.controller.decision.QueueLimits;
 import io.swell.controller.decision.WorkerTraits;
 import io.swell.controller.load.DeploymentLoad;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.HandlerSecrets;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.protocol.BacklogCommand;
@@ -154,18 +155,19 @@ final class BacklogReaders {
             reader.hasRead = true;
             reader.workedMicros = nowMicros;
             if (config.hosted()) {
-                autoscaler.limit(id, workerLimits(id, reader, reading, nowMicros));
+                autoscaler.limit(id, workerLimits(config, reader, reading, nowMicros));
             } else {
                 size = resize(reader, config, reading, nowMicros);
             }
         } else if (!reading.equals(BacklogReading.NONE)
                 || !reader.hasRead) { // else the last reader's problem says more
             // Replicas may be able to take jobs that cannot be counted, and a listener declares its queues again.
-            String needsReplica = reading.equals(BacklogReading.NONE) ? "" : reading.problem();
+            String problem = HandlerSecrets.hide(reading.problem(), config.handlerConfig());
+            String needsReplica = reading.equals(BacklogReading.NONE) ? "" : problem;
             autoscaler.limit(
                     id,
                     QueueLimits.unknown(
-                            ShortText.of(reading.problem(), PolicyInUse.LONGEST_TEXT),
+                            ShortText.of(problem, PolicyInUse.LONGEST_TEXT),
                             config.hosted() ? reader.flow.traits(needsReplica, 0) : WorkerTraits.NONE));
         }
         long slots =
@@ -242,7 +244,8 @@ final class BacklogReaders {
     }
 
     /** A worker that is stalled, or whose jobs are out of reach, gets no more replicas than it has. */
-    private QueueLimits workerLimits(DeploymentId id, Reader reader, BacklogReading reading, long nowMicros) {
+    private QueueLimits workerLimits(DeploymentConfig config, Reader reader, BacklogReading reading, long nowMicros) {
+        DeploymentId id = config.id();
         DeploymentLoad load = autoscaler.load().load(id);
         JobFlow.Verdict verdict = reader.flow.judge(
                 new JobFlow.Load(state.fleet().running(id), load.queued(), load.ongoing() - load.queued(), load.ends()),
@@ -255,7 +258,7 @@ final class BacklogReaders {
                         : reading.usefulReplicas(),
                 TimeUnit.MILLISECONDS.toMicros(reading.pauseMillis()),
                 List.of(),
-                verdict.problem(),
+                HandlerSecrets.hide(verdict.problem(), config.handlerConfig()),
                 OptionalLong.of(reading.dead()),
                 reading.ages(),
                 reader.flow.traits(reading.needsReplica(), reading.partitions()));

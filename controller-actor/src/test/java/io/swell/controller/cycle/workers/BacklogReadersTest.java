@@ -70,6 +70,16 @@ class BacklogReadersTest {
     }
 
     @Test
+    void aProblemNamesTheKeyOfAConfiguredTextThatItQuotes() {
+        state.specs().put(DeploymentText.read(CARTS, """
+                                {"hosted":false,"autoscaling":{},"handler-config":{"url":"redis://me:word@cache"}}"""), new AppliedStatus(2, 0, AppliedStatus.Trial.NONE, ""));
+
+        offer(first, 0, BacklogReading.failed("no connection to redis://me:word@cache"));
+
+        assertThat(trouble()).isEqualTo("no connection to <handler-config.url>");
+    }
+
+    @Test
     void repeatsASavedTargetUntilTheSizeAgrees() {
         state.autoscaler().adopt(CARTS, 16);
 

@@ -45,11 +45,16 @@ final class ChangeRoutes {
     private static final Set<String> OF_REMOVAL = Set.of("version", "dry-run", "reason");
     private static final Set<String> OF_INTERVAL = Set.of("dry-run", "reason");
     private static final String INTERVAL_RULE = "must be such as {\"interval\": \"500ms\"}";
+
+    /** A sealed {@code handler-config} is a third longer. The controller limits the size of the opened configuration. */
+    private static final int MOST_BYTES = RequestBody.MOST_BYTES * 3 / 2;
+
     private static final double LARGEST_CANARY = 0.5;
     private static final Duration USUAL_CANARY = Duration.ofMinutes(5);
 
     private final ActorSystem<?> system;
     private final ControllerClient controller;
+    private final HandlerConfigSeal seal = new HandlerConfigSeal();
 
     /**
      * The parameters of a change.
@@ -111,11 +116,12 @@ final class ChangeRoutes {
             request.discardEntityBytes(system);
             return controller
                     .change(deployment, ChangeDeployment.NONE, ChangeDeployment.ANY, true, 0, USUAL_CANARY)
-                    .thenApply(ChangeRoutes::versionToName);
+                    .thenApply(this::versionToName);
         }
-        return RequestBody.read(request, system)
-                .thenApply(body ->
-                        removes ? ChangeDeployment.NONE : DeploymentText.of(DeploymentText.read(deployment, body)))
+        return RequestBody.read(request, system, MOST_BYTES)
+                .thenApply(body -> removes
+                        ? ChangeDeployment.NONE
+                        : seal.open(deployment, DeploymentText.of(DeploymentText.read(deployment, body))))
                 .thenCompose(configuration -> controller.change(
                         deployment,
                         configuration,
@@ -123,7 +129,7 @@ final class ChangeRoutes {
                         change.dryRun(),
                         change.canary(),
                         change.canaryTime()))
-                .thenApply(ChangeRoutes::outcome);
+                .thenApply(this::outcome);
     }
 
     /** Sets the interval of load reports. */
@@ -195,16 +201,18 @@ final class ChangeRoutes {
         return text.equals("true");
     }
 
-    private static HttpResponse versionToName(ChangeAnswer answer) {
+    private HttpResponse versionToName(ChangeAnswer answer) {
         outcome(answer);
         throw new Refusal(
                 StatusCodes.PRECONDITION_REQUIRED,
                 "a removal must name the version that it removes: add ?version=" + answer.version());
     }
 
-    private static HttpResponse outcome(ChangeAnswer answer) {
+    private HttpResponse outcome(ChangeAnswer answer) {
         return switch (answer.outcome()) {
-            case ADDED, CHANGED, REMOVED, UNCHANGED -> JsonResponses.done(ChangeView.of(answer), answer.warning());
+            case ADDED, CHANGED, REMOVED, UNCHANGED ->
+                JsonResponses.done(
+                        ChangeView.of(answer, seal.seal(answer.deployment(), answer.present())), answer.warning());
             case REFUSED -> throw new Refusal(StatusCodes.BAD_REQUEST, answer.objection());
             case NOT_DEPLOYED -> throw new Refusal(StatusCodes.NOT_FOUND, answer.objection());
             case NOT_YET -> throw new Refusal(StatusCodes.SERVICE_UNAVAILABLE, answer.objection());

@@ -385,6 +385,27 @@ class OperatorCommandsTest {
         assertThat(out()).contains("echo: removed").doesNotContain("row-a", "row-b", "row-d");
     }
 
+    @Test
+    void showsNoPasswordAndStillTakesItsChangeBack() throws Exception {
+        String first = idle("key-a", 3) + "key-a.handler-config.url = \"db?password=first-word\"\n";
+        Path file = Files.writeString(folder.resolve("key.conf"), first + idle("key-b", 3));
+        assertThat(swell("apply", file.toString(), "--url", url)).isEqualTo(ExitCode.OK);
+        assertThat(out()).contains("handler-config.url: (hidden)");
+
+        Files.writeString(file, first.replace("first-word", "second-word") + idle("key-b", 5));
+        assertThat(swell("apply", file.toString(), "--dry-run", "--json", "--url", url))
+                .isEqualTo(ExitCode.OK);
+        assertThat(out()).contains("handler-config.url").doesNotContain("first-word", "second-word");
+
+        Path other = Files.writeString(folder.resolve("other.conf"), idle("key-b", 4));
+        ByteArrayOutputStream told = new ByteArrayOutputStream();
+        run(applyingOnce("key-b: changed", other), told, "apply", file.toString(), "--url", url);
+        assertThat(told.toString(StandardCharsets.UTF_8)).contains("former configurations again: key-a;");
+        Files.writeString(file, first);
+        assertThat(swell("apply", file.toString(), "--url", url)).isEqualTo(ExitCode.OK);
+        assertThat(out()).isEqualTo("nothing to change\n");
+    }
+
     /** Configurations are saved in 64 maps by the hash of their names; six of this size fit into one. */
     @Test
     void aDryRunFindsConfigurationsThatDoNotFitTogether() throws Exception {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param differences keys whose values change
  * @param replacesReplicas whether running replicas are replaced by new ones
  * @param unable nodes where no replica of the new configuration can start, and why
- * @param present the previous configuration as JSON, without defaults; empty for none
+ * @param present the previous configuration as JSON, without defaults; empty for none. Its {@code handler-config} is encrypted, and a
+ *     {@code PUT} to the same node accepts it
  * @param storage the room that the change takes; null if it needs none
  */
 public record ChangeView(
@@ -40,8 +41,12 @@ public record ChangeView(
     public static final String REMOVED = "removed";
     public static final String UNCHANGED = "unchanged";
 
-    /** Converts the controller's answer. */
-    public static ChangeView of(ChangeAnswer answer) {
+    /**
+     * Converts the controller's answer.
+     *
+     * @param sealed the answer's previous configuration, as a client may see it
+     */
+    public static ChangeView of(ChangeAnswer answer, String sealed) {
         return new ChangeView(
                 answer.deployment().name(),
                 answer.outcome().name().toLowerCase(Locale.ROOT),
@@ -49,7 +54,7 @@ public record ChangeView(
                 answer.differences(),
                 answer.replacesReplicas(),
                 answer.unable(),
-                answer.present(),
+                sealed,
                 answer.storage().stream().findFirst().orElse(null));
     }
 }
