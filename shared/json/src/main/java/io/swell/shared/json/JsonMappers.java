@@ -8,15 +8,18 @@ import akka.serialization.jackson.JacksonObjectMapperProvider;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.introspect.VisibilityChecker;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.payload.PayloadFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,9 @@ import org.slf4j.LoggerFactory;
 public final class JsonMappers implements Extension {
 
     private static final Logger LOG = LoggerFactory.getLogger(JsonMappers.class);
+
+    /** A service loader that cannot list its files fails in the same way for ever. */
+    private static final int MOST_BROKEN_MODULES = 20;
 
     private static final AbstractExtensionId<JsonMappers> ID = new AbstractExtensionId<>() {
         @Override
@@ -73,7 +79,7 @@ public final class JsonMappers implements Extension {
                         BinaryJson.module(),
                         ProtobufJson.module(classes),
                         EnumerationJson.module(classes));
-        registerModulesOnClassPath(mapper);
+        registerModulesOnClassPath(mapper, classes);
         customizers.forEach(customizer -> customizer.accept(mapper));
         mapper.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .disable(SerializationFeature.INDENT_OUTPUT) // an element of a stream is one line
@@ -94,14 +100,20 @@ public final class JsonMappers implements Extension {
         return isStrict ? mapper.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION) : mapper;
     }
 
-    private void registerModulesOnClassPath(ObjectMapper mapper) {
-        try {
-            mapper.registerModules(ObjectMapper.findModules(classes));
-        } catch (ServiceConfigurationError | LinkageError e) {
-            LOG.warn(
-                    "A Jackson module on the class path cannot be loaded, so JSON lacks it and may lack others."
-                            + " Add its dependencies or remove it",
-                    e);
+    /** One by one, since Jackson's own search finds none if one is broken. */
+    static void registerModulesOnClassPath(ObjectMapper mapper, ClassLoader classes) {
+        Iterator<Module> modules = ServiceLoader.load(Module.class, classes).iterator();
+        int broken = 0;
+        while (broken < MOST_BROKEN_MODULES) {
+            try {
+                if (!modules.hasNext()) {
+                    return;
+                }
+                mapper.registerModule(modules.next());
+            } catch (ServiceConfigurationError | LinkageError e) {
+                broken++;
+                LOG.warn("A Jackson module on the class path cannot be loaded. Add its dependencies or remove it", e);
+            }
         }
     }
 
