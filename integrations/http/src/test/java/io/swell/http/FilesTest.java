@@ -10,6 +10,7 @@ import com.acme.Media;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.swell.Swell;
+import io.swell.node.management.access.LocalTokenFiles;
 import io.swell.value.Blob;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -399,7 +400,11 @@ class FilesTest {
     }
 
     private static HttpResponse<byte[]> send(HttpRequest.Builder request) throws Exception {
-        return HTTP.sendAsync(request.header("Authorization", "Bearer " + TOKEN).build(), BodyHandlers.ofByteArray())
+        URI url = request.build().uri();
+        String token = url.getPort() == swell.http().orElseThrow().getPort()
+                ? TOKEN
+                : LocalTokenFiles.ofUser().find(url).orElseThrow();
+        return HTTP.sendAsync(request.header("Authorization", "Bearer " + token).build(), BodyHandlers.ofByteArray())
                 .get(90, SECONDS);
     }
 

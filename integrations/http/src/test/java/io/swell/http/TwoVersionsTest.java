@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.swell.Swell;
+import io.swell.node.management.access.LocalTokenFiles;
 import io.swell.replica.RequestHandlerFactory;
 import io.swell.service.ServiceDescription;
+import java.net.URI;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,16 +47,19 @@ class TwoVersionsTest {
                 assertThat(port.post("/shop/tax", "\"tea\"").result().asInt()).isEqualTo(7);
             }
             port.post("/shop/taxes", "\"tea\"").isProblem(404, "no method taxes");
-            try (Client operators = new Client(
-                    swell.management().orElseThrow().toCompletableFuture().get())) {
+            URI management =
+                    swell.management().orElseThrow().toCompletableFuture().get();
+            String token = "Authorization: Bearer "
+                    + LocalTokenFiles.ofUser().find(management).orElseThrow();
+            try (Client operators = new Client(management)) {
                 for (int i = 0; i < 20; i++) {
                     assertThat(operators
-                                    .post("/deployments/shop/call?method=tax", "\"tea\"")
+                                    .post("/deployments/shop/call?method=tax", "\"tea\"", token)
                                     .result())
                             .hasToString("{\"response\":7}");
                 }
                 assertThat(operators
-                                .post("/deployments/shop/call?method=taxes", "1")
+                                .post("/deployments/shop/call?method=taxes", "1", token)
                                 .status())
                         .isEqualTo(400);
             }

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.ConfigFactory;
 import io.swell.NodeBuilder;
 import io.swell.Swell;
+import io.swell.node.management.access.LocalTokenFiles;
 import io.swell.provider.NodeListing;
 import io.swell.provider.NodeProvider;
 import io.swell.replica.RequestHandler;
@@ -208,6 +209,9 @@ class StoredFoldersTest {
             throws IOException, InterruptedException {
         try (HttpClient client = HttpClient.newHttpClient()) {
             HttpRequest request = HttpRequest.newBuilder(url.resolve(path))
+                    .header(
+                            "Authorization",
+                            "Bearer " + LocalTokenFiles.ofUser().find(url).orElseThrow())
                     .method(method, BodyPublishers.ofString(body))
                     .build();
             return new JsonMapper()

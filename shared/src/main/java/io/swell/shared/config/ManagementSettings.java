@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * @param host name or address to listen at
  * @param port 0 for any that is free
  * @param controllerTimeout how long the controller may take for an answer
- * @param tokenFile file with the accepted tokens; empty if none is needed
- * @param isKnownToBeOpen whether other machines may connect without a token, key {@code i-know-this-is-open}
+ * @param tokenFile file with the accepted tokens; empty if the node creates a token for changes itself
+ * @param isKnownToBeOpen whether no token is needed without that file, even from other machines; key {@code i-know-this-is-open}
  */
 @InternalApi
 public record ManagementSettings(

@@ -48,8 +48,7 @@ class LongListIT {
             browser.evaluate("scrollTo(0, document.body.scrollHeight)");
             browser.await("the last row", TIMEOUT, replicas("job-399") + " === '0 / 0'");
 
-            browser.evaluate(
-                    "fetch('/deployments/job-250/scale', {method: 'POST', body: '{\"replicas\": 1}'}).then(it => it.status)");
+            assertThat(CommandRun.of("scale job-250 1 --url", url).err()).isEmpty();
             browser.await("the busy deployment at the top", TIMEOUT, NAMES + "[0] === 'job-250'");
             assertThat(browser.evaluate(NAMES + ".slice(1).join()").asText())
                     .isEqualTo(IntStream.range(100, 100 + DEPLOYMENTS)

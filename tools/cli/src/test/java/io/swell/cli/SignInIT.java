@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import io.swell.Swell;
 import io.swell.node.NodeMain;
 import io.swell.testsupport.Browser;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Signs in to the page of a node with a token file, in Chromium. */
+/** Signs in to the page of a node, in Chromium. */
 class SignInIT {
 
     private static final String VIEWER = "fedcba9876543210fedcba9876543210";
@@ -141,6 +142,45 @@ class SignInIT {
         }
     }
 
+    @Test
+    void theLinkOfSwellPageAllowsChangesAtANodeWithoutATokenFile() throws Exception {
+        Assumptions.assumeTrue(Browser.isInstalled(), "there is no Chromium");
+        ActorSystem<Void> node = node("null");
+        try (Browser browser = Browser.open(folder.resolve("profile"))) {
+            URI url = Swell.get(node)
+                    .management()
+                    .orElseThrow()
+                    .toCompletableFuture()
+                    .get(60, TimeUnit.SECONDS);
+            pause(browser, url);
+            browser.await(
+                    "a refusal", TIMEOUT, "document.querySelector('dialog[open]').innerText.includes('swell page')");
+
+            browser.visit(url.resolve("/login#token=" + OTHER));
+            browser.await(
+                    "a refusal", TIMEOUT, "document.querySelector('[role=alert]')?.textContent.includes('not valid')");
+            browser.visit(URI.create(CommandRun.of("page --url", url).out().strip()));
+            browser.await("a row", TIMEOUT, "document.body?.innerText.includes('sample')");
+            assertThat(browser.evaluate("location.href").asText()).isEqualTo(url + "/");
+
+            pause(browser, url);
+            browser.await("the order", TIMEOUT, "document.querySelector('.held')?.textContent.startsWith('Paused')");
+        } finally {
+            node.terminate();
+            node.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
+        }
+    }
+
+    private static void pause(Browser browser, URI url) {
+        browser.visit(url.resolve("/#/deployments/sample"));
+        browser.await(
+                "a replica",
+                TIMEOUT,
+                "document.querySelector('.orders') !== null && document.querySelector('.health')?.textContent.startsWith('1 of')");
+        browser.click("Pause …");
+        browser.click("Pause"); // in the dialog, which covers the other button
+    }
+
     private static void call(Browser browser, String request) {
         browser.evaluate("document.querySelector('textarea').value = " + Browser.quoted(request));
         browser.click("Send");
@@ -153,13 +193,17 @@ class SignInIT {
         return Files.writeString(file, line);
     }
 
-    private static ActorSystem<Void> node(Path tokens) throws IOException {
+    private static ActorSystem<Void> node(Path tokens) {
+        return node(ConfigUtil.quoteString(tokens.toString()));
+    }
+
+    private static ActorSystem<Void> node(String tokenFile) {
         return NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = 0
                 akka.coordinated-shutdown.exit-jvm = off
-                swell.management { enabled = true, port = 0, token-file = "%s" }
+                swell.management { enabled = true, port = 0, token-file = %s }
                 swell.deployments.sample { handler = "io.swell.node.demo.DemoHandler", resources.cpu = 0.1 }
-                """.formatted(tokens))));
+                """.formatted(tokenFile))));
     }
 
     private static void enter(Browser browser, String token) {

@@ -9,13 +9,14 @@ import akka.http.javadsl.model.headers.HttpCookiePair;
 import akka.http.javadsl.model.headers.OAuth2BearerToken;
 import akka.stream.javadsl.Flow;
 import akka.util.ByteString;
+import io.swell.node.management.access.LocalToken;
 import io.swell.node.management.access.TokenFile;
 import io.swell.node.management.access.Visitor;
 import java.util.Optional;
 
 /**
  * Identifies the sender of a request by the token in its {@code Authorization} header or, from a browser, in its
- * cookie.
+ * cookie, and refuses what the sender may not do.
  */
 final class AccessGuard {
 
@@ -23,30 +24,74 @@ final class AccessGuard {
     static final String COOKIE = "swell-token";
 
     private final Optional<TokenFile> tokens;
+    private final Optional<LocalToken> local;
 
-    /** @param tokens empty if requests need no token */
-    AccessGuard(Optional<TokenFile> tokens) {
+    /**
+     * With neither kind of token, everybody may do everything.
+     *
+     * @param tokens of which each request needs one
+     * @param local which only changes and calls need
+     */
+    AccessGuard(Optional<TokenFile> tokens, Optional<LocalToken> local) {
         this.tokens = tokens;
+        this.local = local;
     }
 
-    boolean asksForTokens() {
+    /** Whether even reading needs a token. */
+    boolean guardsReading() {
         return tokens.isPresent();
+    }
+
+    /** Whether changes need a token. */
+    boolean guardsChanges() {
+        return tokens.isPresent() || local.isPresent();
     }
 
     /**
      * The sender.
      *
-     * @throws Refusal if a token is needed and the request has no valid one
+     * @throws Refusal if reading needs a token and the request has no valid one
      */
     Visitor visitor(HttpRequest request) {
-        if (tokens.isEmpty()) {
+        if (!guardsChanges()) {
             return Visitor.ANYBODY;
         }
-        String token = token(request)
-                .orElseThrow(() -> new Refusal(
-                        StatusCodes.UNAUTHORIZED,
-                        "a token is needed, as Authorization: Bearer TOKEN or with --token-file"));
-        return find(token).orElseThrow(() -> new Refusal(StatusCodes.UNAUTHORIZED, "this token is not valid here"));
+        Optional<Visitor> known = token(request).flatMap(this::find);
+        if (known.isEmpty() && guardsReading()) {
+            throw new Refusal(
+                    StatusCodes.UNAUTHORIZED,
+                    token(request).isEmpty()
+                            ? "a token is needed, as Authorization: Bearer TOKEN or with --token-file"
+                            : "this token is not valid here");
+        }
+        return known.orElse(Visitor.ANY_READER);
+    }
+
+    /**
+     * Checks that the sender may give an order, and logs the attempt if not.
+     *
+     * @param subject for the audit log, such as {@code pool=general}
+     * @param what such as {@code scale}
+     * @throws Refusal if the sender may not
+     */
+    void requireOperator(HttpRequest request, Visitor visitor, String subject, String what) {
+        if (visitor.mayOrder()) {
+            return;
+        }
+        String action = CallRoutes.PATHS.contains(what) ? "call deployments" : "change anything";
+        Refusal refusal = visitor.equals(Visitor.ANY_READER)
+                ? new Refusal(StatusCodes.UNAUTHORIZED, "this node's token is needed to " + action + ". " + whereItIs())
+                : new Refusal(StatusCodes.FORBIDDEN, visitor + " may not " + action + "; use an operator's token");
+        AuditLog.orderedFor(request, visitor, subject, what, "", refusal.status());
+        throw refusal;
+    }
+
+    private String whereItIs() {
+        return local.flatMap(LocalToken::file)
+                .map(file ->
+                        "For the live page, open the link that `swell page` prints. Commands find the token if the node's user"
+                                + " runs them on its machine; otherwise set SWELL_TOKEN to the content of " + file)
+                .orElse("The node could not save it; set swell.management.token-file");
     }
 
     /** Ends a streamed response, such as server-sent events, when the request's token is no longer valid. */
@@ -60,7 +105,7 @@ final class AccessGuard {
 
     /** The holder of the token; empty if it is not valid. */
     Optional<Visitor> find(String token) {
-        return tokens.flatMap(file -> file.find(token));
+        return tokens.flatMap(file -> file.find(token)).or(() -> local.flatMap(own -> own.find(token)));
     }
 
     private static Optional<String> token(HttpRequest request) {

@@ -38,7 +38,7 @@ final class BrowserGuard {
     /**
      * A guard.
      *
-     * @param checksHost whether {@code Host} must be a name of this machine. Not needed with tokens: browsers send the
+     * @param checksHost whether {@code Host} must be a name of this machine. Not needed with a token file: browsers send the
      *     cookie only to the name that set it, and a proxy on this machine may pass on its own name
      */
     BrowserGuard(boolean checksHost) {

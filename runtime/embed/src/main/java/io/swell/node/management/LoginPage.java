@@ -24,6 +24,10 @@ import java.util.concurrent.CompletionStage;
  * The page where a person signs in with a token. A cookie keeps the token, since browsers send no {@code Authorization}
  * header for a page or server-sent events. Scripts cannot read the cookie, and requests from other sites do not have
  * it.
+ *
+ * <p>A node's own token is kept in the browser's local storage instead, and sent with changes alone. A cookie would also go to all other
+ * ports of the machine, where programs of other users may listen. A link can have the token after {@code #}, which browsers send to
+ * nobody.
  */
 final class LoginPage {
 
@@ -67,9 +71,12 @@ final class LoginPage {
 
     private HttpResponse login(HttpRequest request, String body) {
         String token = body.startsWith(FIELD) ? decoded(body.substring(FIELD.length())) : "";
-        return access.find(token).isPresent()
+        if (access.find(token).isEmpty()) {
+            return form(StatusCodes.UNAUTHORIZED, "This token is not valid here.");
+        }
+        return access.guardsReading()
                 ? redirect("/", cookie(request, token))
-                : form(StatusCodes.UNAUTHORIZED, "This token is not valid here.");
+                : HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
     }
 
     /** @param problem a sentence; empty for none */

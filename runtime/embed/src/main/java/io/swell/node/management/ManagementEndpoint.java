@@ -10,6 +10,8 @@ import akka.http.javadsl.ServerBinding;
 import akka.http.javadsl.settings.ServerSettings;
 import akka.stream.javadsl.Flow;
 import com.typesafe.config.ConfigFactory;
+import io.swell.node.management.access.LocalToken;
+import io.swell.node.management.access.LocalTokenFiles;
 import io.swell.node.management.access.TokenFile;
 import io.swell.service.outside.OutsideCalls;
 import io.swell.shared.config.ManagementSettings;
@@ -28,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -51,6 +54,7 @@ public final class ManagementEndpoint {
 
     private static final int OWN_PROBE_MILLIS = 10_000;
     private static final Duration CLOSING_LIMIT = Duration.ofSeconds(2);
+    private static final Duration TOUCH_INTERVAL = Duration.ofHours(1);
 
     private final CompletionStage<URI> url;
     private final ManagementRoutes routes;
@@ -89,7 +93,10 @@ public final class ManagementEndpoint {
         List<ManagementPart.Answers> parts = parts().stream()
                 .map(part -> part.start(system, process, client))
                 .toList();
-        AccessGuard access = new AccessGuard(settings.tokenFile().map(TokenFile::open));
+        Optional<LocalToken> local = settings.tokenFile().isEmpty() && !settings.isKnownToBeOpen()
+                ? Optional.of(new LocalToken(LocalTokenFiles.ofUser()))
+                : Optional.empty();
+        AccessGuard access = new AccessGuard(settings.tokenFile().map(TokenFile::open), local);
         ManagementRoutes routes = new ManagementRoutes(
                 system, settings, access, client, new CallRoutes(system, process, client, clients), parts);
         IdleConnections connections = new IdleConnections(routes::answer);
@@ -99,24 +106,38 @@ public final class ManagementEndpoint {
                 .withSettings(serverSettings(system, settings))
                 .bindFlow(Flow.fromMaterializer(
                         (materializer, attributes) -> connections.open(IdleConnections.FIRST_REQUEST_TIMEOUT)))
-                .thenApply(binding -> {
-                    closeLast(system, binding);
-                    return settings.withPort(binding.localAddress().getPort()).url();
-                });
+                .thenApplyAsync(
+                        binding -> {
+                            local.ifPresent(token -> publish(token, binding, system));
+                            closeLast(system, binding, local);
+                            return settings.withPort(binding.localAddress().getPort())
+                                    .url();
+                        },
+                        system.dispatchers().lookup(DispatcherSelector.blocking()));
         url.whenComplete((listening, failure) -> log(settings, listening, failure));
         return new ManagementEndpoint(url, routes);
+    }
+
+    private static void publish(LocalToken token, ServerBinding binding, ActorSystem<?> system) {
+        token.publish(binding.localAddress());
+        system.scheduler()
+                .scheduleWithFixedDelay(
+                        TOUCH_INTERVAL,
+                        TOUCH_INTERVAL,
+                        token::touch,
+                        system.dispatchers().lookup(DispatcherSelector.blocking()));
     }
 
     /**
      * Not earlier, as Akka HTTP would by itself: a node that leaves drains its replicas for minutes, and may run the
      * controller meanwhile, whose metrics no other node has.
      */
-    private static void closeLast(ActorSystem<?> system, ServerBinding binding) {
+    private static void closeLast(ActorSystem<?> system, ServerBinding binding, Optional<LocalToken> local) {
         CoordinatedShutdown.get(system)
-                .addTask(
-                        CoordinatedShutdown.PhaseBeforeActorSystemTerminate(),
-                        "swell-management-endpoint",
-                        () -> binding.terminate(CLOSING_LIMIT).thenApply(terminated -> Done.getInstance()));
+                .addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "swell-management-endpoint", () -> {
+                    local.ifPresent(LocalToken::close);
+                    return binding.terminate(CLOSING_LIMIT).thenApply(terminated -> Done.getInstance());
+                });
     }
 
     /** The address of the endpoint; fails if the port was taken. */

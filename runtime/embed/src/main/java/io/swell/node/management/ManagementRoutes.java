@@ -114,11 +114,11 @@ final class ManagementRoutes {
         this.parts = parts;
         this.calls = calls;
         this.changes = new ChangeRoutes(system, controller);
-        this.guard = new BrowserGuard(ManagementSettings.isLoopback(settings.host()) && !access.asksForTokens());
+        this.guard = new BrowserGuard(ManagementSettings.isLoopback(settings.host()) && !access.guardsReading());
         this.access = access;
         this.login = new LoginPage(access, system);
         this.timeout = DurationText.of(settings.controllerTimeout());
-        this.pools = new PoolRoutes(system, controller, timeout);
+        this.pools = new PoolRoutes(system, controller, access, timeout);
     }
 
     /** Answers a request. Never fails: errors become responses. */
@@ -137,7 +137,7 @@ final class ManagementRoutes {
 
     private CompletionStage<HttpResponse> admit(HttpRequest request) {
         String path = request.getUri().path();
-        if (access.asksForTokens() && LOGIN.contains(path)) {
+        if (access.guardsChanges() && LOGIN.contains(path)) {
             return login.answer(request);
         }
         Visitor visitor = PROBES.contains(path) ? Visitor.ANYBODY : access.visitor(request);
@@ -318,12 +318,8 @@ final class ManagementRoutes {
         });
     }
 
-    private static void requireOperator(HttpRequest request, Visitor visitor, Object deployment, String what) {
-        if (!visitor.mayOrder()) {
-            AuditLog.ordered(request, visitor, deployment, what, "", StatusCodes.FORBIDDEN);
-            String action = CallRoutes.PATHS.contains(what) ? "call deployments" : "change anything";
-            throw new Refusal(StatusCodes.FORBIDDEN, visitor + " may not " + action + "; use an operator's token");
-        }
+    private void requireOperator(HttpRequest request, Visitor visitor, Object deployment, String what) {
+        access.requireOperator(request, visitor, "deployment=" + deployment, what);
     }
 
     private CompletionStage<HttpResponse> change(HttpRequest request, Visitor visitor, DeploymentId deployment) {

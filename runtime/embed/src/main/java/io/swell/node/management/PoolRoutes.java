@@ -52,12 +52,14 @@ final class PoolRoutes {
 
     private final ActorSystem<?> system;
     private final ControllerClient controller;
+    private final AccessGuard access;
     private final String timeout;
 
     /** @param timeout of the controller's answers, for messages */
-    PoolRoutes(ActorSystem<?> system, ControllerClient controller, String timeout) {
+    PoolRoutes(ActorSystem<?> system, ControllerClient controller, AccessGuard access, String timeout) {
         this.system = system;
         this.controller = controller;
+        this.access = access;
         this.timeout = timeout;
     }
 
@@ -82,7 +84,7 @@ final class PoolRoutes {
     private CompletionStage<HttpResponse> change(HttpRequest request, Visitor visitor, String pool) {
         ManagementRoutes.require(request, HttpMethods.PUT);
         String subject = "pool=" + pool;
-        requireOperator(request, visitor, subject, "apply");
+        access.requireOperator(request, visitor, subject, "apply");
         ChangeRoutes.Change change = ChangeRoutes.read(request, OF_CHANGE, "revision");
         CompletionStage<HttpResponse> answer = RequestBody.read(request, system)
                 .thenCompose(body -> {
@@ -100,7 +102,7 @@ final class PoolRoutes {
             HttpRequest request, Visitor visitor, Action action, String name, String word) {
         ManagementRoutes.require(request, HttpMethods.POST);
         String subject = action.isOfPool() ? "pool=" + name : "node=" + LogText.quoted(name);
-        requireOperator(request, visitor, subject, word);
+        access.requireOperator(request, visitor, subject, word);
         ObjectNode parameters = QueryString.fields(request, OF_ORDER);
         return RequestBody.read(request, system).thenCompose(text -> {
             String reason = OrderBody.read(text, parameters, OF_ORDER).reason();
@@ -109,13 +111,6 @@ final class PoolRoutes {
                     .whenComplete((response, failure) -> AuditLog.orderedFor(
                             request, visitor, subject, word, reason, ManagementRoutes.status(failure)));
         });
-    }
-
-    private static void requireOperator(HttpRequest request, Visitor visitor, String subject, String what) {
-        if (!visitor.mayOrder()) {
-            AuditLog.orderedFor(request, visitor, subject, what, "", StatusCodes.FORBIDDEN);
-            throw new Refusal(StatusCodes.FORBIDDEN, visitor + " may not change anything; use an operator's token");
-        }
     }
 
     /** Fails with a {@link Refusal} unless the controller has done it. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.swell.node.faults.Line.Pulse;
 import io.swell.node.faults.Line.Status;
+import io.swell.node.management.access.LocalTokenFiles;
 import io.swell.testsupport.ForkedJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,6 +71,10 @@ final class NodeProcess {
         try {
             HttpResponse<String> response = HTTP.send(
                     HttpRequest.newBuilder(url.resolve(path))
+                            .header(
+                                    "Authorization",
+                                    "Bearer "
+                                            + LocalTokenFiles.ofUser().find(url).orElseThrow())
                             .method(method, BodyPublishers.ofString(body))
                             .timeout(LONG)
                             .build(),

@@ -201,6 +201,7 @@ class CallRoutesTest {
     void longCallsAreLimitedInNumberAndEndWithTheirAnswerOrTheirConnection() throws Exception {
         HttpClient client = HttpClient.newHttpClient();
         HttpRequest request = HttpRequest.newBuilder(worker.url().resolve("/deployments/jobs/call?timeout=30m"))
+                .header("Authorization", "Bearer " + worker.token())
                 .POST(BodyPublishers.ofString("1"))
                 .build();
         List<CompletableFuture<HttpResponse<InputStream>>> responses = new ArrayList<>();

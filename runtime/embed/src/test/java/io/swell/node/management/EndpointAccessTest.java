@@ -70,7 +70,7 @@ class EndpointAccessTest {
     void refusesEveryRequestWithoutAValidToken(String request) throws Exception {
         String method = request.substring(0, request.indexOf(' '));
         String path = request.substring(method.length() + 1);
-        HttpResponse<String> none = node.sendForText(to(path).method(method, BodyPublishers.noBody()));
+        HttpResponse<String> none = ManagedNode.exchange(to(path).method(method, BodyPublishers.noBody()));
         Answer wrong = node.send(bearer(OPERATOR + "0", path).method(method, BodyPublishers.noBody()));
 
         assertThat(none.statusCode()).isEqualTo(401);

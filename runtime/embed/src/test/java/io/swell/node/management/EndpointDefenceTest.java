@@ -111,7 +111,7 @@ class EndpointDefenceTest {
 
     @Test
     void refusesALargeBodyByItsContentLength() throws Exception {
-        String head = "POST /deployments/echo/pause HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n";
+        String head = headOfPause() + "Connection: close\r\n";
 
         assertThat(talk(head + "Content-Length: 52428800\r\n\r\n"))
                 .startsWith("HTTP/1.1 413 ")
@@ -121,7 +121,7 @@ class EndpointDefenceTest {
     /** An aborted upload must not fill the log. */
     @Test
     void answersAMalformedBodyWithBadRequest() throws Exception {
-        String head = "POST /deployments/echo/pause HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n";
+        String head = headOfPause() + "Connection: close\r\n";
 
         assertThat(talk(head + "Transfer-Encoding: chunked\r\n\r\nnonsense\r\n\r\n"))
                 .startsWith("HTTP/1.1 400 ")
@@ -168,7 +168,7 @@ class EndpointDefenceTest {
 
     @Test
     void closesConnectionsWithASlowHeaderOrBody() throws Exception {
-        String head = "POST /deployments/echo/pause HTTP/1.1\r\nHost: localhost\r\n";
+        String head = headOfPause();
         try (Socket silent = connect();
                 Socket slowHeader = connect();
                 Socket slowBody = connect()) {
@@ -179,6 +179,11 @@ class EndpointDefenceTest {
             assertThat(read(slowHeader)).doesNotContain(" 200 ");
             assertThat(read(silent)).doesNotContain(" 200 ");
         }
+    }
+
+    private static String headOfPause() throws Exception {
+        return "POST /deployments/echo/pause HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer " + node.token()
+                + "\r\n";
     }
 
     private static String talk(String request) throws Exception {

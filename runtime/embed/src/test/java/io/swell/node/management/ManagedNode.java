@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
 import io.swell.node.NodeMain;
+import io.swell.node.management.access.LocalTokenFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -62,6 +63,11 @@ public final class ManagedNode implements AutoCloseable {
         return swell().management().orElseThrow().toCompletableFuture().get(20, TimeUnit.SECONDS);
     }
 
+    /** The token that the node has saved for its user. */
+    public String token() throws Exception {
+        return LocalTokenFiles.ofUser().find(url()).orElseThrow();
+    }
+
     public Answer get(String path) throws Exception {
         return send(HttpRequest.newBuilder(url().resolve(path)));
     }
@@ -71,12 +77,32 @@ public final class ManagedNode implements AutoCloseable {
     }
 
     public Answer send(HttpRequest.Builder request) throws IOException, InterruptedException {
-        HttpResponse<String> response = sendForText(request);
+        return answer(sendForText(request));
+    }
+
+    /** Returns the response as text, such as a page. A request without a token gets the node's own, if it has one. */
+    public HttpResponse<String> sendForText(HttpRequest.Builder request) throws IOException, InterruptedException {
+        HttpRequest given = request.build();
+        HttpRequest.Builder signed = request.copy();
+        if (given.headers().firstValue("Authorization").isEmpty()
+                && given.headers().firstValue("Cookie").isEmpty()) {
+            LocalTokenFiles.ofUser()
+                    .find(given.uri())
+                    .ifPresent(token -> signed.header("Authorization", "Bearer " + token));
+        }
+        return exchange(signed);
+    }
+
+    /** Sends a request without adding a token. */
+    static Answer sendAsIs(HttpRequest.Builder request) throws IOException, InterruptedException {
+        return answer(exchange(request));
+    }
+
+    private static Answer answer(HttpResponse<String> response) throws IOException {
         return new Answer(response.statusCode(), JSON.readTree(response.body()));
     }
 
-    /** Returns the response as text, such as a page. */
-    public HttpResponse<String> sendForText(HttpRequest.Builder request) throws IOException, InterruptedException {
+    static HttpResponse<String> exchange(HttpRequest.Builder request) throws IOException, InterruptedException {
         return CLIENT.send(request.timeout(Duration.ofSeconds(20)).build(), BodyHandlers.ofString());
     }
 

@@ -38,7 +38,8 @@ final class NodeChoice {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "File with your token, for nodes that ask for one (default: the token in SWELL_TOKEN).")
+            description =
+                    "File with your token (default: SWELL_TOKEN, or the token that your node on this machine has saved).")
     private @Nullable Path tokenFile;
 
     @Option(names = "--json", description = "Print the answer of the node, as JSON.")

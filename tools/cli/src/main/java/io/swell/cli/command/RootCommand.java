@@ -35,6 +35,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             OperatorCommand.Lost.class,
             RetireCommand.Roll.class,
             RetireCommand.Drain.class,
+            SignInCommand.Page.class,
+            SignInCommand.Token.class,
             CheckCommand.class,
             DoctorCommand.class,
             DecideCommand.class,

@@ -3,6 +3,8 @@ package io.swell.cli.demo;
 import akka.actor.typed.ActorSystem;
 import io.swell.cli.demo.DemoDriver.Progress;
 import io.swell.cli.demo.DemoSummary.RouterSummary;
+import io.swell.cli.operate.NodeConnection;
+import io.swell.cli.operate.NotDone;
 import io.swell.shared.protocol.ClusterStatus;
 import io.swell.shared.protocol.ClusterStatus.MessageCounts;
 import java.io.IOException;
@@ -10,12 +12,14 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the demo: three JVMs on loopback and a pool that adds more, a load, a live table and a summary. */
@@ -99,6 +103,15 @@ public final class Demo {
         }
     }
 
+    /** Without a token, the page can still be read. */
+    private static String signInLink(URI page) {
+        try {
+            return new NodeConnection(page, Optional.empty()).signInLink();
+        } catch (NotDone _) {
+            return page.toString();
+        }
+    }
+
     private int conduct(DemoRun run, List<MemberProcess> members) {
         DemoRun.until(
                 () -> {
@@ -107,7 +120,7 @@ public final class Demo {
                 },
                 START_LIMIT,
                 "the processes did not form a cluster with all replicas");
-        out.println("Live page " + run.page() + "\n");
+        out.println("Live page " + signInLink(run.page()) + "\n");
         out.flush();
         observer.observe(run.status());
         long startMillis = System.currentTimeMillis();

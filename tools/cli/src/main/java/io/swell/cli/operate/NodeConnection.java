@@ -2,6 +2,7 @@ package io.swell.cli.operate;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.swell.node.management.access.LocalTokenFiles;
 import io.swell.node.management.view.DeploymentView;
 import io.swell.node.management.view.DeploymentsView;
 import io.swell.node.management.view.ErrorView;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -49,10 +51,31 @@ public final class NodeConnection {
             .connectTimeout(CONNECT_TIMEOUT)
             .build();
 
-    /** @param token identifies the sender; empty for nodes without a token file */
+    /** @param token identifies the sender; if empty, the token of a node that this user runs at that URL is sent */
     public NodeConnection(URI url, Optional<String> token) {
         this.url = url;
         this.token = token;
+    }
+
+    /** Read anew for each request, since a node that restarts has another token. */
+    private Optional<String> token() {
+        return token.or(() -> LocalTokenFiles.ofUser().find(url));
+    }
+
+    /** The token that requests have. */
+    public String requireToken() throws NotDone {
+        return token().orElseThrow(() -> new NotDone("no node of this user has saved a token for " + url
+                + "; run this as the node's user on its machine, or give a token in SWELL_TOKEN or with --token-file"));
+    }
+
+    /** A link to the live page that signs in with that token. */
+    public String signInLink() throws NotDone {
+        String found = requireToken();
+        // A browser may take localhost for ::1, where another program may listen.
+        String host = token.isEmpty() && "localhost".equalsIgnoreCase(url.getHost())
+                ? InetAddress.getLoopbackAddress().getHostAddress().replaceFirst(".*:.*", "[$0]") + ":" + url.getPort()
+                : url.getRawAuthority();
+        return url.getScheme() + "://" + host + "/login#token=" + found;
     }
 
     /** Sends a request and prints the answer, as text or as the JSON that was received. */
@@ -189,7 +212,7 @@ public final class NodeConnection {
 
     private <T> HttpResponse<T> exchange(HttpRequest.Builder request, HttpResponse.BodyHandler<T> reader)
             throws NotDone {
-        token.ifPresent(it -> request.header("Authorization", "Bearer " + it));
+        token().ifPresent(it -> request.header("Authorization", "Bearer " + it));
         try {
             return client.send(request.timeout(ANSWER_TIMEOUT).build(), reader);
         } catch (HttpTimeoutException _) {

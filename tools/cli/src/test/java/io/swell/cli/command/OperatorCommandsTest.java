@@ -497,6 +497,22 @@ class OperatorCommandsTest {
     }
 
     @Test
+    void passesTheTokenOfItsOwnNodeToScriptsAndBrowsersButToNoOtherServer() throws Exception {
+        String token = CommandRun.of("token --url", url).out().strip();
+
+        assertThat(token).matches("[0-9a-f]{64}");
+        assertThat(CommandRun.of("page --url", url.replace("127.0.0.1", "localhost"))
+                        .out())
+                .isEqualTo(url + "/login#token=" + token + "\n");
+        askAnotherServer("SSH-2.0-OpenSSH\r\n");
+        assertThat(heard).startsWith("GET /deployments").doesNotContain(token);
+        assertThat(CommandRun.of("token --url http://node7.invalid:"
+                                + URI.create(url).getPort())
+                        .err())
+                .startsWith("swell: no node of this user has saved a token for http://node7.invalid");
+    }
+
+    @Test
     void readsItsTokenFromTheEnvironment() {
         assertThat(OwnToken.of(Optional.empty(), Map.of("SWELL_TOKEN", TOKEN + "\n")))
                 .contains(TOKEN);

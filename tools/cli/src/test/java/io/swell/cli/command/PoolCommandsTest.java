@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import io.swell.Swell;
 import io.swell.cli.CommandRun;
 import io.swell.node.NodeMain;
+import io.swell.node.management.access.LocalTokenFiles;
 import io.swell.provider.NodeListing;
 import io.swell.provider.NodeListing.Node;
 import io.swell.provider.NodeListing.State;
@@ -150,6 +151,12 @@ class PoolCommandsTest {
         HttpResponse<String> response = HttpClient.newHttpClient()
                 .send(
                         HttpRequest.newBuilder(URI.create(url).resolve("/pools/general" + query))
+                                .header(
+                                        "Authorization",
+                                        "Bearer "
+                                                + LocalTokenFiles.ofUser()
+                                                        .find(URI.create(url))
+                                                        .orElseThrow())
                                 .PUT(HttpRequest.BodyPublishers.ofString(body))
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());

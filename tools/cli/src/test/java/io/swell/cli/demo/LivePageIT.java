@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorSystem;
 import io.swell.Swell;
+import io.swell.cli.operate.NodeConnection;
+import io.swell.cli.operate.NotDone;
 import io.swell.replica.ReplicaContext;
 import io.swell.replica.RequestHandler;
 import io.swell.replica.RequestHandlerFactory;
@@ -137,7 +139,9 @@ class LivePageIT {
     }
 
     @Test
-    void showsLoadAndDecisionsTakesOrdersAndSurvivesAFailOver() {
+    void showsLoadAndDecisionsTakesOrdersAndSurvivesAFailOver() throws NotDone {
+        browser.visit(URI.create(new NodeConnection(page, Optional.empty()).signInLink()));
+        await("the page", "document.getElementById('connection') !== null");
         browser.visit(page.resolve("/#/nodes"));
         await("three nodes", "document.querySelectorAll('.nodes .dot[data-state=steady]').length === 3");
         DemoRun run = new DemoRun(system);

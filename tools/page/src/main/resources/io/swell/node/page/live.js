@@ -3,6 +3,9 @@
 /** Time without a message after which the data is marked as old. With thousands of deployments there is one every 5 s. */
 const OLD_MILLIS = 8000;
 
+/** The key in local storage, as in login.html. */
+const TOKEN = "swell-token";
+
 /**
  * Calls back with each message, and not at all while the tab is hidden. Reconnects by itself.
  *
@@ -79,7 +82,7 @@ export function listen(url, heard, changed) {
   };
 }
 
-/** Reloads the page to sign in if the token is no longer valid: browsers do not tell why a stream was refused. */
+/** Reloads the page to sign in if even reading needs a new token: browsers do not tell why a stream was refused. */
 async function signInIfNeeded() {
   const response = await fetch("/page/icon.svg").catch(() => null);
   if (response?.status === 401) {
@@ -123,8 +126,18 @@ export async function command(url, details) {
  * @returns {Promise<any>} fails with the sentence the node answered
  */
 export async function post(url, body, { signal, reviver } = {}) {
-  // Other sites cannot set this header, so it identifies the page behind a proxy that changes Host.
-  return read(await fetch(url, { method: "POST", headers: { "X-Swell-Page": "1" }, body, signal }), reviver);
+  return read(await fetch(url, { method: "POST", headers: identity(), body, signal }), reviver);
+}
+
+/**
+ * The headers of a POST. Other sites cannot set `X-Swell-Page`, so it identifies the page behind a proxy that changes Host. The token is
+ * a node's own, which the sign-in page has stored.
+ *
+ * @returns {Record<string, string>}
+ */
+function identity() {
+  const token = localStorage.getItem(TOKEN);
+  return { "X-Swell-Page": "1", ...(token ? { Authorization: `Bearer ${token}` } : {}) };
 }
 
 /**
@@ -135,7 +148,7 @@ export async function post(url, body, { signal, reviver } = {}) {
  * @param {{ signal: AbortSignal, reviver: Reviver }} options
  */
 export async function* postCall(url, body, { signal, reviver }) {
-  const headers = { "X-Swell-Page": "1", Accept: "application/x-ndjson" };
+  const headers = { ...identity(), Accept: "application/x-ndjson" };
   const response = await fetch(url, { method: "POST", headers, body, signal });
   if (!response.body || !response.headers.get("Content-Type")?.includes("ndjson")) {
     yield await read(response, reviver);
@@ -168,7 +181,9 @@ export async function* postCall(url, body, { signal, reviver }) {
  */
 async function read(response, reviver) {
   if (response.status === 401) {
-    location.reload(); // shows the form to sign in
+    localStorage.removeItem(TOKEN);
+    await signInIfNeeded();
+    throw new Error("Sign in first: run swell page, and open the link that it prints.");
   }
   if (!response.headers.get("Content-Type")?.includes("json")) {
     throw new Error(`Status ${response.status} without an answer of the node; a proxy may have sent it.`);

@@ -14,6 +14,9 @@ public record Visitor(Role role, String name, Set<String> deployments) {
     /** Any sender, if requests need no token. */
     public static final Visitor ANYBODY = new Visitor(Role.OPERATOR, "");
 
+    /** A sender without a valid token, if only changes need one. */
+    public static final Visitor ANY_READER = new Visitor(Role.VIEWER, "");
+
     /** The rights of a sender. */
     public enum Role {
         /** May see everything and change nothing. */
