@@ -11,7 +11,7 @@ export default [
       ecmaVersion: 2023,
       sourceType: "module",
       globals: Object.fromEntries(
-        "AbortController addEventListener Date devicePixelRatio document EventSource fetch getComputedStyle HTMLInputElement HTMLSelectElement innerHeight Intl location matchMedia navigator Node performance removeEventListener requestAnimationFrame ResizeObserver scrollTo setInterval clearInterval setTimeout TextDecoderStream URLSearchParams"
+        "AbortController addEventListener Date devicePixelRatio document EventSource fetch getComputedStyle HTMLInputElement HTMLSelectElement innerHeight Intl localStorage location matchMedia navigator Node performance removeEventListener requestAnimationFrame ResizeObserver scrollTo setInterval clearInterval setTimeout TextDecoderStream URLSearchParams"
           .split(" ")
           .map((name) => [name, "readonly"]),
       ),
