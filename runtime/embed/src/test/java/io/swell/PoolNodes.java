@@ -45,6 +45,7 @@ public final class PoolNodes implements AutoCloseable {
     private static final String NODE = """
             include "swell-node.conf"
             akka.remote.artery.canonical.port = 0
+            swell.cluster.private-network = true
             akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
             akka.cluster { failure-detector.acceptable-heartbeat-pause = 60s, gossip-interval = 100ms }
             akka.cluster { leader-actions-interval = 100ms, periodic-tasks-initial-delay = 10ms, seed-node-timeout = 1s }

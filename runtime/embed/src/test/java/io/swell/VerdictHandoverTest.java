@@ -28,6 +28,7 @@ class VerdictHandoverTest {
 
     private static final String NODE = """
             akka.remote.artery.canonical.port = 0
+            swell.cluster.private-network = true
             swell.cluster.state-folder = null
             swell.deployments.shop { server = true, autoscaling { max-replicas = 5, slo.wait = 1s, recommend-only = true } }
             """;

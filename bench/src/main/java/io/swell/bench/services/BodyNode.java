@@ -66,6 +66,7 @@ public final class BodyNode {
     private static int startSwell(int back) {
         String config = """
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
+                swell.cluster.private-network = true
                 swell.cluster.state-folder = null
                 swell.deployments.bodies { http = true, max-ongoing-requests = 64 }
                 """;

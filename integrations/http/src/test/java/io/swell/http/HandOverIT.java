@@ -35,6 +35,7 @@ class HandOverIT {
 
     private static final String COMMON = """
             akka.remote.artery.canonical.port = 0
+            swell.cluster.private-network = true
             akka.coordinated-shutdown.exit-jvm = off
             akka.cluster { failure-detector.acceptable-heartbeat-pause = 60s, gossip-interval = 100ms, leader-actions-interval = 100ms }
             swell.longest-job = 5m

@@ -22,6 +22,7 @@ record TestNode(Swell swell, MeterRegistry meters) implements AutoCloseable {
     static Config config(String more) {
         return ConfigFactory.parseString("""
                 akka.remote.artery.canonical.port = 0
+                swell.cluster.private-network = true
                 akka.cluster { failure-detector.acceptable-heartbeat-pause = 60s, gossip-interval = 100ms }
                 akka.cluster { leader-actions-interval = 100ms, periodic-tasks-initial-delay = 10ms }
                 swell.replica-host.resources { cpu = 100, memory = 1TiB }

@@ -93,6 +93,7 @@ class OwnSingletonsTest {
         ActorSystem<?> system =
                 NodeMain.start(NodeMain.withDefaults(ConfigFactory.parseString("""
                 akka.remote.artery.canonical { hostname = "%s", port = 0 }
+                swell.cluster.private-network = true
                 akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
                 akka.cluster { %s }
                 """.formatted(host, cluster))));

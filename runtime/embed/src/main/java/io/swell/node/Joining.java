@@ -102,6 +102,13 @@ public final class Joining {
         return ClusterSettings.fromConfig(config).joinsItself() && !hasSeeds(config) && !hasDiscovery(config);
     }
 
+    /** Whether the configuration expects no other nodes. Beyond loopback, a program's node does not join itself, and may start discovery in code. */
+    public static boolean isLone(Config config) {
+        return isToJoinItself(config)
+                && (ManagementSettings.isLoopback(config.getString("akka.remote.artery.canonical.hostname"))
+                        || !mayBootstrap(config));
+    }
+
     /**
      * Logs a warning if the node is in no cluster after a while, or in one that waits for members: until then it runs no replicas and answers no calls.
      */
@@ -184,7 +191,7 @@ public final class Joining {
 
     static String reason(Config config) {
         if (hasSeeds(config)) {
-            return "no node of akka.cluster.seed-nodes has admitted it";
+            return "no node of akka.cluster.seed-nodes has admitted it; such a node needs seed nodes too, and the same settings for TLS";
         }
         return mayBootstrap(config)
                 ? "discovery has found neither a cluster nor enough nodes to form one; set the level of the"

@@ -63,7 +63,7 @@ public final class LonePorts {
             }
             LOG.warn(
                     "Port {} is taken, so this node takes a free one, forms a cluster of its own and saves no state. To join the"
-                            + " other node, set akka.cluster.seed-nodes and {}.",
+                            + " other node, give both the same akka.cluster.seed-nodes, and set {}.",
                     port,
                     CLUSTER_PORT);
         }

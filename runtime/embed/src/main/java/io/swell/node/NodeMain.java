@@ -18,6 +18,7 @@ import io.swell.node.checks.MergedJar;
 import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.membership.RemovalTimes;
 import io.swell.node.remoting.ClusterPort;
+import io.swell.node.remoting.LoneAccess;
 import io.swell.node.services.HttpEndpoint;
 import io.swell.node.shutdown.LeavingTime;
 import io.swell.shared.config.ClusterSettings;
@@ -142,7 +143,7 @@ public final class NodeMain {
     }
 
     static ActorSystemSetup setupOf(Config config) {
-        return ActorSystemSetup.create(BootstrapSetup.create(config), new CreatedBySwell());
+        return ActorSystemSetup.create(BootstrapSetup.create(LoneAccess.close(config)), new CreatedBySwell());
     }
 
     /**
@@ -168,9 +169,11 @@ public final class NodeMain {
             settings.nodePools().forEach(pool -> NodeProviders.check(pool, config));
         }
         Joining.requireSeedsNamed(name, config);
-        ClusterPort.problem(config).ifPresent(problem -> {
-            throw new BadInput(List.of(problem));
-        });
+        LoneAccess.problem(LoneAccess.close(config), settings)
+                .or(() -> ClusterPort.problem(config))
+                .ifPresent(problem -> {
+                    throw new BadInput(List.of(problem));
+                });
     }
 
     private static void requireRecordable(Path file) {

@@ -38,6 +38,7 @@ import io.swell.node.management.ManagementEndpoint;
 import io.swell.node.metrics.NodeMetrics;
 import io.swell.node.metrics.WorkerMeters;
 import io.swell.node.providers.ProcessPools;
+import io.swell.node.remoting.LoneAccess;
 import io.swell.node.requests.RequestBook;
 import io.swell.node.requests.RequestBookActor;
 import io.swell.node.requests.ServiceTimesActor;
@@ -66,6 +67,7 @@ import io.swell.shared.config.SwellSettings;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.HandleId;
 import io.swell.shared.id.ProcessId;
+import io.swell.shared.input.BadInput;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.load.HoldUp;
 import io.swell.shared.load.LoadMeter;
@@ -89,6 +91,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -132,6 +135,9 @@ public final class ProcessParts implements HandleRegistry {
      */
     public static ProcessParts start(ActorSystem<?> system, SwellSettings settings, HandlerFactories handlers) {
         requireCluster(system);
+        LoneAccess.problem(system.settings().config(), settings).ifPresent(problem -> {
+            throw new BadInput(List.of(problem));
+        });
         ManagementEndpoint.check(settings.management());
         HttpEndpoint.check(system.settings().config());
         Config config = system.settings().config();

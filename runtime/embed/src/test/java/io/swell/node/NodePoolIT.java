@@ -49,6 +49,7 @@ class NodePoolIT {
 
     private static final String COMMON = """
             akka.remote.artery.canonical.port = 0
+            swell.cluster.private-network = true
             akka.coordinated-shutdown.exit-jvm = off
             akka.cluster.failure-detector.acceptable-heartbeat-pause = 60s
             swell.replica-host.resources.cpu = 2

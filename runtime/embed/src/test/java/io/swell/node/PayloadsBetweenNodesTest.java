@@ -56,6 +56,7 @@ class PayloadsBetweenNodesTest {
 
     private static final String CONFIG = """
             akka.remote.artery.canonical.port = 0
+            swell.cluster.private-network = true
             akka.coordinated-shutdown.exit-jvm = off
             swell.replica-host.resources.cpu = 4
             swell.deployments {

@@ -16,12 +16,18 @@ import java.util.Optional;
  *
  * @param size most nodes, including those of callers
  * @param joinsItself whether a node that has no others to join forms a cluster of its own
+ * @param isPrivateNetwork whether only trusted processes reach the cluster port, so that nodes need not prove who they are
  * @param stateFolder folder in which a node that may host the controller saves the controller's state; empty for none
  * @param singletonName of the controller's cluster singleton
  */
 @InternalApi
 public record ClusterSettings(
-        int size, boolean joinsItself, Optional<Path> stateFolder, Removal removal, String singletonName) {
+        int size,
+        boolean joinsItself,
+        boolean isPrivateNetwork,
+        Optional<Path> stateFolder,
+        Removal removal,
+        String singletonName) {
 
     /**
      * The settings under {@code swell.cluster.remove-after}: how long the cluster keeps an unreachable node.
@@ -88,6 +94,7 @@ public record ClusterSettings(
         return section.build(() -> new ClusterSettings(
                 section.wholeNumber("size"),
                 section.read("join-itself", ValueType.TRUTH),
+                section.read("private-network", ValueType.TRUTH),
                 section.optional("state-folder", ValueType.PATH),
                 section.part(removal, STAND_IN),
                 section.text("singleton-name")));

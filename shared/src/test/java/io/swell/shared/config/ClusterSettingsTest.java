@@ -17,26 +17,28 @@ final class ClusterSettingsTest {
     void defaults() {
         assertThat(read(""))
                 .isEqualTo(new ClusterSettings(
-                        5, false, Optional.of(Path.of("swell-state")), removal(7, 90, 20), "controller"));
+                        5, false, false, Optional.of(Path.of("swell-state")), removal(7, 90, 20), "controller"));
     }
 
     @Test
     void everyKeyIsMapped() {
-        assertThat(read("swell.cluster { size = 12, join-itself = true, state-folder = /var/lib/swell }\n"
-                        + "swell.cluster.remove-after { dead = 8s, silent = 5m, silent-controller = 30s }"))
+        assertThat(read(
+                        "swell.cluster { size = 12, join-itself = true, private-network = true, state-folder = /var/lib/swell }\n"
+                                + "swell.cluster.remove-after { dead = 8s, silent = 5m, silent-controller = 30s }"))
                 .isEqualTo(new ClusterSettings(
-                        12, true, Optional.of(Path.of("/var/lib/swell")), removal(8, 300, 30), "controller"));
+                        12, true, true, Optional.of(Path.of("/var/lib/swell")), removal(8, 300, 30), "controller"));
         assertThat(read("swell.cluster.state-folder = null").stateFolder()).isEmpty();
     }
 
     @Test
     void eachNodeWithAFixedPortHasItsOwnStateFile() {
         ClusterSettings settings =
-                new ClusterSettings(3, false, Optional.of(Path.of("kept")), removal(1, 1, 1), "controller");
+                new ClusterSettings(3, false, false, Optional.of(Path.of("kept")), removal(1, 1, 1), "controller");
 
         assertThat(settings.stateFile(25520)).contains(Path.of("kept/node-25520.state"));
         assertThat(settings.stateFile(0)).isEmpty();
-        assertThat(new ClusterSettings(3, false, Optional.empty(), removal(1, 1, 1), "controller").stateFile(25520))
+        assertThat(new ClusterSettings(3, false, false, Optional.empty(), removal(1, 1, 1), "controller")
+                        .stateFile(25520))
                 .isEmpty();
     }
 

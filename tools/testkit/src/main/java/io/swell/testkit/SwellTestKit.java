@@ -1,5 +1,7 @@
 package io.swell.testkit;
 
+import akka.actor.BootstrapSetup;
+import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
@@ -11,6 +13,8 @@ import io.swell.NodeBuilder;
 import io.swell.Swell;
 import io.swell.handle.DeploymentHandle;
 import io.swell.node.NodeRoles;
+import io.swell.node.remoting.LoneAccess;
+import io.swell.node.remoting.NodeSecret;
 import io.swell.shared.jackson.JacksonParts;
 import io.swell.shared.protocol.payload.PayloadFormat;
 import java.util.ArrayList;
@@ -91,10 +95,14 @@ public final class SwellTestKit implements AutoCloseable {
     }
 
     private NodeBuilder newNode(Config config) {
+        ActorSystemSetup setup = ActorSystemSetup.create(BootstrapSetup.create(
+                config.withValue("swell.start-with-routers", ConfigValueFactory.fromAnyRef(false))));
         ActorSystem<Void> system = ActorSystem.create(
                 Behaviors.empty(),
                 "swell-test",
-                config.withValue("swell.start-with-routers", ConfigValueFactory.fromAnyRef(false)));
+                systems.isEmpty()
+                        ? setup
+                        : setup.withSetup(NodeSecret.of(systems.getFirst()).shared()));
         systems.add(system);
         PayloadFormat.get(systems.getFirst()).modules().forEach(PayloadFormat.get(system)::register);
         return Swell.node(system);
@@ -149,11 +157,11 @@ public final class SwellTestKit implements AutoCloseable {
     }
 
     private static Config forTest(Config config) {
-        return withPlenty(JacksonParts.adapt(NodeRoles.withThoseOf(config, TEST)
+        return LoneAccess.close(withPlenty(JacksonParts.adapt(NodeRoles.withThoseOf(config, TEST)
                 .withFallback(withCopies(config).withoutPath("akka.actor.provider"))
                 .withFallback(ConfigFactory.parseResources("swell-node.conf"))
                 .withFallback(ConfigFactory.defaultReferenceUnresolved())
-                .resolve()));
+                .resolve())));
     }
 
     /** A loaded configuration has the default of {@code reference.conf}, which is no choice of the test. */

@@ -196,8 +196,10 @@ class SameAnswersTest {
     /** The process of the replicas. It ends with its standard input. */
     static final class OtherProcess {
         public static void main(String[] arguments) throws IOException {
+            Config open = ConfigFactory.parseString("swell.cluster.private-network = true")
+                    .withFallback(CONFIG);
             System.out.println("address="
-                    + SwellTestKit.start(CONFIG, SameAnswersTest::shop).system().address());
+                    + SwellTestKit.start(open, SameAnswersTest::shop).system().address());
             System.in.readAllBytes();
             Runtime.getRuntime().halt(0);
         }

@@ -132,7 +132,8 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
     void countsWhatAnotherProcessHoldsAndTimes() throws Exception {
 
         String goal = SCALING + "slo.wait=2s";
-        try (ListenerNode reader = node(goal, "akka.cluster.roles=controller,handle")) {
+        try (ListenerNode reader =
+                node(goal, "akka.cluster.roles=controller,handle", "swell.cluster.private-network=true")) {
             reader.awaitStatus(status -> status.oldestJobSeconds().isPresent());
             String seed = "akka.cluster.seed-nodes="
                     + reader.context.getBean(Swell.class).system().address();

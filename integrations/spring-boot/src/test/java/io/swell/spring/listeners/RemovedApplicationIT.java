@@ -112,6 +112,7 @@ class RemovedApplicationIT {
         broker.create("invoices");
         controller = Swell.node(ConfigFactory.parseString("""
                         akka.remote.artery.canonical.port = 0
+                        swell.cluster.private-network = true
                         akka.coordinated-shutdown.exit-jvm = off
                         akka.cluster.roles = [controller]
                         swell.deployments { shop.server = true, prices {}, invoices.max-ongoing-requests = 2 }

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
 import io.swell.node.RemovalExit;
 import io.swell.node.membership.VersionCheck;
+import io.swell.node.remoting.LoneAccess;
 import io.swell.shared.config.ResourceAmounts;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,8 +25,9 @@ import java.util.Map;
  * @param arguments of its main method
  * @param whole the configuration of the node that starts it, with {@code own} in it
  * @param own the settings that differ from that node's
+ * @param secret with which it connects to a lone node; empty for another node
  */
-record ProcessConfig(String system, String mainClass, List<String> arguments, Config whole, Config own) {
+record ProcessConfig(String system, String mainClass, List<String> arguments, Config whole, Config own, String secret) {
 
     private static final String RESOURCES = "swell.replica-host.resources";
     private static final String CPU = RESOURCES + ".cpu";
@@ -65,7 +67,9 @@ record ProcessConfig(String system, String mainClass, List<String> arguments, Co
         size.amounts()
                 .forEach((name, amount) ->
                         resources.put(name, name.equals("memory") ? (Object) amount.longValue() : amount));
-        return ConfigFactory.parseMap(own).withValue(RESOURCES, ConfigValueFactory.fromMap(resources));
+        Config differences = ConfigFactory.parseMap(own).withValue(RESOURCES, ConfigValueFactory.fromMap(resources));
+        // The program may load its own file, which does not have them.
+        return LoneAccess.isClosed(parent) ? differences.withFallback(LoneAccess.settings()) : differences;
     }
 
     /** The configuration of a process. It shares no file with the node that starts it, and its jars may be newer. */
@@ -89,7 +93,9 @@ record ProcessConfig(String system, String mainClass, List<String> arguments, Co
                 "whole",
                 whole.root(),
                 "own",
-                own.root()));
+                own.root(),
+                "secret",
+                secret));
         return all.render(ConfigRenderOptions.concise());
     }
 
@@ -101,6 +107,7 @@ record ProcessConfig(String system, String mainClass, List<String> arguments, Co
                 all.getString("main-class"),
                 all.getStringList("arguments"),
                 all.getConfig("whole"),
-                all.getConfig("own"));
+                all.getConfig("own"),
+                all.getString("secret"));
     }
 }

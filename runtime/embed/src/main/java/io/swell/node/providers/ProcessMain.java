@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigLoadingStrategy;
 import com.typesafe.config.ConfigParseOptions;
 import io.swell.node.NodeMain;
+import io.swell.node.remoting.NodeSecret;
 import io.swell.shared.text.Failures;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -54,6 +55,9 @@ public final class ProcessMain {
 
     private static void start(ProcessConfig config) throws ReflectiveOperationException {
         given = config.whole();
+        if (!config.secret().isEmpty()) {
+            NodeSecret.adopt(config.secret());
+        }
         System.setProperty("config.strategy", Loading.class.getName());
         // System properties also override a file that the program loads by its name.
         config.own()

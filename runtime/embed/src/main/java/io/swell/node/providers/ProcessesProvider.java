@@ -10,6 +10,8 @@ import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import com.typesafe.config.Config;
 import io.swell.node.NodeRoles;
+import io.swell.node.remoting.LoneAccess;
+import io.swell.node.remoting.NodeSecret;
 import io.swell.provider.NodeListing;
 import io.swell.provider.NodeListing.Exit;
 import io.swell.provider.NodeListing.Node;
@@ -224,7 +226,10 @@ public final class ProcessesProvider implements NodeProvider {
                     settings.mainClass().orElse(""),
                     settings.arguments(),
                     ProcessConfig.merge(parent, own),
-                    own);
+                    own,
+                    LoneAccess.isClosed(parent)
+                            ? NodeSecret.of(system()).shared().text()
+                            : "");
             children.put(id, ChildProcess.start(java, config));
         }
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadFactory;
 import org.slf4j.LoggerFactory;
 
 /**
- * Akka's own scheduler, whose creation also chooses and checks the ports of the actor system.
+ * Akka's own scheduler, whose creation also chooses, closes and checks the ports of the actor system.
  *
  * <p>A program creates its actor system before it calls Swell, and Akka reads the port before it loads extensions. Only the logging filter
  * and the scheduler are created earlier, and many programs set the filter themselves. Akka offers no way to change a setting then, so this
@@ -51,7 +51,7 @@ public final class PortChoosingScheduler extends LightArrayRevolverScheduler {
         } catch (ReflectiveOperationException e) {
             LoggerFactory.getLogger(PortChoosingScheduler.class)
                     .warn(
-                            "With this version of Akka, a node cannot take a free port by itself. cause={}",
+                            "With this version of Akka or Java, a lone node can neither close its port nor take a free one. cause={}",
                             e.toString());
         } catch (RuntimeException e) {
             claim.close(); // no scheduler will exist to do it
@@ -76,7 +76,7 @@ public final class PortChoosingScheduler extends LightArrayRevolverScheduler {
     private static void prepare(ActorSystem.Settings settings, PortClaim claim) throws ReflectiveOperationException {
         Config chosen = NodeMain.hasCreated(settings)
                 ? settings.config()
-                : LonePorts.chooseForProgram(settings.config(), claim);
+                : LoneAccess.close(LonePorts.chooseForProgram(settings.config(), claim));
         if (chosen != settings.config()) { // from Java 26 on, setting a final field logs a warning
             Field config = ActorSystem.Settings.class.getDeclaredField("config");
             config.setAccessible(true);

@@ -49,6 +49,7 @@ final class TenantCalls implements AutoCloseable {
 
     private static final String SETTINGS = """
             akka.remote.artery { canonical { hostname = "127.0.0.1", port = 0 }, bind.bind-timeout = 2m }
+            swell.cluster.private-network = true
             akka { logger-startup-timeout = 2m, actor.creation-timeout = 2m, coordinated-shutdown.exit-jvm = off }
             akka.cluster { failure-detector.acceptable-heartbeat-pause = 2m, jmx.enabled = off }
             swell.management.enabled = false

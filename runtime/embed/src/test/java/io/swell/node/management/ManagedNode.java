@@ -46,6 +46,7 @@ public final class ManagedNode implements AutoCloseable {
         return new ManagedNode(NodeMain.start(NodeMain.withDefaults(
                 ConfigFactory.parseString(String.join("\n", hocon)).withFallback(ConfigFactory.parseString("""
                                         akka.remote.artery.canonical.port = 0
+                                        swell.cluster.private-network = true
                                         akka.coordinated-shutdown.exit-jvm = off
                                         swell.management { enabled = true, port = 0 }
                                         """)))));

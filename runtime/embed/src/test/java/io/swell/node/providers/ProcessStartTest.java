@@ -44,7 +44,7 @@ class ProcessStartTest {
                 SwellSettings.fromConfig(parent).nodePools().get(0).resources(),
                 List.of("seed"));
 
-        String line = new ProcessConfig("acme", "", List.of(), ProcessConfig.merge(parent, own), own).render();
+        String line = new ProcessConfig("acme", "", List.of(), ProcessConfig.merge(parent, own), own, "").render();
         Config child = ProcessConfig.parse(line).whole();
 
         assertThat(line).hasLineCount(1);

@@ -91,6 +91,7 @@ class SwellPoolTest {
     private static final String NODE = """
             include "swell-node.conf"
             akka.remote.artery.canonical.port = 0
+            swell.cluster.private-network = true
             akka.coordinated-shutdown { exit-jvm = off, run-by-actor-system-terminate = off }
             akka.cluster { failure-detector.acceptable-heartbeat-pause = 60s, gossip-interval = 100ms }
             swell.replica-host.resources { cpu = 100, memory = 1TiB }

@@ -70,6 +70,7 @@ class LeavingNodeTest {
         ActorSystem<Void> node = NodeMain.start(
                 NodeMain.withDefaults(ConfigFactory.parseString(more).withFallback(ConfigFactory.parseString("""
                         akka.remote.artery.canonical.port = 0
+                        swell.cluster.private-network = true
                         akka.coordinated-shutdown.exit-jvm = off
                         swell.replica-host.resources.cpu = 4
                         swell.deployments {

@@ -13,6 +13,7 @@ import io.swell.node.membership.SwellDowningProvider;
 import io.swell.node.remoting.ClusterPort;
 import io.swell.node.remoting.IdleQuarantine;
 import io.swell.node.remoting.LateTermination;
+import io.swell.node.remoting.LoneAccess;
 import io.swell.node.shutdown.LeavingTime;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.HttpSettings;
@@ -175,9 +176,10 @@ public record NodeSetup(Config config, Optional<String> system) {
                 && !ManagementSettings.isLoopback(host)
                 && roles().contains("controller")
                 && Joining.isToJoinItself(config)) {
-            findings.add(
-                    "after a restart, this node would form a second cluster instead of joining the nodes that still run: list it in its own "
-                            + SEEDS);
+            findings.add((LoneAccess.isClosed(LoneAccess.close(config))
+                            ? "no other node can join this one"
+                            : "after a restart, this node would form a second cluster instead of joining the nodes that still run")
+                    + ": list it in its own " + SEEDS);
         }
         return findings;
     }
