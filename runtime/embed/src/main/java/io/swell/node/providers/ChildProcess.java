@@ -29,14 +29,23 @@ final class ChildProcess {
         this.causeFile = causeFile;
     }
 
-    static ChildProcess start(List<String> java, ProcessConfig config) throws IOException {
+    /** @param loader of the program's classes */
+    static ChildProcess start(ClassLoader loader, List<String> javaOptions, ProcessConfig config) throws IOException {
+        OptionsFile options = OptionsFile.write(JavaCommand.options(javaOptions));
         Path causeFile = Path.of(System.getProperty("java.io.tmpdir"), "swell-node-" + UUID.randomUUID());
-        List<String> command = new ArrayList<>(java);
-        command.add(causeFile.toString());
+        List<String> command = new ArrayList<>(JavaCommand.of(ProcessMain.class, loader, options));
+        command.addAll(List.of(causeFile.toString(), options.path().toString()));
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO().redirectInput(Redirect.PIPE);
         JavaCommand.OPTION_VARIABLES.forEach(builder.environment()::remove);
         builder.environment().remove(NodeMain.PLATFORM_CONFIG); // it would override the roles and ports of the child
-        ChildProcess child = new ChildProcess(builder.start(), causeFile);
+        ChildProcess child;
+        try {
+            child = new ChildProcess(builder.start(), causeFile);
+        } catch (IOException e) {
+            options.delete();
+            throw e;
+        }
+        var _ = child.process.onExit().thenRun(options::delete); // if it ends before its main method
         child.send(config.render());
         return child;
     }

@@ -34,17 +34,18 @@ final class JavaCommand {
 
     private JavaCommand() {}
 
-    /**
-     * Returns the command.
-     *
-     * @param loader of the program's classes
-     * @param options follow those of this JVM, and so override them
-     */
-    static List<String> of(Class<?> main, ClassLoader loader, List<String> options) {
+    /** Those of this JVM, and then these, which override them. */
+    static List<String> options(List<String> further) {
+        return Stream.concat(
+                        inherited(ManagementFactory.getRuntimeMXBean().getInputArguments()).stream(), further.stream())
+                .toList();
+    }
+
+    /** @param loader of the program's classes */
+    static List<String> of(Class<?> main, ClassLoader loader, OptionsFile options) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(inherited(ManagementFactory.getRuntimeMXBean().getInputArguments()));
-        command.addAll(options);
+        command.add(options.argument());
         command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath(loader))));
         Optional<String> launcher = bootLauncher(main);
         launcher.ifPresent(name -> command.add("-Dloader.main=" + main.getName()));

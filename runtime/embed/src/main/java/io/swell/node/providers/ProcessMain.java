@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** Main of a process that {@link ProcessesProvider} starts. Its argument is a file for the cause, should the start fail. */
+/** Main of a process that {@link ProcessesProvider} starts. Its arguments are a file for the cause, should the start fail, and its {@link OptionsFile}. */
 public final class ProcessMain {
 
     /** Makes {@code ConfigFactory.load()} return the configuration of this process in place of {@code application.conf}. */
@@ -32,6 +32,7 @@ public final class ProcessMain {
     private ProcessMain() {}
 
     public static void main(String[] arguments) throws IOException {
+        new OptionsFile(Path.of(arguments[1])).delete();
         BufferedReader parent = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         String line = parent.readLine();
         if (line == null) {

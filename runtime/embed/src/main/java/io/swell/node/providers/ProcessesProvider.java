@@ -215,7 +215,7 @@ public final class ProcessesProvider implements NodeProvider {
         }
         ClassLoader loader =
                 ((ExtendedActorSystem) system().classicSystem()).dynamicAccess().classLoader();
-        List<String> java = JavaCommand.of(ProcessMain.class, loader, settings.javaOptions());
+
         Config parent = system().settings().config();
         for (int ordered = list().ordered(); ordered < count; ordered++) {
             String id = pool.name() + "-" + UUID.randomUUID().toString().substring(0, 8);
@@ -230,7 +230,7 @@ public final class ProcessesProvider implements NodeProvider {
                     LoneAccess.isClosed(parent)
                             ? NodeSecret.of(system()).shared().text()
                             : "");
-            children.put(id, ChildProcess.start(java, config));
+            children.put(id, ChildProcess.start(loader, settings.javaOptions(), config));
         }
     }
 

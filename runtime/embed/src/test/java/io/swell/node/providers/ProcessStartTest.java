@@ -7,11 +7,17 @@ import com.typesafe.config.Config;
 import io.swell.node.membership.VersionCheck;
 import io.swell.shared.config.SwellSettings;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a process of a pool takes over from its parent. */
 class ProcessStartTest {
@@ -97,6 +103,39 @@ class ProcessStartTest {
                         "-javaagent:opentelemetry.jar",
                         "-Dacme.region=north")))
                 .containsExactly("-Xmx1g", "-javaagent:opentelemetry.jar", "-Dacme.region=north");
+    }
+
+    /** Prints some of its properties, in Base64. */
+    public static final class Printer {
+        public static void main(String[] arguments) {
+            for (String key : List.of("odd", "first", "second")) {
+                System.out.println(Base64.getEncoder()
+                        .encodeToString(System.getProperty(key).getBytes(StandardCharsets.UTF_8)));
+            }
+        }
+    }
+
+    @Test
+    void getsItsOptionsUnchangedFromAPrivateFile(@TempDir Path folder) throws Exception {
+        String odd = "pass word #1 'a' \"b\" c:\\new\\\n\t@end\\";
+        Path own = Files.writeString(folder.resolve("own"), "-Dfirst=file -Dsecond=file # a comment");
+        OptionsFile options = OptionsFile.write(
+                List.of("-XX:TieredStopAtLevel=1", "-Dfirst=before", "@" + own, "-Dsecond=after", "-Dodd=" + odd));
+        try {
+            List<String> command = JavaCommand.of(Printer.class, Printer.class.getClassLoader(), options);
+            Process jvm =
+                    new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
+
+            assertThat(jvm.inputReader()
+                            .lines()
+                            .map(line -> new String(Base64.getDecoder().decode(line), StandardCharsets.UTF_8)))
+                    .containsExactly(odd, "file", "after");
+            assertThat(command).noneMatch(word -> word.startsWith("-D"));
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(options.path())))
+                    .isEqualTo("rw-------");
+        } finally {
+            options.delete();
+        }
     }
 
     @Test

@@ -52,8 +52,10 @@ class ProcessesIT {
 
     @Test
     void aCallStartsANodeThatEndsWhenItIsIdleOrItsParentIsKilled() throws IOException {
-        try (ForkedJvm parent =
-                ForkedJvm.of(JarLauncher.class).classPath(fatJar().toString()).start("parent")) {
+        try (ForkedJvm parent = ForkedJvm.of(JarLauncher.class)
+                .jvmFlags("-Dacme.password=secret")
+                .classPath(fatJar().toString())
+                .start("parent")) {
             ProcessHandle first = nodeThatAnswers(parent, "first");
             await().atMost(LONG).until(() -> !first.isAlive());
 
@@ -73,6 +75,11 @@ class ProcessesIT {
         nodes.addAll(children);
         assertThat(children).hasSize(1);
         assertThat(answer).endsWith(" " + children.get(0).pid());
+        List<String> arguments = List.of(children.get(0).info().arguments().orElseThrow());
+        assertThat(arguments).noneMatch(word -> word.contains("acme.password"));
+        assertThat(Path.of(arguments.getFirst().substring(1)))
+                .as("the file of its options")
+                .doesNotExist();
         return children.get(0);
     }
 

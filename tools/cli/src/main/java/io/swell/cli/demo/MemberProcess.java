@@ -1,5 +1,6 @@
 package io.swell.cli.demo;
 
+import io.swell.node.providers.OptionsFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,9 +19,11 @@ final class MemberProcess implements AutoCloseable {
 
     private final Process process;
     private final Path log;
+    private final OptionsFile javaOptions;
     private final Thread onExit = new Thread(this::end, "end-demo-process");
 
-    private MemberProcess(Process process, Path log) {
+    private MemberProcess(Process process, Path log, OptionsFile javaOptions) {
+        this.javaOptions = javaOptions;
         this.process = process;
         this.log = log;
         Runtime.getRuntime().addShutdownHook(onExit);
@@ -28,18 +31,20 @@ final class MemberProcess implements AutoCloseable {
 
     /** Starts the process that takes one part of the load, with the JVM, class path and options of this one. */
     static MemberProcess start(DemoOptions options, int part, int port, int seedPort) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MemberMain.class.getName()));
-        command.addAll(Arrays.asList(MemberMain.arguments(options, part, port, seedPort)));
         try {
+            OptionsFile javaOptions =
+                    OptionsFile.write(ManagementFactory.getRuntimeMXBean().getInputArguments());
+            List<String> command = new ArrayList<>();
+            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            command.add(javaOptions.argument());
+            command.addAll(List.of("-cp", System.getProperty("java.class.path"), MemberMain.class.getName()));
+            command.addAll(Arrays.asList(MemberMain.arguments(options, part, port, seedPort)));
             File log = File.createTempFile("swell-demo-" + part + "-", ".log");
             Process process = new ProcessBuilder(command)
                     .redirectOutput(log)
                     .redirectErrorStream(true)
                     .start();
-            return new MemberProcess(process, log.toPath());
+            return new MemberProcess(process, log.toPath(), javaOptions);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start a process of the demo", e);
         }
@@ -83,6 +88,7 @@ final class MemberProcess implements AutoCloseable {
             if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly().waitFor();
             }
+            javaOptions.delete();
             Files.deleteIfExists(log);
         } catch (InterruptedException _) {
             process.destroyForcibly();
