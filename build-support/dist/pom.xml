@@ -107,7 +107,7 @@
                     <mode>755</mode>
                   </permission>
                   <permission>
-                    <file>/opt/swell/deploy/test-certificates</file>
+                    <file>/opt/swell/deploy/certificates</file>
                     <mode>755</mode>
                   </permission>
                 </permissions>

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real nodes with {@code swell-tls.conf} and certificates of {@code deploy/test-certificates}. */
+/** Real nodes with {@code swell-tls.conf} and certificates of {@code deploy/certificates}. */
 class TlsBetweenNodesTest {
 
     /** Answers with the request itself. */
@@ -110,7 +110,7 @@ class TlsBetweenNodesTest {
 
     private Path makeCertificates(String authority) throws IOException, InterruptedException {
         Path certificates = folder.resolve(authority);
-        Process script = new ProcessBuilder("bash", "../../deploy/test-certificates", certificates.toString())
+        Process script = new ProcessBuilder("bash", "../../deploy/certificates", certificates.toString())
                 .redirectOutput(Redirect.DISCARD)
                 .redirectError(Redirect.INHERIT)
                 .start();

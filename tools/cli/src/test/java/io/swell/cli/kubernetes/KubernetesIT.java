@@ -47,7 +47,7 @@ class KubernetesIT {
     void startApi() throws Exception {
         Process certificates = new ProcessBuilder(
                         "bash",
-                        "../../deploy/test-certificates",
+                        "../../deploy/certificates",
                         folder.resolve("api").toString(),
                         "127.0.0.1")
                 .inheritIO()
