@@ -217,6 +217,8 @@ public final class ProcessesProvider implements NodeProvider {
                 ((ExtendedActorSystem) system().classicSystem()).dynamicAccess().classLoader();
 
         Config parent = system().settings().config();
+        String secret =
+                LoneAccess.isClosed(parent) ? NodeSecret.of(system()).shared().text() : "";
         for (int ordered = list().ordered(); ordered < count; ordered++) {
             String id = pool.name() + "-" + UUID.randomUUID().toString().substring(0, 8);
             Config own = ProcessConfig.differences(
@@ -227,9 +229,7 @@ public final class ProcessesProvider implements NodeProvider {
                     settings.arguments(),
                     ProcessConfig.merge(parent, own),
                     own,
-                    LoneAccess.isClosed(parent)
-                            ? NodeSecret.of(system()).shared().text()
-                            : "");
+                    secret);
             children.put(id, ChildProcess.start(loader, settings.javaOptions(), config));
         }
     }

@@ -37,6 +37,9 @@ public final class NodeSecret extends Setup {
     /** The key and the certificate in Base64, with a space between them. */
     private @Nullable String text;
 
+    /** For the context, so that the text does not wait for it. */
+    private final Object loading = new Object();
+
     private @Nullable SSLContext context;
     private volatile boolean isShared;
 
@@ -56,9 +59,12 @@ public final class NodeSecret extends Setup {
         ofParent = secret.shared();
     }
 
-    /** Notes that another node gets this secret. */
+    /** Notes that another node gets this secret. Loading TLS takes half a second, so that begins now, while the other node starts. */
     public NodeSecret shared() {
-        isShared = true;
+        if (!isShared) {
+            isShared = true;
+            Thread.ofPlatform().name("swell-tls").daemon().start(this::context);
+        }
         return this;
     }
 
@@ -85,15 +91,17 @@ public final class NodeSecret extends Setup {
     }
 
     /** Presents the certificate, and trusts no other. */
-    synchronized SSLContext context() {
-        if (context == null) {
-            try {
-                context = contextOf(text());
-            } catch (GeneralSecurityException | IOException e) {
-                throw new IllegalStateException("this Java cannot use the key for TLS between nodes", e);
+    SSLContext context() {
+        synchronized (loading) {
+            if (context == null) {
+                try {
+                    context = contextOf(text());
+                } catch (GeneralSecurityException | IOException e) {
+                    throw new IllegalStateException("this Java cannot use the key for TLS between nodes", e);
+                }
             }
+            return context;
         }
-        return context;
     }
 
     private static SSLContext contextOf(String text) throws GeneralSecurityException, IOException {
