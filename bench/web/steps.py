@@ -24,6 +24,7 @@ MOST_POINTS_LATER = 5
 MANAGEMENT_PORT = 25580
 NETWORK = f"127.{random.randrange(1, 255)}.{random.randrange(255)}"
 ACCOUNT = Path(WORK, "account")
+TLS = Path(WORK, "tls")
 clusters = {}  # by the address of each pod that advises
 
 
@@ -41,7 +42,10 @@ async def serve_api():
     for name in ("token", "namespace"):
         (ACCOUNT / name).write_text("shop")
     # As a default, since a key under akka in its settings changes how a node starts.
-    (ACCOUNT / "reference.conf").write_text(f'akka.discovery.swell-pods.service-account = "{ACCOUNT}"')
+    (ACCOUNT / "reference.conf").write_text(f"""
+        akka.discovery.swell-pods.service-account = "{ACCOUNT}"
+        akka.remote.artery.ssl.rotating-keys-engine {{ ca-cert-file = "{TLS}/ca.crt", cert-file = "{TLS}/tls.crt", key-file = "{TLS}/tls.key" }}""")
+    subprocess.run([Path(__file__).resolve().parents[2] / "deploy/certificates", TLS], check=True, capture_output=True)
     subprocess.run("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=api -addext subjectAltName=IP:127.0.0.1 -keyout key -out ca.crt".split(),
                    cwd=ACCOUNT, check=True, capture_output=True)
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)

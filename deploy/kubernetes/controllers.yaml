@@ -128,7 +128,7 @@ spec:
             secretName: swell-tokens
             defaultMode: 0440
         - name: tls
-          secret: { secretName: swell-tls, defaultMode: 0440, optional: true }
+          secret: { secretName: swell-tls, defaultMode: 0440 }
         - name: tmp
           emptyDir: {}
   volumeClaimTemplates:

@@ -5,6 +5,7 @@ namespace: swell
 resources:
   - namespace.yaml
   - access.yaml
+  - admission.yaml # needs Kubernetes 1.30, and the right to create objects outside namespaces
   - controllers.yaml
   - nodes.yaml
   - network.yaml
@@ -18,3 +19,10 @@ images:
   - name: swell
     newName: registry.example/swell
     newTag: 0.13.0-SNAPSHOT
+# The admission policy names the controllers' account with its namespace.
+replacements:
+  - source: { kind: ServiceAccount, name: swell-controller, fieldPath: metadata.namespace }
+    targets:
+      - select: { kind: ValidatingAdmissionPolicy }
+        fieldPaths: [spec.matchConditions.0.expression]
+        options: { delimiter: ":", index: 2 }

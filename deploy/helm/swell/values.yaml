@@ -97,10 +97,14 @@ securityContext:
 serviceAccountAnnotations: {}
 
 # A secret with the token files `tokens` and `callers`. With null, the chart creates RELEASE-tokens with random tokens.
+# With a name, the chart creates no secret at all, as Argo CD and `helm template` need: then create RELEASE-tls too.
 existingSecret: null
 
-# TLS between pods. Needs the secret RELEASE-tls, and all pods stopped while it is switched on.
-tls: false
+# A secret with ca.crt, tls.crt and tls.key for TLS between pods, in place of RELEASE-tls, which the chart creates for ten years.
+existingTlsSecret: null
+
+# To do without TLS between pods, set false, and swell.cluster.private-network = true in `config`. Stop all pods for the change.
+tls: true
 
 networkPolicy:
   enabled: true
@@ -112,8 +116,9 @@ networkPolicy:
   # For Istio's ambient mode: admits its tunnel and its probes, and adds an AuthorizationPolicy for the cluster's ports.
   ambientMesh: false
 
-# Lets the controllers change nothing of a pod but four annotations. Needs Kubernetes 1.30, and the right to create objects outside namespaces.
-admissionPolicy: false
+# Lets the controllers change nothing of a pod but four annotations. With null, it is on if they may patch pods and Kubernetes
+# is 1.30 or newer. Installing it needs the right to create objects outside namespaces.
+admissionPolicy: null
 
 # For all objects and pods.
 commonLabels: {}

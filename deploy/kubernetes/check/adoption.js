@@ -7,7 +7,7 @@
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { get } from "node:http";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -282,14 +282,14 @@ const steps = {
   },
 
   async advise() {
+    const tls = join(folder, "tls");
+    if (!existsSync(tls)) {
+      await run(join(root, "deploy/certificates"), [tls]);
+      await kubectl("create", "secret", "generic", "shop-tls", ...["ca.crt", "tls.crt", "tls.key"].map((name) => `--from-file=${join(tls, name)}`));
+    }
     await apply("advise");
     await until("one cluster", async () => (await metric("swell_nodes")) === (await pods()).length);
     assert.deepEqual((await swell("/findings")).findings, []);
-    await kubectl("delete", "networkpolicy", "shop-cluster");
-    const [finding] = (await swell("/findings")).findings;
-    assert.match(finding, /is open/);
-    say(`without the network policy: ${finding}`);
-    await apply("advise");
   },
 
   async advisedWave() {

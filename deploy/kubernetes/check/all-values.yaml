@@ -52,6 +52,7 @@ podLabels: { team: shop }
 volumes: [{ name: models, emptyDir: {} }]
 volumeMounts: [{ name: models, mountPath: /models }]
 serviceAccountAnnotations: { example.com/role: shop }
+existingTlsSecret: shop-certificates
 tls: true
 admissionPolicy: true
 commonLabels: { cost-centre: "42" }

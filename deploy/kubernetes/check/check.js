@@ -2,7 +2,9 @@
 // and that selectors, ports and volumes refer to existing objects. With --write it renders the files first. Needs helm and kubectl,
 // but no cluster.
 import assert from "node:assert/strict";
+import { Buffer } from "node:buffer";
 import { execFileSync, spawnSync } from "node:child_process";
+import { createPrivateKey, X509Certificate } from "node:crypto";
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -44,6 +46,8 @@ const REFUSED = {
   "pools.general.control=true": "needs existingDeployment",
   "pools.general.existingDeployment=shop": "config must declare the server",
   "pools.general.existingDeployment=shop,fullnameOverride=shop": "such as shop-swell",
+  "pools.general.existingDeployment=shop,config=server": "existingTlsSecret must name",
+  "tls=false": "swell.cluster.private-network",
   "volumes[0].name=tmp": "must not be named",
 };
 const problems = [];
@@ -64,9 +68,9 @@ function kustomize(folder) {
 
 /** kustomize makes the ConfigMap, under a name that changes with its content, so the pods need no checksum of it. */
 function checkFilesForKubectl() {
-  const render = (template) => helm("template", "swell", CHART, "--values", FOR_KUBECTL, "--show-only", `templates/${template}`);
+  const render = (template) => helm("template", "swell", CHART, "--namespace", "swell", "--values", FOR_KUBECTL, "--show-only", `templates/${template}`);
   const files = { "platform.conf": parse(render("config.yaml"))[0].data["platform.conf"] };
-  for (const name of ["access.yaml", "controllers.yaml", "network.yaml", "nodes.yaml"]) {
+  for (const name of ["access.yaml", "admission.yaml", "controllers.yaml", "network.yaml", "nodes.yaml"]) {
     files[name] = render(name).replace(/^(# Source:| *checksum\/config:).*\n/gm, "").replace(/^---\n/, "");
   }
   for (const [name, rendered] of Object.entries(files)) {
@@ -89,8 +93,8 @@ function checkRefusals() {
   }
 }
 
-function install(release, values, chart = CHART) {
-  return parse(execFileSync("helm", ["template", release, chart, "--values", "-"], { encoding: "utf8", input: JSON.stringify(values) }));
+function install(release, values, chart = CHART, ...flags) {
+  return parse(execFileSync("helm", ["template", release, chart, "--values", "-", ...flags], { encoding: "utf8", input: JSON.stringify(values) }));
 }
 
 function checkMerging() {
@@ -112,6 +116,24 @@ function checkMerging() {
   assert.match(named("ConfigMap shop").data["platform.conf"], /cpu = 4, memory = 787MiB/);
   assert.deepEqual(named("ConfigMap shop").data["platform.conf"].match(/node-pools\.\w+|swell-server = null/g), ["node-pools.general", "node-pools.large", "swell-server = null"]);
   assert.equal(named("StatefulSet shop-controller").spec.template.spec.topologySpreadConstraints[0].topologyKey, "topology.kubernetes.io/zone");
+}
+
+/** The pods get certificates that Akka accepts, and the controllers only the rights that they need. */
+function checkSafeDefaults() {
+  const kinds = (objects) => objects.map((it) => it.kind);
+  const objects = install("shop", { image: "shop:1" });
+  const secret = objects.find((it) => nameOf(it) === "Secret shop-tls");
+  const [authority, certificate, key] = ["ca.crt", "tls.crt", "tls.key"].map((name) => Buffer.from(secret.data[name], "base64"));
+  const node = new X509Certificate(certificate);
+  assert.ok(node.verify(new X509Certificate(authority).publicKey) && node.checkPrivateKey(createPrivateKey(key)));
+  assert.ok(secret.immutable);
+  assert.match(objects.find((it) => it.kind === "ConfigMap").data["platform.conf"], /^include "swell-tls.conf"/m);
+  assert.ok(kinds(objects).includes("ValidatingAdmissionPolicy"));
+  assert.ok(!kinds(install("shop", { image: "shop:1" }, CHART, "--kube-version", "1.29.0")).includes("ValidatingAdmissionPolicy"));
+
+  const forArgoCd = { image: "shop:1", existingSecret: "own" };
+  assert.deepEqual(install("shop", forArgoCd), install("shop", forArgoCd));
+  checkReferences(install("shop", { image: "shop:1", tls: false, config: "swell.cluster.private-network = true" }));
 }
 
 /** Each source that may reach a port may use the tunnel, and Istio guards the cluster's ports behind it. */
@@ -136,7 +158,8 @@ function checkNames() {
   releases.forEach(checkReferences);
   const objects = [...releases.flat(), ...install("shop", { images: values, reports: values }, parent)];
   assert.equal(new Set(objects.map(nameOf)).size, 6 * releases[0].length);
-  objects.forEach(({ metadata }) => assert.match(metadata.name, /^[a-z][a-z0-9-]{0,51}$/));
+  // Objects outside namespaces have the namespace in their name.
+  objects.forEach(({ kind, metadata }) => assert.match(metadata.name, kind.includes("Admission") ? /^[a-z][a-z0-9-]*\.[a-z0-9-]+$/ : /^[a-z][a-z0-9-]{0,51}$/));
 }
 
 /** Checks the chart beside the example's own Deployment, and returns the objects of all its steps. */
@@ -158,6 +181,8 @@ function checkAttachment() {
   const members = all.filter((it) => it.spec?.template).map((it) => `${nameOf(it)} in ${it.spec.template.metadata.labels["swell.io/cluster"]}`);
   assert.deepEqual(members, ["StatefulSet shop-swell-controller in shop", "Deployment shop in shop"]);
   assert.equal(new Set(all.map(nameOf)).size, all.length);
+  const certificates = all.filter((it) => it.spec?.template).flatMap((it) => it.spec.template.spec.volumes.filter(({ name }) => name.endsWith("tls")));
+  assert.deepEqual(certificates.map(({ secret }) => secret.secretName), ["shop-tls", "shop-tls"]);
   const monitors = ["feed", "control"].flatMap((step) => parse(readFileSync(join(STEPS, step, "monitor.yaml"), "utf8")));
   const controller = chart.find((it) => it.kind === "StatefulSet").spec.template.metadata.labels;
   assert.deepEqual({ ...controller, ...monitors[1].spec.selector.matchLabels }, controller);
@@ -275,6 +300,7 @@ function nameOf(object) {
 checkFilesForKubectl();
 checkRefusals();
 checkMerging();
+checkSafeDefaults();
 checkAmbientMesh();
 checkNames();
 const installations = [

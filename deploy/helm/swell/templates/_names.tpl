@@ -22,6 +22,14 @@ more than 52 characters creates no pod. The hash keeps changed names apart.
 {{ .Values.existingSecret | default (print (include "swell.name" .) "-tokens") }}
 {{- end }}
 
+{{/* The secret with the certificates. Pods that the chart attaches to have one already, and the controllers need the same authority. */}}
+{{- define "swell.tlsSecret" -}}
+{{- if and (include "swell.attached" .) (not .Values.existingTlsSecret) }}
+{{- fail "existingTlsSecret must name the secret that the pods of existingDeployment have in /etc/swell/tls" }}
+{{- end }}
+{{- .Values.existingTlsSecret | default (print (include "swell.name" .) "-tls") }}
+{{- end }}
+
 {{/* Selects the pods of one component: list ROOT COMPONENT. */}}
 {{- define "swell.selector" -}}
 app.kubernetes.io/name: {{ include "swell.name" (first .) }}

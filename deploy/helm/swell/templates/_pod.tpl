@@ -117,7 +117,9 @@ spec:
         - { name: config, mountPath: /etc/swell/platform.conf, subPath: platform.conf }
         - { name: config, mountPath: /etc/swell/application.conf, subPath: application.conf }
         - { name: tokens, mountPath: /etc/swell/tokens }
+        {{- if $all.tls }}
         - { name: tls, mountPath: /etc/swell/tls }
+        {{- end }}
         - { name: tmp, mountPath: /tmp }
         {{- with $all.volumeMounts }}{{ toYaml . | nindent 8 }}{{ end }}
   volumes:
@@ -127,8 +129,10 @@ spec:
       secret:
         secretName: {{ include "swell.secret" .root }}
         defaultMode: 0440
+    {{- if $all.tls }}
     - name: tls
-      secret: { secretName: {{ $release }}-tls, defaultMode: 0440, optional: {{ not $all.tls }} }
+      secret: { secretName: {{ include "swell.tlsSecret" .root }}, defaultMode: 0440 }
+    {{- end }}
     - name: tmp
       emptyDir: {}
     {{- with $all.volumes }}{{ toYaml . | nindent 4 }}{{ end }}

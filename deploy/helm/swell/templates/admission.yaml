@@ -1,4 +1,5 @@
-{{- if .Values.admissionPolicy }}
+{{- $isUseful := and (include "swell.onlyAdvises" . | empty) (semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version) }}
+{{- if kindIs "bool" .Values.admissionPolicy | ternary .Values.admissionPolicy $isUseful }}
 {{- $name := print (include "swell.name" .) "." .Release.Namespace }}
 # A Role that allows patching pods allows changing any image in the namespace. This leaves the controllers only their annotations.
 apiVersion: admissionregistration.k8s.io/v1

@@ -6,6 +6,9 @@
 {{- fail (printf "pools.%s.minNodes must not be above maxNodes (%d), was: %d" $name (int $pool.maxNodes) (int $pool.minNodes)) }}
 {{- end }}
 {{- end }}
+{{- if not (or .Values.tls (contains "private-network" .Values.config)) }}
+{{- fail "tls must be true, or any process that reaches a pod can join the cluster. If only trusted processes can, add swell.cluster.private-network = true to config" }}
+{{- end }}
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,4 +1,5 @@
 image: registry.example/swell:0.13.0-SNAPSHOT
+existingTlsSecret: shop-tls
 pools:
   general: { existingDeployment: shop, minNodes: 2, maxNodes: 10 }
 config: |

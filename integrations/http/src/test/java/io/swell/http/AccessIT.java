@@ -149,8 +149,7 @@ class AccessIT {
 
     private Path certificates(String name) throws Exception {
         Path files = folder.resolve(name);
-        Process script =
-                new ProcessBuilder("bash", "../../deploy/certificates", files.toString(), "127.0.0.1").start();
+        Process script = new ProcessBuilder("bash", "../../deploy/certificates", files.toString(), "127.0.0.1").start();
         assertThat(script.waitFor()).isZero();
         return files;
     }

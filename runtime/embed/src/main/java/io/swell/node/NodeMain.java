@@ -169,6 +169,7 @@ public final class NodeMain {
             settings.nodePools().forEach(pool -> NodeProviders.check(pool, config));
         }
         Joining.requireSeedsNamed(name, config);
+        PodAccess.require(config, System.getenv());
         LoneAccess.problem(LoneAccess.close(config), settings)
                 .or(() -> ClusterPort.problem(config))
                 .ifPresent(problem -> {

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.swell.node.membership.Ipv6;
 import io.swell.shared.annotation.InternalApi;
+import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.ServerDeployments;
 import io.swell.shared.input.BadInput;
 import java.net.InetAddress;
@@ -14,11 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The defaults with which the identical pods of a Deployment form a cluster, from nothing but their label selector. */
+/** The defaults with which the identical pods of a Deployment form a cluster, from their label selector and certificates. */
 @InternalApi
 public final class PodDefaults {
 
-    private static final String SELECTOR = "swell.kubernetes.pods";
+    static final String SELECTOR = "swell.kubernetes.pods";
     private static final String APPLIED = "akka.discovery.swell-pods.label-selector";
 
     /** Only Spring reads it as the selector. */
@@ -53,6 +54,11 @@ public final class PodDefaults {
         }
         Config pod = ConfigFactory.parseMap(derived, "derived from " + SELECTOR)
                 .withFallback(ConfigFactory.parseResources("swell-pods.conf"));
+        // Another transport is one that the user has set up, perhaps with a key store.
+        if (resolved.getString("akka.remote.artery.transport").equals("tcp")
+                && !ClusterSettings.fromConfig(resolved).isPrivateNetwork()) {
+            pod = pod.withFallback(ConfigFactory.parseResources("swell-tls.conf"));
+        }
         return ServerDeployments.onlyWatches(resolved)
                 ? pod.withFallback(ConfigFactory.parseResources("swell-advising.conf"))
                 : pod;

@@ -135,6 +135,7 @@ public final class ProcessParts implements HandleRegistry {
      */
     public static ProcessParts start(ActorSystem<?> system, SwellSettings settings, HandlerFactories handlers) {
         requireCluster(system);
+        PodAccess.require(system.settings().config(), System.getenv());
         LoneAccess.problem(system.settings().config(), settings).ifPresent(problem -> {
             throw new BadInput(List.of(problem));
         });

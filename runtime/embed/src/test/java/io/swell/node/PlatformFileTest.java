@@ -49,6 +49,17 @@ class PlatformFileTest {
     }
 
     @Test
+    void aPodOfTheChartDoesNotStartOpenThoughAnOwnClusterDoes() {
+        Config node = node("");
+        Config open = ConfigFactory.parseString("akka.remote.artery { transport = tcp, bind.hostname = \"0.0.0.0\" }")
+                .withFallback(node);
+
+        assertThat(node.getString("akka.remote.artery.transport")).isEqualTo("tls-tcp");
+        assertThatThrownBy(() -> PodAccess.require(open, environment)).hasMessageContaining("could join its cluster");
+        PodAccess.require(open, Map.of());
+    }
+
+    @Test
     void aDeploymentForHttpStillNeedsTheLibrary() {
         assertThatThrownBy(() -> HttpEndpoint.check(node("swell.deployments.words.http = true")))
                 .hasMessageContaining("needs the dependency");

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -15,6 +19,7 @@ class PodDefaultsTest {
     private static final Map<String, String> POD =
             Map.of("KUBERNETES_SERVICE_HOST", "127.0.0.1", "POD_IP", "127.0.0.7");
     private static final String RECOMMENDS = "swell.deployment-defaults.autoscaling.recommend-only";
+    private static final String TRANSPORT = "akka.remote.artery.transport";
     private static final String EXITS = "akka.coordinated-shutdown.exit-jvm";
     private static final String SHOP = """
             akka.discovery.swell-pods.class = Discovery
@@ -76,6 +81,38 @@ class PodDefaultsTest {
                 .contains("ignores SWELL_KUBERNETES_PODS");
         assertThat(PodDefaults.problem(own, Map.of())).isEmpty();
         assertThat(PodDefaults.problem(node("", POD), variable)).isEmpty();
+    }
+
+    @Test
+    void aPodUsesTlsAndDoesNotStartWithoutItsCertificates(@TempDir Path folder) throws IOException {
+        Config node = node("akka.remote.artery.ssl.rotating-keys-engine.secret-mount-point = \"" + folder + '"', POD);
+        Files.createFile(folder.resolve("ca.crt"));
+        Files.createFile(folder.resolve("tls.crt"));
+
+        assertThat(node.getString(TRANSPORT)).isEqualTo("tls-tcp");
+        assertThatThrownBy(() -> PodAccess.require(node, POD))
+                .hasMessageContaining("cannot read " + folder.resolve("tls.key") + ":");
+        Files.createFile(folder.resolve("tls.key"));
+        PodAccess.require(node, POD);
+    }
+
+    @Test
+    void aPodDoesWithoutTlsOnlyInAPrivateNetwork() {
+        Map<String, String> pod = Map.of("KUBERNETES_SERVICE_HOST", "127.0.0.1", "POD_IP", "192.0.2.7");
+        Config trusting = node("swell.cluster.private-network = true", pod);
+
+        assertThatThrownBy(() -> PodAccess.require(node(TRANSPORT + " = tcp", pod), pod))
+                .hasMessageContaining("swell.cluster.private-network");
+        assertThat(trusting.getString(TRANSPORT)).isEqualTo("tcp");
+        PodAccess.require(trusting, pod);
+    }
+
+    @Test
+    void aPodKeepsTheUsersOwnTls() {
+        Config node = node(TRANSPORT + " = tls-tcp", POD);
+
+        assertThat(node.getString("akka.remote.artery.ssl.ssl-engine-provider")).endsWith(".ConfigSSLEngineProvider");
+        PodAccess.require(node, POD);
     }
 
     @Test

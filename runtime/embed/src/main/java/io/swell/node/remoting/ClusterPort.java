@@ -44,6 +44,11 @@ public final class ClusterPort {
                                 + portKey + " to another one (0 takes any free port)");
     }
 
+    /** The host name or address at which the node listens. */
+    public static String host(Config config) {
+        return config.getString(keyOf(config, "hostname"));
+    }
+
     /** Whether the operating system refuses to open this TCP port. */
     public static boolean isRefused(String host, int port) {
         try (ServerSocket socket = new ServerSocket()) {

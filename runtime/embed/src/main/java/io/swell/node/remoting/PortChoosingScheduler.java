@@ -9,6 +9,7 @@ import akka.remote.RemoteTransportException;
 import com.typesafe.config.Config;
 import io.swell.node.LonePorts;
 import io.swell.node.NodeMain;
+import io.swell.node.PodAccess;
 import java.lang.reflect.Field;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
@@ -82,6 +83,7 @@ public final class PortChoosingScheduler extends LightArrayRevolverScheduler {
             config.setAccessible(true);
             config.set(settings, chosen);
         }
+        PodAccess.require(settings.config(), System.getenv());
         ClusterPort.require(settings.config());
     }
 }

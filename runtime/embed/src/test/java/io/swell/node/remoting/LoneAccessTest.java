@@ -21,6 +21,7 @@ import io.swell.shared.config.SwellSettings;
 import io.swell.shared.input.BadInput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +101,8 @@ class LoneAccessTest {
         systems.add(lone);
         SSLContext client = trusting(NodeSecret.of(lone).text().split(" ", 2)[1]);
 
-        try (Socket plain = new Socket("127.0.0.1", lone.address().getPort().orElseThrow())) {
+        try (Socket plain = new Socket(
+                InetAddress.getLoopbackAddress(), lone.address().getPort().orElseThrow())) {
             plain.setSoTimeout(60_000);
             plain.getOutputStream().write("AKKA and more".getBytes(StandardCharsets.US_ASCII));
             assertThat(plain.getInputStream().readAllBytes())

@@ -150,6 +150,8 @@ class KubernetesIT {
                                         "-Dswell.replica-host.resources.cpu=2",
                                         "-Dswell.replica-host.resources.memory=1300MiB",
                                         "-Dswell.cluster.state-folder=" + volume(number),
+                                        "-Dakka.remote.artery.ssl.rotating-keys-engine.secret-mount-point="
+                                                + folder.resolve("api"),
                                         "-Dswell.http.host=" + address,
                                         "-Dswell.http.token-file=" + folder.resolve("callers"),
                                         "-Dswell.management.host=" + address,
