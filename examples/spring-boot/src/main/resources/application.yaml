@@ -7,10 +7,6 @@ swell:
 
   deployments.counter.autoscaling: { max-replicas: 4, slo.wait: 1m }
 
-  spring:
-    propagate.user: true
-    calls-in-transactions: refuse
-
 spring:
   datasource: { url: "jdbc:postgresql://localhost/words", username: words }
   sql.init.mode: always

@@ -8,4 +8,3 @@ logging.level.io.swell.spring: info
 akka.cluster.failure-detector.acceptable-heartbeat-pause: 1h
 swell:
   handle.request-timeout: 2m
-  spring.propagate.user: true

@@ -42,10 +42,11 @@ class DocumentsTest {
 
     @Test
     @Transactional
-    void aCallWithinATransactionIsRefused() {
-        assertThatThrownBy(() -> documents.add("tester", "one"))
+    @WithMockUser(roles = "EDITOR")
+    void aQueryOutsideTheCallersTransactionIsRefused() {
+        assertThatThrownBy(reports::ofCurrentUser)
                 .isInstanceOf(IllegalTransactionStateException.class)
-                .hasMessageContaining("word-count.count");
+                .hasMessageContaining("reports.ofCurrentUser");
     }
 
     /** Replicas and workers commit their own transactions, so a rollback of the test would not clean up. */

@@ -38,4 +38,11 @@ public @interface SwellDeployment {
      * {@code swell.deployment-defaults}, which has 5. The deployment's own {@code max-ongoing-requests} takes precedence.
      */
     int maxOngoingRequests() default 0;
+
+    /**
+     * Whether the bean's {@code @Scheduled} methods, runners and event listeners are meant to run in each replica, for example to fill its
+     * cache. For a Kafka listener, whether its callback for assigned partitions may run at each change of the number of replicas. If false,
+     * an application with such a callback does not start.
+     */
+    boolean perReplicaCallbacks() default false;
 }

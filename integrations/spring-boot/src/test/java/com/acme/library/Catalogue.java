@@ -20,6 +20,6 @@ public interface Catalogue {
 
     Slice<Entry> sliceBy(String author, Pageable wanted);
 
-    /** Has an entity on purpose. */
-    void register(Author author);
+    /** Commits whatever becomes of its caller's transaction. */
+    void addAnyway(Entry entry);
 }

@@ -9,6 +9,8 @@ public interface Desk {
 
     record Closing(String reason) {}
 
+    record Lent(String title) {}
+
     /** Its thread cannot be sent. */
     @SuppressWarnings("serial")
     final class Attached extends RuntimeException {
@@ -32,6 +34,15 @@ public interface Desk {
     String webRequest();
 
     boolean isLoaded();
+
+    /** Asks the database with no transaction of its own. */
+    int countBooks();
+
+    /** Calls the catalogue. */
+    void donate(String title);
+
+    /** Publishes an event for after the commit. */
+    void lend(String title);
 
     int closings();
 

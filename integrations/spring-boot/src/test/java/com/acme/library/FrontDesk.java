@@ -1,5 +1,7 @@
 package com.acme.library;
 
+import static java.util.Objects.requireNonNull;
+
 import io.swell.spring.SwellDeployment;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.HashMap;
@@ -11,9 +13,11 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -22,7 +26,7 @@ import org.springframework.validation.MapBindingResult;
 import org.springframework.web.ErrorResponseException;
 import org.springframework.web.server.ResponseStatusException;
 
-@SwellDeployment(value = "desk", maxOngoingRequests = 3)
+@SwellDeployment(value = "desk", maxOngoingRequests = 3, perReplicaCallbacks = true)
 class FrontDesk implements Desk {
 
     static final class Overdue extends RuntimeException {
@@ -36,14 +40,20 @@ class FrontDesk implements Desk {
     }
 
     private final HttpServletRequest request;
+    private final JdbcTemplate sql;
+    private final Catalogue catalogue;
+    private final ApplicationEventPublisher events;
     private final AtomicInteger closings = new AtomicInteger();
     private final AtomicInteger present = new AtomicInteger();
     private final AtomicInteger mostPresent = new AtomicInteger();
     private final CyclicBarrier three = new CyclicBarrier(3);
     private volatile boolean isLoaded;
 
-    FrontDesk(HttpServletRequest request) {
+    FrontDesk(HttpServletRequest request, JdbcTemplate sql, Catalogue catalogue, ApplicationEventPublisher events) {
         this.request = request;
+        this.sql = sql;
+        this.catalogue = catalogue;
+        this.events = events;
     }
 
     @EventListener(ApplicationReadyEvent.class)
@@ -107,6 +117,21 @@ class FrontDesk implements Desk {
     @Override
     public boolean isLoaded() {
         return isLoaded;
+    }
+
+    @Override
+    public int countBooks() {
+        return requireNonNull(sql.queryForObject("select count(*) from book", Integer.class));
+    }
+
+    @Override
+    public void donate(String title) {
+        catalogue.add(new Catalogue.Entry(title, "Anonymous"));
+    }
+
+    @Override
+    public void lend(String title) {
+        events.publishEvent(new Lent(title));
     }
 
     @Override

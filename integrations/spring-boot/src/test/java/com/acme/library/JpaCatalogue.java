@@ -6,6 +6,7 @@ import org.springframework.data.domain.Page;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.Slice;
 import org.springframework.http.HttpStatus;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.validation.annotation.Validated;
 import org.springframework.web.bind.annotation.ResponseStatus;
@@ -59,8 +60,9 @@ class JpaCatalogue implements Catalogue {
     }
 
     @Override
-    public void register(Author author) {
-        entities.persist(author);
+    @Transactional(propagation = Propagation.REQUIRES_NEW)
+    public void addAnyway(Entry entry) {
+        add(entry);
     }
 
     private static Entry entry(Book book) {

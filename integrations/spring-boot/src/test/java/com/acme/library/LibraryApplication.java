@@ -17,6 +17,7 @@ import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -42,6 +43,9 @@ public class LibraryApplication {
                 User.withUsername("ann").password("{noop}secret").roles("CLERK").build(),
                 User.withUsername("bo").password("{noop}secret").roles("READER").build());
     }
+
+    @TransactionalEventListener
+    void remind(Desk.Lent lent) {}
 
     @RestController
     static class Web {

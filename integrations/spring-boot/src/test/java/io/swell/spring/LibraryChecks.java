@@ -1,10 +1,10 @@
 package io.swell.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.acme.library.Author;
 import com.acme.library.Books;
 import com.acme.library.Catalogue;
 import com.acme.library.Catalogue.Entry;
@@ -18,11 +18,15 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -36,8 +40,11 @@ import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.Slice;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.mapping.PropertyReferenceException;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -232,49 +239,81 @@ abstract class LibraryChecks {
     }
 
     @Test
-    void aCallAfterTheCommitSeesTheChangesAndIsNotWarnedOf(CapturedOutput output) {
-        application()
-                .getBean(TransactionTemplate.class)
-                .executeWithoutResult(status ->
-                        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                            @Override
-                            public void afterCompletion(int outcome) {
-                                desk().isLoaded();
-                            }
-                        }));
-
-        assertThat(output).doesNotContain("desk.isLoaded is called within");
-    }
-
-    @Test
-    void onlyAPlainBeanJoinsTheCallersTransaction(CapturedOutput output) throws IOException {
-        application().getBean(TransactionTemplate.class).executeWithoutResult(status -> {
-            catalogue().add(new Entry("Draft", "Kafka"));
-            catalogue().add(new Entry("Second draft", "Kafka"));
-            status.setRollbackOnly();
+    void aCallAfterTheCommitSeesTheChanges() {
+        int before = desk().countBooks();
+        AtomicInteger after = new AtomicInteger();
+        transaction().executeWithoutResult(status -> {
+            application().getBean(JdbcTemplate.class).update("insert into book (id, title) values (-1, 'Early')");
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int outcome) {
+                    after.set(desk().countBooks());
+                }
+            });
         });
+        assertThat(after).hasValue(before + 1);
+    }
 
-        assertThat(application().getBean(Books.class).findByTitle("Draft").isPresent())
-                .isEqualTo(way != Way.PLAIN);
-        assertNamed(output, "the caller's transaction", "catalogue.add is called within a transaction");
+    private TransactionTemplate transaction() {
+        return new TransactionTemplate(application().getBean(PlatformTransactionManager.class));
+    }
+
+    /** Returns what the call threw. */
+    private @Nullable Throwable rolledBack(Runnable call) {
+        return catchThrowable(() -> transaction().executeWithoutResult(status -> {
+            call.run();
+            status.setRollbackOnly();
+        }));
+    }
+
+    private boolean isStored(String title) {
+        return application().getBean(Books.class).findByTitle(title).isPresent();
     }
 
     @Test
-    void anEntityIsACopyInAnotherProcess(CapturedOutput output) throws IOException {
-        Author author = new Author();
-        catalogue().register(author);
+    void noMethodWorksOutsideTheTransactionThatItWouldHaveJoined() throws IOException {
+        Map<String, Runnable> calls = Map.of(
+                "catalogue.add", () -> catalogue().add(new Entry("Draft", "Kafka")),
+                "desk.countBooks", desk()::countBooks,
+                "catalogue.add is", () -> desk().donate("Draft"),
+                "desk.lend", () -> desk().lend("Draft"));
 
-        assertThat(author.id == null).isEqualTo(way == Way.TWO_PROCESSES);
-        assertNamed(output, "JPA entities as arguments and results", "Catalogue passes JPA entities (Author");
+        calls.forEach((name, call) -> {
+            Throwable refusal = rolledBack(call);
+            assertThat(isStored("Draft")).isFalse();
+            if (way == Way.PLAIN) {
+                assertThat(refusal).isNull();
+            } else {
+                assertThat(refusal)
+                        .isInstanceOf(IllegalTransactionStateException.class)
+                        .hasMessageContainingAll(name, "called within a transaction", "Call it outside");
+            }
+        });
+        assertThatCode(desk()::countBooks)
+                .as("nothing stays on a replica's thread")
+                .doesNotThrowAnyException();
+        assertRow("the caller's transaction");
     }
 
     @Test
-    void eventsStayInTheirProcess(CapturedOutput output) throws IOException {
+    void pureAndIndependentMethodsRunWithinATransaction() {
+        assertThat(rolledBack(desk()::isLoaded)).isNull();
+        assertThat(rolledBack(() -> catalogue().addAnyway(new Entry("Diary", "Kafka"))))
+                .isNull();
+        assertThat(isStored("Diary")).isTrue();
+
+        TransactionTemplate reading = transaction();
+        reading.setReadOnly(true);
+        assertThat(reading.<Entry>execute(status -> catalogue().find("Diary"))).isEqualTo(new Entry("Diary", "Kafka"));
+    }
+
+    @Test
+    void eventsStayInTheirProcess() throws IOException {
         desk().closings(); // waits for the replica
         application().publishEvent(new Desk.Closing("holiday"));
 
         assertThat(desk().closings()).isEqualTo(way == Way.TWO_PROCESSES ? 0 : 1);
-        assertNamed(output, "`@EventListener`, `ApplicationListener`", "FrontDesk.on: @EventListener runs in each");
+        assertRow("`@EventListener`, `ApplicationListener`");
     }
 
     @Test
@@ -287,13 +326,28 @@ abstract class LibraryChecks {
     }
 
     @Test
-    void aPrincipalOfTheApplicationArrivesAsItsName(CapturedOutput output) throws IOException {
+    void aPrincipalOfTheApplicationIsNotSilentlyReplaced() throws IOException {
         SecurityContextHolder.getContext()
-                .setAuthentication(new TestingAuthenticationToken(new Member("cy"), "secret", "ROLE_READER"));
+                .setAuthentication(new TestingAuthenticationToken(new Member("cy"), "secret", "ROLE_CLERK"));
 
-        assertThat(desk().principalClass()).isEqualTo(way == Way.PLAIN ? "Member" : "String");
-        assertThat(desk().context()).endsWith(way == Way.PLAIN ? " secret" : " null");
-        assertNamed(output, "the authenticated user", "only the name and authorities of the user, not its Member");
+        assertThat(desk().forClerks()).isEqualTo("allowed");
+        assertThat(desk().context()).endsWith("Member[name=cy][ROLE_CLERK] " + (way == Way.PLAIN ? "secret" : "null"));
+        if (way == Way.PLAIN) {
+            assertThat(desk().principalClass()).isEqualTo("Member");
+        } else {
+            assertThatThrownBy(desk()::principalClass).hasMessageContaining("Call getName()");
+        }
+        assertRow("the authenticated user");
+    }
+
+    @Test
+    void tooManyAuthoritiesFailOnlyTheMethodsThatReadThem() {
+        String[] roles = IntStream.range(0, 1_000).mapToObj(i -> "ROLE_" + i).toArray(String[]::new);
+        SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("di", "secret", roles));
+
+ assertThat(desk().isLoaded()).isTrue();
+        assertThatThrownBy(desk()::forClerks)
+                .hasStackTraceContaining(way == Way.PLAIN ? "Access Denied" : "too many authorities");
     }
 
     @Test

@@ -137,7 +137,7 @@ class OrdinaryBeansTest {
         }
     }
 
-    @SwellDeployment("prices")
+    @SwellDeployment(value = "prices", perReplicaCallbacks = true)
     @Validated
     abstract static class RememberedPrices
             implements Prices,

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -33,14 +34,17 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Scope;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
 import org.springframework.data.domain.Page;
+import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.bind.annotation.RestController;
+import reactor.core.publisher.Flux;
 
 /** What the start says about beans that are broken, or that use what a deployment does differently. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -169,12 +173,17 @@ class StartChecksTest {
         void find(String title);
 
         Runnable reminder();
+
+        void add(Book book);
+
+        Book save(Book book);
     }
 
     @SwellDeployment("shelf")
     @RestController
     @Scope("request")
-    abstract static class UnchangedShelf implements Shelf, Ordered, HealthIndicator {
+    @Transactional
+    abstract static class UnchangedShelf implements Shelf, Ordered, HealthIndicator, CommandLineRunner {
         @Override
         @PreAuthorize("hasRole('CLERK')")
         @Transactional(propagation = Propagation.MANDATORY)
@@ -183,6 +192,12 @@ class StartChecksTest {
         @Scheduled(fixedDelay = 1_000)
         @Async
         abstract void dust();
+
+        @EventListener
+        abstract void on(Loan loan);
+
+        @KafkaListener(topics = "returns")
+        abstract void takeBack(String title);
     }
 
     public interface Remote {
@@ -194,8 +209,8 @@ class StartChecksTest {
 
     @Transactional
     record Lending(Shelf shelf) {
-        void lendAll(List<Long> ids) {
-            ids.forEach(id -> lendOne(id));
+        Flux<Long> lendAll(Flux<Long> ids) {
+            return ids.doOnNext(id -> lendOne(id));
         }
 
         private void lendOne(long id) {
@@ -203,35 +218,84 @@ class StartChecksTest {
         }
 
         @Transactional(propagation = Propagation.NOT_SUPPORTED)
-        void browse() {
-            shelf.authors();
+        Flux<Author> browse() {
+            return Flux.fromIterable(shelf.authors());
         }
 
-        void close() {}
+        void close() {
+            shelf.authors();
+        }
     }
 
     @Test
     void theFirstStartNamesAllThatMustChangeOnceEach(CapturedOutput output) {
         assertThatThrownBy(() -> Applications.small(Reader.class, Lending.class, UnchangedShelf.class)
-                .run());
+                .run("--swell.spring.propagate.user=false"));
 
+        String[] parts = output.getOut().split("APPLICATION FAILED TO START", 2);
         assertThat(List.of(
                         "Reader(shelf) injects the class UnchangedShelf",
-                        "Leave UnchangedShelf a @Service",
-                        "returns values. deployment=shelf",
-                        "Shelf cannot join the transaction of Lending.lendAll;",
-                        "Shelf passes JPA entities (Author, Book) in authors, lend.",
+                        "Shelf.authors, Shelf.lend, Shelf.save: returns a detached JPA entity",
+                        "UnchangedShelf.lend: @PreAuthorize sees no user",
+                        "UnchangedShelf.lend: @Transactional(MANDATORY) fails each call"))
+                .allSatisfy(text -> assertThat(parts[0]).containsOnlyOnce(text));
+        assertThat(List.of(
+                        "UnchangedShelf would give wrong results as a deployment. deployment=shelf",
+                        " Lending.lendAll: calls Shelf within a reactive transaction",
+                        " Shelf.add: takes a JPA entity",
                         "UnchangedShelf: @RestController has no effect",
                         "UnchangedShelf: the scope request has no effect",
                         "UnchangedShelf: Ordered does not order the client",
                         "UnchangedShelf: HealthIndicator has no effect",
-                        "UnchangedShelf.lend: @PreAuthorize sees no user",
-                        "UnchangedShelf.lend: @Transactional(MANDATORY) fails each call",
+                        "UnchangedShelf: CommandLineRunner runs for each replica",
                         "UnchangedShelf.dust: @Scheduled runs in each replica",
-                        "UnchangedShelf.dust: @Async runs on Spring's executor"))
-                .allSatisfy(text -> assertThat(output.getOut()).containsOnlyOnce(text));
-        String report = output.getOut().substring(output.getOut().indexOf("APPLICATION FAILED TO START"));
-        assertThat(List.of("Shelf.find is overloaded", "Shelf.reminder: result", "Remote.worker: result"))
-                .allSatisfy(text -> assertThat(report).containsOnlyOnce(text));
+                        "UnchangedShelf.dust: @Async lets the call end",
+                        "UnchangedShelf.on: @EventListener runs in each replica",
+                        "UnchangedShelf.takeBack: @KafkaListener starts a consumer for each replica",
+                        "Shelf.find is overloaded",
+                        "Shelf.reminder: result",
+                        "Remote.worker: result"))
+                .allSatisfy(text -> assertThat(parts[1]).containsOnlyOnce(text));
+        assertThat(parts[1]).doesNotContain("Lending.browse", "Lending.close");
+    }
+
+    static class Ticking implements Greeter {
+        @Scheduled(fixedDelay = 1_000)
+        void tick() {}
+
+        @Override
+        public String greet(String name) {
+            return "tick";
+        }
+    }
+
+    static class BehindAnInterface {
+        @Bean
+        @SwellDeployment("hidden")
+        Greeter hidden() {
+            return new Ticking();
+        }
+    }
+
+    @Test
+    void aScheduleIsRefusedAtTheStartOrElseWhenItsClassIsKnown() {
+        assertThatThrownBy(() -> Applications.small(Declared.class).run())
+                .hasStackTraceContaining("Ticking.tick: @Scheduled runs in each replica");
+
+        try (ConfigurableApplicationContext context =
+                Applications.small(BehindAnInterface.class).run()) {
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(
+                                    context.getBean(Swell.class).condition().whyNotReady())
+                            .hasValueSatisfying(why -> assertThat(why).contains("Ticking would give wrong results")));
+        }
+    }
+
+    static class Declared {
+        @Bean
+        @SwellDeployment("declared")
+        Ticking declared() {
+            return new Ticking();
+        }
     }
 }

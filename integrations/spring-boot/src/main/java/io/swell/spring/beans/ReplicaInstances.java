@@ -10,8 +10,10 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -53,6 +55,8 @@ public final class ReplicaInstances {
     /** For each instance, the steps that undo its creation, in the order in which they were added. */
     private final Map<Object, List<Runnable>> living = Collections.synchronizedMap(new IdentityHashMap<>());
 
+    private final Map<String, Class<?>> classes = new ConcurrentHashMap<>();
+
     /** Call it before the node starts, when no real client can exist. */
     public ReplicaInstances(
             DefaultListableBeanFactory beans,
@@ -84,6 +88,11 @@ public final class ReplicaInstances {
         return !hasStarted.isDone();
     }
 
+    /** The class of the deployment's instances, once one exists. A {@code @Bean} method may declare only their interface. */
+    public Optional<Class<?>> classOf(String deployment) {
+        return Optional.ofNullable(classes.get(deployment));
+    }
+
     /** Waits until the context has started. */
     Object create(DeploymentBean bean, ReplicaContext replica) {
         if (!hasStarted.join()) {
@@ -94,6 +103,7 @@ public final class ReplicaInstances {
         List<Runnable> undo = new ArrayList<>();
         try {
             Object instance = ReplicaScope.within(replica, undo, () -> instantiate(bean));
+            classes.put(bean.deployment(), AopProxyUtils.ultimateTargetClass(instance));
             start(bean, instance, undo);
             living.put(instance, undo);
             observer.created(bean);

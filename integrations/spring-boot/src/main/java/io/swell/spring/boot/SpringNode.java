@@ -2,7 +2,6 @@ package io.swell.spring.boot;
 
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigObject;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.swell.NodeBuilder;
@@ -30,6 +29,7 @@ import io.swell.spring.settings.NodeSettings;
 import io.swell.spring.settings.SpringSettings;
 import io.swell.spring.settings.SpringSettings.NodeStart;
 import io.swell.spring.values.SpringValues;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -109,12 +109,14 @@ final class SpringNode
         this.deploymentNames = Stream.concat(
                         deployments.all().stream().map(DeploymentBean::deployment), listeners.deployments().stream())
                 .toList();
+
+        List<String> refusals = new ArrayList<>();
         try {
             if (WebStarter.isPresent()) {
                 refuseAllButServers(settings.get(), deployments.calledServices(), system.isPresent());
             }
             SpringSettings own = SpringSettings.of(settings.get());
-            this.interceptors = new ApplicationInterceptors(beans, own, deployments.all(), instances::isWaiting);
+            this.interceptors = new ApplicationInterceptors(context, own, deployments.all(), instances);
             this.checks = new StartChecks(
                     beans,
                     settings,
@@ -122,7 +124,7 @@ final class SpringNode
                     deployments.all().stream()
                             .filter(bean -> !instances.isMocked(bean))
                             .toList());
-            checks.beforeNode(deployments.calledServices());
+            refusals.addAll(checks.beforeNode());
             this.node = system.map(given -> ProgramSystem.node(given, settings))
                     .orElseGet(() -> Swell.node(settings.given()));
             deployments.all().forEach(deployment -> deployment.addTo(node, instances));
@@ -144,20 +146,25 @@ final class SpringNode
             beans.getBeanProvider(NodeCustomizer.class)
                     .orderedStream()
                     .forEach(customizer -> customizer.customize(node));
-            this.hasPools =
-                    settings.get().getValue("swell.node-pools") instanceof ConfigObject pools && !pools.isEmpty();
+            this.hasPools = settings.hasPools();
             boolean isNeeded = system.isPresent()
                     || !deploymentNames.isEmpty()
                     || !deployments.calledServices().isEmpty()
                     || NodeNeed.exists(context, settings.get());
             this.when = own.startNode();
             this.prepared = isNeeded && when != NodeStart.FIRST ? node.prepare() : Optional.empty();
-            if (isNeeded && prepared.isEmpty()) {
+            // The node's start names what else must change, but a refused application must not launch nodes.
+            if (isNeeded && prepared.isEmpty() && (refusals.isEmpty() || !hasPools)) {
                 startNode();
             }
         } catch (RuntimeException e) {
             instances.contextStarted(false);
-            throw new StartRefused(String.valueOf(e.getMessage()), e);
+            refusals.add(String.valueOf(e.getMessage()));
+            throw new StartRefused(String.join("\n", refusals), e);
+        }
+        if (!refusals.isEmpty()) {
+            stop();
+            throw new StartRefused(String.join("\n", refusals));
         }
     }
 

@@ -6,6 +6,7 @@ import io.swell.node.NodeMain;
 import io.swell.spring.beans.DeploymentBean;
 import io.swell.spring.beans.DeploymentBeans;
 import io.swell.spring.beans.InstanceEvents;
+import io.swell.spring.beans.PoolBeans;
 import io.swell.spring.checks.ClassInjections;
 import io.swell.spring.health.ApplicationHealth;
 import io.swell.spring.health.ProbesWithoutNode;
@@ -26,6 +27,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
 
 /** The beans of the starter. {@link DeploymentBeans} adds a client for each service, and {@link ActuatorHealth} the indicators. */
@@ -46,6 +48,11 @@ public class SwellAutoConfiguration {
         @Bean
         static ActuatorHealth swellActuatorHealth() {
             return new ActuatorHealth();
+        }
+
+        @Bean
+        static PoolBeans swellPoolBeans(ConfigurableEnvironment environment) {
+            return new PoolBeans(environment);
         }
 
         @Bean

@@ -6,17 +6,19 @@ import io.swell.handle.OutgoingCall;
 import io.swell.replica.IncomingRequest;
 import io.swell.replica.RequestInterceptor;
 import io.swell.spring.beans.DeploymentBean;
+import io.swell.spring.beans.ReplicaInstances;
 import io.swell.spring.settings.SpringSettings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -34,9 +36,11 @@ public final class ApplicationInterceptors implements CallInterceptor, RequestIn
 
     private static final Logger LOG = LoggerFactory.getLogger(ApplicationInterceptors.class);
 
+    private static final String TRANSACTIONS = "org.springframework.transaction.TransactionDefinition";
+
     private final ConfigurableListableBeanFactory beans;
     private final SpringSettings settings;
-    private final BooleanSupplier isStarting;
+    private final ReplicaInstances instances;
 
     /** It creates the singletons, so it must not wait for a replica. Other callers, as at the HTTP port, may. */
     private final long startingThread = Thread.currentThread().threadId();
@@ -46,20 +50,19 @@ public final class ApplicationInterceptors implements CallInterceptor, RequestIn
 
     private volatile @Nullable Chains chains;
 
-    /**
-     * Create it on the thread that starts the context.
-     *
-     * @param isStarting whether the context is still creating its singletons
-     */
+    /** Create it on the thread that starts the context. */
     public ApplicationInterceptors(
-            ConfigurableListableBeanFactory beans,
+            ConfigurableApplicationContext context,
             SpringSettings settings,
             Collection<DeploymentBean> deployments,
-            BooleanSupplier isStarting) {
-        this.beans = beans;
+            ReplicaInstances instances) {
+        this.beans = context.getBeanFactory();
         this.settings = settings;
-        this.isStarting = isStarting;
+        this.instances = instances;
         deployments.forEach(bean -> notWarned.add(bean.deployment()));
+        if (!deployments.isEmpty() && isPresent(TRANSACTIONS) && context instanceof AbstractApplicationContext own) {
+            context.addApplicationListener(new AbsentTransaction.Events(own));
+        }
     }
 
     /** Call it when all singletons exist. */
@@ -75,8 +78,8 @@ public final class ApplicationInterceptors implements CallInterceptor, RequestIn
 
     private Chains find() {
         Chains found = new Chains(new ArrayList<>(), new ArrayList<>());
-        if (isPresent("org.springframework.transaction.support.TransactionSynchronizationManager")) {
-            found.ofCalls.add(new TransactionGuard(settings.callsInTransactions()));
+        if (isPresent(TRANSACTIONS)) {
+            found.add(new TransactionGuard(settings.callsInTransactions(), beans, instances::classOf));
         }
         // Before observations, so that their ids replace the caller's in the logging context.
         if (settings.propagatesMdc()) {
@@ -85,8 +88,9 @@ public final class ApplicationInterceptors implements CallInterceptor, RequestIn
         if (settings.propagatesLocale()) {
             found.add(new LocalePropagation());
         }
-        if (isPresent("org.springframework.security.core.context.SecurityContextHolder")) {
-            found.add(new UserPropagation(settings.propagatesUser(), beans));
+        if (settings.propagatesUser().orElse(true)
+                && isPresent("org.springframework.security.core.context.SecurityContextHolder")) {
+            found.add(new UserPropagation(settings.propagatesUser().isPresent(), beans));
         }
         if (isPresent("io.micrometer.observation.ObservationRegistry")) {
             beans.getBeanProvider(ObservationRegistry.class).ifUnique(it -> found.add(new CallObservations(it)));
@@ -96,13 +100,13 @@ public final class ApplicationInterceptors implements CallInterceptor, RequestIn
         return found;
     }
 
-    private boolean isPresent(String type) {
+    private static boolean isPresent(String type) {
         return ClassUtils.isPresent(type, ApplicationInterceptors.class.getClassLoader());
     }
 
     @Override
     public void intercept(OutgoingCall call) {
-        if (isStarting.getAsBoolean()
+        if (instances.isWaiting()
                 && Thread.currentThread().threadId() == startingThread
                 && notWarned.remove(call.deployment())) {
             LOG.warn(

@@ -4,14 +4,12 @@ import io.swell.handle.CallInterceptor;
 import io.swell.handle.OutgoingCall;
 import io.swell.replica.IncomingRequest;
 import io.swell.replica.RequestInterceptor;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.authentication.RememberMeAuthenticationToken;
@@ -26,65 +24,64 @@ import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetails;
 
 /**
- * Gives a method the name and authorities of its caller's user, if the application has chosen that. Credentials and details never
+ * Gives a method the name and authorities of its caller's user. Credentials and details never
  * travel. An anonymous or remembered user stays one, so that {@code isAuthenticated()} and its relatives decide as at the caller.
  */
 final class UserPropagation implements CallInterceptor, RequestInterceptor {
 
-    private static final Logger LOG = LoggerFactory.getLogger(UserPropagation.class);
+    /** Marks a user that throws when it is asked for what could not be sent, so that no check decides by a substitute. */
+    public interface Partial {}
 
-    /** Its texts are the kind of authentication, the kind of principal, the name, and the authorities. */
+    private static final String NO_PRINCIPAL =
+            "A deployment gets the name and authorities of its caller's user, but not"
+                    + " a principal with a class of its own. Call getName(), or pass its attributes as arguments. To get a plain"
+                    + " User or String instead, set swell.spring.propagate.user=true";
+    private static final String NO_AUTHORITIES =
+            "The caller's user has too many authorities to send them to a" + " deployment. Check them before the call";
+
+    /** Its texts are the kind of authentication, the kind of principal, what is withheld, the name, and the authorities. */
     private static final String KEY = "spring.user";
 
     private static final String ANONYMOUS = "anonymous";
     private static final String REMEMBERED = "remembered";
     private static final String DETAILS = "details";
 
-    private final boolean isEnabled;
-    private final SecurityContextHolderStrategy holder;
-    private final AtomicBoolean mayWarn;
-    private final AtomicBoolean mayWarnOfPrincipal = new AtomicBoolean(true);
+    /** What the baggage has left beside the logging context and the trace. A user with many authorities must not fail a call that needs none. */
+    private static final int MOST_BYTES = 5_632;
 
-    /** @param choice empty if the application has not chosen */
-    UserPropagation(Optional<Boolean> choice, BeanFactory beans) {
-        this.isEnabled = choice.orElse(false);
-        this.mayWarn = new AtomicBoolean(choice.isEmpty());
+    private static final String PRINCIPAL = "getPrincipal";
+    private static final String AUTHORITIES = "getAuthorities";
+
+    private final boolean replacesPrincipal;
+    private final SecurityContextHolderStrategy holder;
+
+    /** @param replacesPrincipal whether the application accepts a plain principal in place of its own */
+    UserPropagation(boolean replacesPrincipal, BeanFactory beans) {
+        this.replacesPrincipal = replacesPrincipal;
         this.holder = beans.getBeanProvider(SecurityContextHolderStrategy.class)
                 .getIfUnique(SecurityContextHolder::getContextHolderStrategy);
     }
 
     @Override
     public void intercept(OutgoingCall call) {
-        if (!isEnabled && !mayWarn.get()) {
-            return;
-        }
         Authentication user = holder.getContext().getAuthentication();
         if (user == null || !user.isAuthenticated()) {
             call.removeBaggage(KEY);
-        } else if (isEnabled) {
-            warnOfPrincipal(user.getPrincipal());
+        } else if (!(user instanceof Partial)) { // otherwise the call inherits the user of its request
             call.putBaggage(KEY, encode(user));
-        } else if (!(user instanceof AnonymousAuthenticationToken) && mayWarn.getAndSet(false)) {
-            LOG.warn(
-                    "The caller's user does not reach the replica; set swell.spring.propagate.user to true, or to false if no"
-                            + " deployment needs it. deployment={} method={}",
-                    call.deployment(),
-                    call.method());
         }
     }
 
-    private void warnOfPrincipal(@Nullable Object principal) {
-        if (principal != null
-                && !(principal instanceof String)
-                && principal.getClass() != User.class
-                && mayWarnOfPrincipal.getAndSet(false)) {
-            LOG.warn(
-                    "Replicas get only the name and authorities of the user, not its {}; pass other attributes as arguments.",
-                    principal.getClass().getSimpleName());
-        }
+    private String encode(Authentication user) {
+        Object principal = user.getPrincipal();
+        boolean isPlain = principal == null || principal instanceof String || principal.getClass() == User.class;
+        String withheld = isPlain || replacesPrincipal ? "" : PRINCIPAL;
+        String whole = encode(user, withheld, user.getAuthorities());
+        return whole.length() <= MOST_BYTES ? whole : encode(user, withheld + " " + AUTHORITIES, List.of());
     }
 
-    private static String encode(Authentication user) {
+    private static String encode(
+            Authentication user, String withheld, Collection<? extends GrantedAuthority> authorities) {
         String kind = user instanceof AnonymousAuthenticationToken
                 ? ANONYMOUS
                 : user instanceof RememberMeAuthenticationToken ? REMEMBERED : "full";
@@ -92,16 +89,15 @@ final class UserPropagation implements CallInterceptor, RequestInterceptor {
                 Stream.of(
                         kind,
                         user.getPrincipal() instanceof UserDetails ? DETAILS : "name",
+                        withheld,
                         Objects.requireNonNullElse(user.getName(), "")),
-                user.getAuthorities().stream()
-                        .map(GrantedAuthority::getAuthority)
-                        .filter(Objects::nonNull)));
+                authorities.stream().map(GrantedAuthority::getAuthority).filter(Objects::nonNull)));
     }
 
     @Override
     public void intercept(IncomingRequest request) throws Exception {
         String text = request.baggage().get(KEY);
-        if (!isEnabled || text == null) {
+        if (text == null) {
             return;
         }
         Authentication user = decode(BaggageText.split(text));
@@ -115,13 +111,29 @@ final class UserPropagation implements CallInterceptor, RequestInterceptor {
     }
 
     private static Authentication decode(List<String> texts) {
-        String name = texts.get(2);
-        List<GrantedAuthority> authorities = AuthorityUtils.createAuthorityList(texts.subList(3, texts.size()));
+        String name = texts.get(3);
+        List<GrantedAuthority> authorities = AuthorityUtils.createAuthorityList(texts.subList(4, texts.size()));
         Object principal = texts.get(1).equals(DETAILS) ? new User(name, "", authorities) : name;
-        return switch (texts.getFirst()) {
+        Authentication user = switch (texts.getFirst()) {
             case ANONYMOUS -> new AnonymousAuthenticationToken(KEY, principal, authorities);
             case REMEMBERED -> new RememberMeAuthenticationToken(KEY, principal, authorities);
             default -> UsernamePasswordAuthenticationToken.authenticated(principal, null, authorities);
         };
+        return texts.get(2).isEmpty() ? user : without(List.of(texts.get(2).split(" ", -1)), user);
+    }
+
+    /** The proxy keeps the class, by which Spring Security tells anonymous and remembered users. */
+    private static Authentication without(List<String> getters, Authentication user) {
+        ProxyFactory proxy = new ProxyFactory(user);
+        proxy.setProxyTargetClass(true);
+        proxy.addInterface(Partial.class);
+        proxy.addAdvice((MethodInterceptor) call -> {
+            String getter = call.getMethod().getName();
+            if (getters.contains(getter)) {
+                throw new IllegalStateException(getter.equals(PRINCIPAL) ? NO_PRINCIPAL : NO_AUTHORITIES);
+            }
+            return call.proceed();
+        });
+        return (Authentication) proxy.getProxy(Partial.class.getClassLoader());
     }
 }

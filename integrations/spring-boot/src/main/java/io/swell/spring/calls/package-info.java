@@ -1,4 +1,4 @@
-/** Internal. Interceptors that carry the caller's context to a replica, and warn of what cannot be carried. */
+/** Internal. Interceptors that carry the caller's context to a replica, and refuse what cannot be carried. */
 @NullMarked
 package io.swell.spring.calls;
 

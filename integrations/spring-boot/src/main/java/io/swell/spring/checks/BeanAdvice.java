@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The one message about a bean: first what to do, and then a line for each kind of finding. */
+/** A message about a bean: first what to do, and then a line for each kind of finding. */
 final class BeanAdvice {
 
     private static final int MOST_NAMED = 4;
@@ -18,11 +18,10 @@ final class BeanAdvice {
     /**
      * Empty if nothing was found.
      *
-     * @param obstacles what ties the bean to the transactions of its callers
      * @param differences each as a place, a colon, and what differs there
      */
-    static Optional<String> of(String bean, String deployment, List<String> obstacles, List<String> differences) {
-        List<String> lines = new ArrayList<>(obstacles);
+    static Optional<String> of(String advice, String deployment, Collection<String> differences) {
+        List<String> lines = new ArrayList<>();
         Map<String, List<String>> places = new LinkedHashMap<>();
         for (String difference : differences) {
             int colon = Math.max(0, difference.indexOf(": "));
@@ -30,9 +29,7 @@ final class BeanAdvice {
                     .add(difference.substring(0, colon));
         }
         places.forEach((what, where) -> lines.add(some(where) + what));
-        String advice = obstacles.isEmpty()
-                ? "Check " + bean + ": it uses features that work differently in a deployment"
-                : "Leave " + bean + " a @Service, and make a deployment only of work that takes and returns values";
+
         return lines.isEmpty()
                 ? Optional.empty()
                 : Optional.of(advice + ". deployment=" + deployment

@@ -5,8 +5,8 @@ import io.swell.spring.beans.InjectionPoints;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,16 +36,18 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds the features of Spring that a bean uses and that behave differently in a deployment, each as a sentence with the cure.
+ * Finds the features of Spring that a bean uses and that behave differently in a deployment, each as a sentence with the cure. It
+ * refuses those that would give a wrong result, and warns of those that fail a call by themselves.
  * docs/integrate/spring.md has a row for each. Optional libraries are recognized by name.
  */
 final class BeanDifferences {
 
     private static final String MOVE = "move it to a plain bean that calls the deployment";
 
+    private static final String ONCE =
+            "; if it must run once, " + MOVE + "; otherwise set @SwellDeployment(perReplicaCallbacks = true)";
     private static final String EACH_REPLICA =
-            "runs in each replica of the process that publishes the event, and not at all if it has none; if it must run once, "
-                    + MOVE;
+            "runs in each replica of the process that publishes the event, and not at all if it has none";
 
     /** Spring calls these for a replica's instance as for a singleton. */
     private static final List<Class<?>> SUPPORTED = List.of(
@@ -71,73 +73,91 @@ final class BeanDifferences {
             "jakarta\\.servlet\\.(http\\.)?(Http)?(ServletRequest|ServletResponse|Session)|org\\.springframework\\.web\\..*WebRequest");
 
     private final DeploymentBean bean;
+    private final Class<?> type;
     private final ConfigurableListableBeanFactory beans;
     private final boolean propagatesUser;
-    private final List<String> found = new ArrayList<>();
+    private final Set<String> refusals = new LinkedHashSet<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
 
-    private BeanDifferences(DeploymentBean bean, ConfigurableListableBeanFactory beans, boolean propagatesUser) {
+    /** @param type the class of the bean's instances, as far as it is known */
+    BeanDifferences(DeploymentBean bean, Class<?> type, ConfigurableListableBeanFactory beans, boolean propagatesUser) {
         this.bean = bean;
+        this.type = type;
         this.beans = beans;
         this.propagatesUser = propagatesUser;
+        checkClass();
+        checkInterfaces();
+        Stream.of(ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS))
+                .sorted(Comparator.comparing(Method::getName))
+                .forEach(this::checkMethod);
+        InjectionPoints.of(bean.template(), beans).forEach(this::checkInjection);
     }
 
-    static List<String> of(DeploymentBean bean, ConfigurableListableBeanFactory beans, boolean propagatesUser) {
-        BeanDifferences search = new BeanDifferences(bean, beans, propagatesUser);
-        search.checkClass();
-        search.checkInterfaces();
-        Stream.of(ReflectionUtils.getUniqueDeclaredMethods(bean.type(), ReflectionUtils.USER_DECLARED_METHODS))
-                .sorted(Comparator.comparing(Method::getName))
-                .forEach(search::checkMethod);
-        InjectionPoints.of(bean.template(), beans).forEach(search::checkInjection);
-        return search.found.stream().distinct().toList();
+    Set<String> refusals() {
+        return refusals;
+    }
+
+    Set<String> warnings() {
+        return warnings;
+    }
+
+    private void refuseCallback(String difference) {
+        if (!bean.annotation().perReplicaCallbacks()) {
+            refusals.add(difference + ONCE);
+        }
     }
 
     private void checkClass() {
-        String name = bean.type().getSimpleName();
-        checkAdvice(name, bean.type());
-        namesOn(bean.type(), EXPORTED)
-                .forEach(it -> found.add(name + ": @" + it + " has no effect on a deployment; " + MOVE));
+        String name = type.getSimpleName();
+        checkAdvice(name, type);
+        namesOn(type, EXPORTED)
+                .forEach(it -> refusals.add(name + ": @" + it + " has no effect on a deployment; " + MOVE));
         MergedAnnotation<Scope> scope = MergedAnnotations.from(bean.source()).get(Scope.class);
         if (scope.isPresent() && !Set.of("", "singleton", "prototype").contains(scope.getString("value"))) {
-            found.add(name + ": the scope " + scope.getString("value")
+            refusals.add(name + ": the scope " + scope.getString("value")
                     + " has no effect, since each replica has one instance; remove it");
         }
-        if (annotationsOf(bean.type()).isPresent("jakarta.annotation.Priority")) {
-            found.add(name + ": @Priority orders the client, but does not choose it among several beans; use @Primary");
+        if (annotationsOf(type).isPresent("jakarta.annotation.Priority")) {
+            warnings.add(
+                    name + ": @Priority orders the client, but does not choose it among several beans; use @Primary");
         }
     }
 
     private void checkInterfaces() {
-        for (Class<?> type : ClassUtils.getAllInterfacesForClassAsSet(bean.type())) {
-            String name = bean.type().getSimpleName() + ": " + type.getSimpleName();
-            if (ApplicationListener.class.isAssignableFrom(type)) {
-                found.add(name + " " + EACH_REPLICA);
-            } else if (type == ApplicationRunner.class || type == CommandLineRunner.class) {
-                found.add(name + " runs for each replica that starts; if it must run once, " + MOVE);
-            } else if (Ordered.class.isAssignableFrom(type)) {
-                found.add(name + " does not order the client; use @Order");
-            } else if (COLLECTED_BY_TYPE.matcher(type.getName()).matches()
-                    && SUPPORTED.stream().noneMatch(it -> it.isAssignableFrom(type))
-                    && bean.service().filter(type::isAssignableFrom).isEmpty()) {
-                found.add(name + " has no effect, since other beans see only the client; " + MOVE);
+        for (Class<?> role : ClassUtils.getAllInterfacesForClassAsSet(type)) {
+            String name = type.getSimpleName() + ": " + role.getSimpleName();
+            if (ApplicationListener.class.isAssignableFrom(role)) {
+                refuseCallback(name + " " + EACH_REPLICA);
+            } else if (role == ApplicationRunner.class || role == CommandLineRunner.class) {
+                refuseCallback(name + " runs for each replica that starts");
+            } else if (Ordered.class.isAssignableFrom(role)) {
+                refusals.add(name + " does not order the client; use @Order");
+            } else if (COLLECTED_BY_TYPE.matcher(role.getName()).matches()
+                    && role.getMethods().length > 0
+                    && SUPPORTED.stream().noneMatch(it -> it.isAssignableFrom(role))
+                    && bean.service().filter(role::isAssignableFrom).isEmpty()) {
+                refusals.add(name + " has no effect, since other beans see only the client; " + MOVE);
             }
         }
     }
 
     private void checkMethod(Method method) {
-        String name = bean.type().getSimpleName() + "." + method.getName();
+        String name = type.getSimpleName() + "." + method.getName();
         MergedAnnotations annotations = annotationsOf(method);
         checkAdvice(name, method);
         if (annotations.isPresent(Scheduled.class)) {
-            found.add(name
-                    + ": @Scheduled runs in each replica, and not at all while there is none; if it must run once, "
-                    + MOVE);
+            refuseCallback(name + ": @Scheduled runs in each replica, and not at all while there is none");
         }
         if (annotations.isPresent(EventListener.class)) {
-            found.add(name + ": @EventListener "
+            refuseCallback(name + ": @EventListener "
                     + (isOfLifecycle(method, annotations.get(EventListener.class))
-                            ? "runs for each replica; if it must run once, " + MOVE
+                            ? "runs for each replica"
                             : EACH_REPLICA));
+        } else if (method.getReturnType() == void.class
+                && (annotations.isPresent(Async.class)
+                        || annotationsOf(method.getDeclaringClass()).isPresent(Async.class))) {
+            refusals.add(name + ": @Async lets the call end before its work, so the replica may stop under it; remove"
+                    + " @Async, and return a CompletableFuture");
         }
     }
 
@@ -148,26 +168,21 @@ final class BeanDifferences {
 
     /** The annotations that may stand on a class or a method. */
     private void checkAdvice(String name, AnnotatedElement element) {
-        namesOn(element, MESSAGE_LISTENER)
-                .forEach(it -> found.add(name + ": @" + it
+        messageListenersOn(element)
+                .forEach(it -> refusals.add(name + ": @" + it
                         + " starts a consumer for each replica, which does not stop with it; " + MOVE
                         + ", and put @SwellDeployment on the method to scale it"));
         if (!propagatesUser) {
             namesOn(element, NEEDS_USER)
-                    .forEach(it -> found.add(name + ": @" + it
-                            + " sees no user, so it refuses all calls; set swell.spring.propagate.user=true"));
+                    .forEach(it -> warnings.add(name + ": @" + it
+                            + " sees no user, so it refuses all calls; remove swell.spring.propagate.user=false"));
         }
         MergedAnnotations annotations = annotationsOf(element);
         if (isMandatory(annotations.get("org.springframework.transaction.annotation.Transactional"), "propagation")
                 || isMandatory(annotations.get("jakarta.transaction.Transactional"), "value")) {
-            found.add(name
+            warnings.add(name
                     + ": @Transactional(MANDATORY) fails each call, since the caller's transaction does not travel;"
                     + " use REQUIRED, or keep it a plain bean");
-        }
-        if (annotations.isPresent(Async.class) && !annotations.isPresent(EventListener.class)) {
-            found.add(name
-                    + ": @Async runs on Spring's executor, without the caller's context, and work that returns void"
-                    + " neither counts as load nor delays a shutdown; remove it and return a CompletableFuture");
         }
     }
 
@@ -181,16 +196,16 @@ final class BeanDifferences {
     }
 
     private void checkInjection(DependencyDescriptor point) {
-        Class<?> type = InjectionPoints.typeOf(point).toClass();
-        if (OF_WEB_REQUEST.matcher(type.getName()).matches() || isScopedToWebRequest(type)) {
-            found.add(InjectionPoints.nameOf(point) + ": " + type.getSimpleName()
+        Class<?> injected = InjectionPoints.typeOf(point).toClass();
+        if (OF_WEB_REQUEST.matcher(injected.getName()).matches() || isScopedToWebRequest(injected)) {
+            warnings.add(InjectionPoints.nameOf(point) + ": " + injected.getSimpleName()
                     + " belongs to the web request, which does not travel; pass its values as arguments");
         }
     }
 
-    private boolean isScopedToWebRequest(Class<?> type) {
-        return type != Object.class
-                && Stream.of(beans.getBeanNamesForType(type, true, false))
+    private boolean isScopedToWebRequest(Class<?> injected) {
+        return injected != Object.class
+                && Stream.of(beans.getBeanNamesForType(injected, true, false))
                         .flatMap(name -> Stream.of(name, ScopedProxyUtils.getTargetBeanName(name)))
                         .filter(beans::containsBeanDefinition)
                         .map(name -> beans.getBeanDefinition(name).getScope())
@@ -199,6 +214,10 @@ final class BeanDifferences {
 
     private static MergedAnnotations annotationsOf(AnnotatedElement element) {
         return MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY);
+    }
+
+    static Set<String> messageListenersOn(AnnotatedElement element) {
+        return namesOn(element, MESSAGE_LISTENER);
     }
 
     private static Set<String> namesOn(AnnotatedElement element, Pattern wanted) {

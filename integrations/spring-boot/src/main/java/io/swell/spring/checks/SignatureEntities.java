@@ -1,19 +1,29 @@
 package io.swell.spring.checks;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Finds the JPA entities in the arguments and results of a service, also within collections, pages and records. */
 final class SignatureEntities {
+
+    private static final Set<String> STORES = Set.of(
+            "jakarta.persistence.EntityManager",
+            "jakarta.persistence.EntityManagerFactory",
+            "org.springframework.data.repository.Repository");
 
     private final Set<Type> visited = new HashSet<>();
     private final Set<Class<?>> classes = new HashSet<>();
@@ -21,28 +31,64 @@ final class SignatureEntities {
 
     private SignatureEntities() {}
 
-    /** One sentence about all methods; empty if none has an entity. */
-    static Optional<String> of(Class<?> service) {
-        Set<String> methods = new TreeSet<>();
-        Set<String> all = new TreeSet<>();
-        for (Method method : service.getMethods()) {
-            Set<String> entities = Modifier.isStatic(method.getModifiers()) ? Set.of() : entitiesOf(service, method);
-            if (!entities.isEmpty()) {
-                methods.add(method.getName());
-                all.addAll(entities);
-            }
-        }
-        return methods.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        service.getSimpleName() + " passes JPA entities (" + BeanAdvice.some(all) + ") in "
-                                + BeanAdvice.some(methods)
-                                + ". Another node gets a detached copy, so lazy relations fail, and changes and generated ids are lost; use records");
+    /**
+     * The methods whose caller would miss what JPA writes into an argument, such as its id, each as a sentence with the cure.
+     *
+     * @param type the bean's class
+     * @param injected the types of what it injects
+     */
+    static List<String> lostChanges(Class<?> service, Class<?> type, List<Class<?>> injected) {
+        boolean hasStore = injected.stream().anyMatch(SignatureEntities::isStore);
+        return methodsOf(service)
+                .filter(method -> hasStore || isTransactional(method, type))
+                .filter(method -> !ofResult(service, method).containsAll(ofArguments(service, method)))
+                .map(method -> nameOf(service, method)
+                        + ": takes a JPA entity that it may save, but a caller on another node would not see its id or"
+                        + " other changes; take a record, or return the entity")
+                .toList();
     }
 
-    private static Set<String> entitiesOf(Class<?> service, Method method) {
+    /** The methods that return an entity, each as a sentence with the cure. */
+    static List<String> detachedResults(Class<?> service) {
+        return methodsOf(service)
+                .filter(method -> !ofResult(service, method).isEmpty())
+                .map(method -> nameOf(service, method)
+                        + ": returns a detached JPA entity, whose lazy relations cannot be loaded; use records")
+                .toList();
+    }
+
+    private static Stream<Method> methodsOf(Class<?> service) {
+        return Stream.of(service.getMethods())
+                .filter(method -> !Modifier.isStatic(method.getModifiers()))
+                .sorted(Comparator.comparing(Method::getName));
+    }
+
+    private static String nameOf(Class<?> service, Method method) {
+        return service.getSimpleName() + "." + method.getName();
+    }
+
+    private static boolean isStore(Class<?> type) {
+        return STORES.contains(type.getName())
+                || Stream.of(type.getInterfaces()).anyMatch(SignatureEntities::isStore);
+    }
+
+    private static boolean isTransactional(Method method, Class<?> type) {
+        return Stream.<AnnotatedElement>of(ClassUtils.getMostSpecificMethod(method, type), type)
+                .flatMap(element -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).stream())
+                .filter(annotation -> annotation.getType().getSimpleName().equals("Transactional"))
+                .findFirst()
+                .filter(annotation -> !annotation.getValue("readOnly").equals(Optional.of(true)))
+                .isPresent();
+    }
+
+    private static Set<String> ofResult(Class<?> service, Method method) {
         SignatureEntities search = new SignatureEntities();
         search.visit(ResolvableType.forMethodReturnType(method, service));
+        return search.entities;
+    }
+
+    private static Set<String> ofArguments(Class<?> service, Method method) {
+        SignatureEntities search = new SignatureEntities();
         for (int i = 0; i < method.getParameterCount(); i++) {
             search.visit(ResolvableType.forMethodParameter(method, i, service));
         }

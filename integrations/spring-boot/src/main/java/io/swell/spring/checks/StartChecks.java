@@ -4,20 +4,20 @@ import io.swell.Swell;
 import io.swell.node.NodeMain;
 import io.swell.shared.config.DeploymentConfig;
 import io.swell.spring.beans.DeploymentBean;
+import io.swell.spring.beans.InjectionPoints;
 import io.swell.spring.beans.StartRefused;
 import io.swell.spring.settings.NodeSettings;
 import io.swell.spring.settings.SpringSettings;
 import io.swell.spring.settings.SpringSettings.InTransaction;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
@@ -30,29 +30,73 @@ public record StartChecks(
 
     private static final Logger LOG = LoggerFactory.getLogger(StartChecks.class);
 
-    /** The node may refuse to start, and the same attempt should name everything else that must change. */
-    public void beforeNode(List<Class<?>> calledServices) {
-        Set<Class<?>> elsewhere = new LinkedHashSet<>(calledServices);
+    private static final boolean HAS_REACTIVE_TRANSACTIONS = Stream.of(
+                    "org.springframework.transaction.TransactionDefinition", "reactor.core.publisher.Mono")
+            .allMatch(type -> ClassUtils.isPresent(type, StartChecks.class.getClassLoader()));
+
+    /**
+     * Checks what each bean uses, and what work a pool would repeat.
+     *
+     * @return what keeps the node from starting, in paragraphs
+     */
+    public List<String> beforeNode() {
+        beans.addBeanPostProcessor(new BeanPostProcessor() {
+            @Override
+            public Object postProcessBeforeInitialization(Object instance, String name) {
+                checkInstance(name, ClassUtils.getUserClass(instance));
+                return instance;
+            }
+        });
+        List<String> refusals = new ArrayList<>();
         for (DeploymentBean bean : deployments) {
-            bean.service().ifPresent(elsewhere::remove);
-            List<String> obstacles = Stream.of(
-                            bean.service().flatMap(SignatureEntities::of),
-                            bean.service().flatMap(this::transactionalCallers))
-                    .flatMap(Optional::stream)
-                    .toList();
-            List<String> differences =
-                    BeanDifferences.of(bean, beans, settings.propagatesUser().orElse(false));
-            BeanAdvice.of(bean.type().getSimpleName(), bean.deployment(), obstacles, differences)
-                    .ifPresent(advice -> LOG.warn("{}", advice));
+            BeanDifferences differences = differencesOf(bean, bean.type());
+            List<String> warnings = new ArrayList<>(differences.warnings());
+            bean.service().map(SignatureEntities::detachedResults).ifPresent(warnings::addAll);
+            String advice = "Check " + bean.type().getSimpleName() + ": it uses features that may fail in a deployment";
+            BeanAdvice.of(advice, bean.deployment(), warnings).ifPresent(text -> LOG.warn("{}", text));
+            refusal(bean, bean.type(), differences).ifPresent(refusals::add);
         }
-        elsewhere.forEach(service -> transactionalCallers(service).ifPresent(callers -> LOG.warn("{}.", callers)));
+        if (addsCopies() && !settings.allowsWorkInEveryJvm()) {
+            RepeatedWork.in(beans).ifPresent(refusals::add);
+        }
+        return refusals;
     }
 
-    private Optional<String> transactionalCallers(Class<?> service) {
-        boolean isChecked = settings.callsInTransactions() != InTransaction.ALLOW
-                && ClassUtils.isPresent(
-                        "org.springframework.transaction.TransactionDefinition", StartChecks.class.getClassLoader());
-        return isChecked ? TransactionalCallers.of(beans, service) : Optional.empty();
+    /** The pods of the application's own Kubernetes Deployment were several without Swell too. */
+    private boolean addsCopies() {
+        return (node.hasPools() || node.isInPool()) && !node.get().hasPath("swell.kubernetes.pods");
+    }
+
+    /** A {@code @Bean} method may declare an interface. The class is then checked before Spring starts its schedules and listeners. */
+    private void checkInstance(String name, Class<?> type) {
+        for (DeploymentBean bean : deployments) {
+            if (bean.template().equals(name)
+                    && type != bean.type()
+                    && bean.type().isAssignableFrom(type)) {
+                refusal(bean, type, differencesOf(bean, type)).ifPresent(why -> {
+                    throw new StartRefused(why);
+                });
+            }
+        }
+    }
+
+    private BeanDifferences differencesOf(DeploymentBean bean, Class<?> type) {
+        return new BeanDifferences(bean, type, beans, settings.propagatesUser().orElse(true));
+    }
+
+    private Optional<String> refusal(DeploymentBean bean, Class<?> type, BeanDifferences differences) {
+        List<String> found = new ArrayList<>(differences.refusals());
+        bean.service().ifPresent(service -> {
+            List<Class<?>> injected = InjectionPoints.of(bean.template(), beans).stream()
+                    .<Class<?>>map(point -> InjectionPoints.typeOf(point).toClass())
+                    .toList();
+            found.addAll(SignatureEntities.lostChanges(service, type, injected));
+            if (settings.callsInTransactions() != InTransaction.ALLOW && HAS_REACTIVE_TRANSACTIONS) {
+                found.addAll(ReactiveTransactions.of(beans, service, type));
+            }
+        });
+        return BeanAdvice.of(
+                type.getSimpleName() + " would give wrong results as a deployment", bean.deployment(), found);
     }
 
     /**

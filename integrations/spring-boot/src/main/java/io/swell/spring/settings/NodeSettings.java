@@ -131,6 +131,16 @@ public record NodeSettings(Config given, Config properties, Optional<Config> out
         return complete;
     }
 
+    /** Whether this node belongs to a node pool. */
+    public boolean isInPool() {
+        return !get().getString("swell.replica-host.pool").isEmpty();
+    }
+
+    /** Whether the configuration defines a node pool. */
+    public boolean hasPools() {
+        return get().getValue("swell.node-pools") instanceof ConfigObject pools && !pools.isEmpty();
+    }
+
     /** The {@code handler-config} of a deployment, over that of {@code deployment-defaults}. */
     public Config handlerConfig(String deployment) {
         Config config = get();

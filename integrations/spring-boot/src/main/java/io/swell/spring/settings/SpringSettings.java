@@ -24,6 +24,7 @@ import java.util.function.Supplier;
  */
 public record SpringSettings(
         boolean isStrict,
+        boolean allowsWorkInEveryJvm,
         InTransaction callsInTransactions,
         boolean rethrowsExceptions,
         boolean usesApplicationJackson,
@@ -61,7 +62,8 @@ public record SpringSettings(
 
     /** What happens to a call within an open transaction. */
     public enum InTransaction {
-        WARN,
+        /** The call fails if its method would have joined the transaction. */
+        AUTO,
         REFUSE,
         ALLOW
     }
@@ -75,6 +77,7 @@ public record SpringSettings(
         Reader section = new Reader(root);
         SpringSettings settings = new SpringSettings(
                 section.truth("strict"),
+                section.truth("work-in-every-jvm"),
                 section.inTransaction("calls-in-transactions"),
                 section.truth("rethrow-exceptions"),
                 section.truth("use-application-jackson"),
@@ -161,9 +164,9 @@ public record SpringSettings(
         InTransaction inTransaction(String key) {
             return read(
                     key,
-                    "must be warn, refuse or allow",
+                    "must be auto, refuse or allow",
                     () -> InTransaction.valueOf(root.getString(SECTION + key).toUpperCase(Locale.ROOT)),
-                    InTransaction.WARN);
+                    InTransaction.AUTO);
         }
 
         NodeStart nodeStart(String key) {

@@ -12,8 +12,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.ClassReader;
@@ -28,13 +28,20 @@ import org.springframework.transaction.annotation.AnnotationTransactionAttribute
 import org.springframework.util.ClassUtils;
 
 /**
- * Finds the {@code @Transactional} methods of beans that call a deployment, so that the start names them before any of them runs. It
- * reads the class file, and follows calls and lambdas within the class. A call through another class is noticed only when it is made.
+ * Finds reactive {@code @Transactional} methods that call a {@code @Transactional} method of a deployment, which would commit by itself.
+ * Such a transaction is not bound to a thread, so the call cannot tell. It reads the caller's class file, and follows calls and lambdas
+ * within that class.
  */
-final class TransactionalCallers extends ClassVisitor {
+final class ReactiveTransactions extends ClassVisitor {
 
     /** A method as a class file names it. */
     private record Target(String owner, String name, String descriptor) {}
+
+    private static final Set<Integer> JOINING = Set.of(
+            TransactionDefinition.PROPAGATION_REQUIRED,
+            TransactionDefinition.PROPAGATION_SUPPORTS,
+            TransactionDefinition.PROPAGATION_MANDATORY,
+            TransactionDefinition.PROPAGATION_NESTED);
 
     private static final Set<Integer> ALWAYS_IN_TRANSACTION = Set.of(
             TransactionDefinition.PROPAGATION_REQUIRED,
@@ -45,46 +52,63 @@ final class TransactionalCallers extends ClassVisitor {
     private final Class<?> type;
     private final Map<Target, Set<Target>> calls = new HashMap<>();
 
-    private TransactionalCallers(Class<?> type) {
+    private ReactiveTransactions(Class<?> type) {
         super(SpringAsmInfo.ASM_VERSION);
         this.type = type;
     }
 
-    /** One sentence about all such callers of a service; empty if it has none. */
-    static Optional<String> of(ConfigurableListableBeanFactory beans, Class<?> service) {
-        List<String> callers = Stream.of(beans.getBeanDefinitionNames())
-                .filter(name -> InjectionPoints.of(name, beans).stream()
-                        .anyMatch(point ->
-                                service.equals(InjectionPoints.typeOf(point).toClass())))
-                .map(name -> beans.getType(name, false))
-                .filter(Objects::nonNull)
-                .map(ClassUtils::getUserClass)
-                .distinct()
-                .flatMap(type -> new TransactionalCallers(type).describe(service))
-                .distinct()
-                .sorted()
-                .toList();
-        return callers.isEmpty()
-                ? Optional.empty()
-                : Optional.of(service.getSimpleName() + " cannot join the transaction of " + BeanAdvice.some(callers)
-                        + "; call it outside the transaction, or insert a job within it");
+    /**
+     * A sentence for each such caller of a service.
+     *
+     * @param implementation the class of the deployment's bean
+     */
+    static List<String> of(ConfigurableListableBeanFactory beans, Class<?> service, Class<?> implementation) {
+        Set<String> joining = Stream.of(service.getMethods())
+                .filter(method -> has(JOINING, method, implementation))
+                .map(Method::getName)
+                .collect(Collectors.toSet());
+        return joining.isEmpty()
+                ? List.of()
+                : Stream.of(beans.getBeanDefinitionNames())
+                        .filter(name -> InjectionPoints.of(name, beans).stream()
+                                .anyMatch(point -> service.equals(
+                                        InjectionPoints.typeOf(point).toClass())))
+                        .map(name -> beans.getType(name, false))
+                        .filter(Objects::nonNull)
+                        .map(ClassUtils::getUserClass)
+                        .distinct()
+                        .flatMap(type -> new ReactiveTransactions(type).callersOf(service, joining))
+                        .distinct()
+                        .sorted()
+                        .map(caller -> caller + ": calls " + service.getSimpleName()
+                                + " within a reactive transaction, which it cannot join; call it outside the transaction, or"
+                                + " annotate its method with @Transactional(propagation = REQUIRES_NEW)")
+                        .toList();
     }
 
-    private Stream<String> describe(Class<?> service) {
-        AnnotationTransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
+    private static boolean has(Set<Integer> propagations, Method method, Class<?> type) {
+        TransactionDefinition attribute =
+                new AnnotationTransactionAttributeSource(false).getTransactionAttribute(method, type);
+        return attribute != null && propagations.contains(attribute.getPropagationBehavior());
+    }
+
+    private Stream<String> callersOf(Class<?> service, Set<String> called) {
         List<Method> transactional = Stream.of(type.getDeclaredMethods())
                 .filter(method -> !method.isSynthetic() && !Modifier.isPrivate(method.getModifiers()))
-                .filter(method -> {
-                    TransactionDefinition attribute = attributes.getTransactionAttribute(method, type);
-                    return attribute != null && ALWAYS_IN_TRANSACTION.contains(attribute.getPropagationBehavior());
-                })
+                .filter(method -> isReactive(method) && has(ALWAYS_IN_TRANSACTION, method, type))
                 .toList();
         if (transactional.isEmpty() || !readClassFile()) {
             return Stream.empty();
         }
         return transactional.stream()
-                .filter(method -> reaches(method, service))
+                .filter(method -> reachedFrom(method).stream()
+                        .anyMatch(target ->
+                                target.owner.equals(Type.getInternalName(service)) && called.contains(target.name)))
                 .map(method -> type.getSimpleName() + "." + method.getName());
+    }
+
+    private static boolean isReactive(Method method) {
+        return method.getReturnType().getName().matches("reactor\\.core\\..*|org\\.reactivestreams\\.Publisher");
     }
 
     /** False for a generated class. */
@@ -99,7 +123,7 @@ final class TransactionalCallers extends ClassVisitor {
         }
     }
 
-    private boolean reaches(Method method, Class<?> service) {
+    private Set<Target> reachedFrom(Method method) {
         Set<Target> reached = new HashSet<>();
         Deque<Target> open = new ArrayDeque<>();
         open.add(new Target(Type.getInternalName(type), method.getName(), Type.getMethodDescriptor(method)));
@@ -108,7 +132,7 @@ final class TransactionalCallers extends ClassVisitor {
                     .filter(reached::add)
                     .forEach(open::add);
         }
-        return reached.stream().anyMatch(target -> target.owner.equals(Type.getInternalName(service)));
+        return reached;
     }
 
     @Override
