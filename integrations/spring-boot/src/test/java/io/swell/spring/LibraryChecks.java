@@ -345,7 +345,7 @@ abstract class LibraryChecks {
         String[] roles = IntStream.range(0, 1_000).mapToObj(i -> "ROLE_" + i).toArray(String[]::new);
         SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("di", "secret", roles));
 
- assertThat(desk().isLoaded()).isTrue();
+        assertThat(desk().isLoaded()).isTrue();
         assertThatThrownBy(desk()::forClerks)
                 .hasStackTraceContaining(way == Way.PLAIN ? "Access Denied" : "too many authorities");
     }

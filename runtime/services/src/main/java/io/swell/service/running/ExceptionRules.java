@@ -31,7 +31,7 @@ public final class ExceptionRules {
      */
     record Answered(Class<?> type, int status, boolean showsFields) {
         List<Field> shownFields() {
-            return showsFields ? DeclaredExceptions.fieldsOf(type).toList() : List.of();
+            return showsFields ? ExceptionFormat.fieldsOf(type).toList() : List.of();
         }
     }
 
@@ -75,8 +75,7 @@ public final class ExceptionRules {
                 .filter(type -> !TOO_GENERAL.contains(type))
                 .distinct()
                 .toList();
-        this.known =
-                declared.stream().flatMap(DeclaredExceptions::withPermitted).collect(Collectors.toUnmodifiableSet());
+        this.known = declared.stream().flatMap(ExceptionFormat::withPermitted).collect(Collectors.toUnmodifiableSet());
         this.own = known.stream().filter(this::isOfApplication).collect(Collectors.toUnmodifiableSet());
     }
 

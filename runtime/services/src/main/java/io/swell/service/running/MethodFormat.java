@@ -42,7 +42,7 @@ public final class MethodFormat {
     private final ServiceMethod method;
     private final List<DeclaredType> parameters;
     private final DeclaredType result;
-    private final DeclaredExceptions exceptions;
+    private final ExceptionFormat exceptions;
 
     MethodFormat(ServiceMethod method, List<ExceptionPolicy> policies, PayloadFormat format) {
         this.policies = policies;
@@ -52,7 +52,7 @@ public final class MethodFormat {
                 .map(it -> format.declared(it.type(), nameOf(method, it)))
                 .toList();
         this.result = format.declared(method.resultType(), nameOfResult(method));
-        this.exceptions = new DeclaredExceptions(method.exceptions(), policies, format);
+        this.exceptions = new ExceptionFormat(method.exceptions(), policies, format);
         method.method().trySetAccessible(); // the interface need not be public
     }
 
@@ -67,7 +67,7 @@ public final class MethodFormat {
                 .filter(type -> !Modifier.isAbstract(type.getModifiers())
                         || policies.stream()
                                 .allMatch(it -> it.rethrown(type.getName()).isEmpty()))
-                .forEach(type -> problems.addAll(DeclaredExceptions.problemsOf(type, format)));
+                .forEach(type -> problems.addAll(ExceptionFormat.problemsOf(type, format)));
         if (Arrays.stream(method.method().getParameters())
                         .filter(it -> it.isAnnotationPresent(Key.class))
                         .count()
@@ -112,7 +112,7 @@ public final class MethodFormat {
         return method;
     }
 
-    public DeclaredExceptions exceptions() {
+    public ExceptionFormat exceptions() {
         return exceptions;
     }
 

@@ -87,7 +87,7 @@ final class MethodJson {
     private Object replyOf(Throwable failure, ExceptionRules.Answered answer) throws NotSerializableException {
         StringJoiner fields = new StringJoiner(",", "{", "}");
         for (Field field : answer.shownFields()) {
-            Object value = DeclaredExceptions.read(field, failure);
+            Object value = ExceptionFormat.read(field, failure);
             fields.add('"' + field.getName() + "\":"
                     + (value == null ? "null" : json.write(value, field.getGenericType())));
         }

@@ -43,7 +43,7 @@ public final class ServiceSchemas {
                 method.kind() == ServiceMethod.Kind.STREAM,
                 method.isIdempotent(),
                 method.exceptions().stream()
-                        .flatMap(DeclaredExceptions::withPermitted)
+                        .flatMap(ExceptionFormat::withPermitted)
                         .filter(type -> !Modifier.isAbstract(type.getModifiers()))
                         .distinct()
                         .flatMap(type -> method.exceptionRules().asAnswer(type).stream())

@@ -54,7 +54,7 @@ class ExceptionRulesTest {
     }
 
     @Test
-    void theApplicationsDeclaredExceptionsAreAnswers() {
+    void theApplicationsExceptionFormatAreAnswers() {
         assertThat(answer("find", Refused.class)).contains(new ExceptionRules.Answered(Refused.class, 422, true));
         assertThat(answer("find", TooLate.class)).contains(new ExceptionRules.Answered(Refused.class, 422, true));
         assertThat(answer("add", Refused.class)).isEmpty();

@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
  * Serializes the exceptions that a method declares, and rebuilds them at the caller with message, stack trace, causes, and the
  * fields of the application's classes. Thread-safe.
  */
-public final class DeclaredExceptions {
+public final class ExceptionFormat {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DeclaredExceptions.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ExceptionFormat.class);
 
     /** In place of the name of a field, for the form of an exception that has a conversion. */
     private static final String FORM = "";
@@ -50,11 +50,11 @@ public final class DeclaredExceptions {
     private final Map<Class<?>, Map<Field, DeclaredType>> fields = new ConcurrentHashMap<>();
     private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
 
-    DeclaredExceptions(List<Class<?>> declared, List<ExceptionPolicy> policies, PayloadFormat format) {
+    ExceptionFormat(List<Class<?>> declared, List<ExceptionPolicy> policies, PayloadFormat format) {
         this.policies = policies;
         this.format = format;
         this.inherited = format.declared(JdkExceptions.Arguments.class, "an exception");
-        declared.stream().flatMap(DeclaredExceptions::withPermitted).forEach(type -> known.put(type.getName(), type));
+        declared.stream().flatMap(ExceptionFormat::withPermitted).forEach(type -> known.put(type.getName(), type));
         declared.stream()
                 .flatMap(type -> format.codecs().classes().subclassesOf(type).stream())
                 .forEach(type -> known.put(type.getName(), type));
@@ -84,7 +84,7 @@ public final class DeclaredExceptions {
         return type.isSealed()
                 ? Stream.concat(
                         Stream.of(type),
-                        Arrays.stream(type.getPermittedSubclasses()).flatMap(DeclaredExceptions::withPermitted))
+                        Arrays.stream(type.getPermittedSubclasses()).flatMap(ExceptionFormat::withPermitted))
                 : Stream.of(type);
     }
 
