@@ -286,7 +286,7 @@ public final class NodeBuilder {
         return this;
     }
 
-    /** Lets exceptions that services do not declare reach their callers. Callers and replicas need the same policies. */
+    /** Lets a framework's exceptions count as answers of all services on this node, each with an HTTP status. */
     public NodeBuilder exceptions(ExceptionPolicy policy) {
         exceptionPolicies.add(Objects.requireNonNull(policy, "a policy must not be null"));
         return this;

@@ -12,7 +12,6 @@ import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.swell.handle.CallOptions;
 import io.swell.handle.OutgoingCall;
-import io.swell.handle.RequestFailure;
 import io.swell.replica.Emitter;
 import io.swell.replica.IncomingRequest;
 import io.swell.replica.ReplicaContext;
@@ -296,7 +295,7 @@ class InterceptorsTest {
         assertThat(shop.stream("").toList()).hasSize(1);
         assertEnds("stream answered", "stream answered");
 
-        assertThatThrownBy(() -> shop.stream("defect").forEach(any -> {})).isInstanceOf(RequestFailure.class);
+        assertThatThrownBy(() -> shop.stream("defect").forEach(any -> {})).isInstanceOf(IllegalStateException.class);
         assertEnds("stream RequestFailure", "stream IllegalStateException");
 
         try (Stream<String> endless = shop.stream("never")) {
@@ -326,7 +325,7 @@ class InterceptorsTest {
                 .hasMessage("the model is broken");
         assertEnds("fail RequestFailure", "fail TestAbortedException");
         assertThatThrownBy(() -> shop.fail("subclass"))
-                .isInstanceOf(JsonProcessingException.class)
+                .isInstanceOf(JsonParseException.class)
                 .hasMessageStartingWith("stored data");
         assertEnds("fail RequestFailure", "fail JsonParseException");
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.swell.handle.CallOptions;
-import io.swell.handle.RequestFailure;
 import io.swell.replica.Batcher;
 import io.swell.replica.Emitter;
 import io.swell.replica.KeyedCache;
@@ -299,7 +298,7 @@ class ReturnTypesTest {
                 .isInstanceOf(CompletionException.class)
                 .hasCauseInstanceOf(Censored.class);
         assertThatThrownBy(() -> writer.emitted(1, "defect").forEach(seen::add))
-                .isInstanceOf(RequestFailure.class)
+                .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("out of ink");
         assertThat(seen).hasSize(41);
     }
@@ -310,7 +309,7 @@ class ReturnTypesTest {
         assertThatThrownBy(() -> writer.emitted(1, "swallowed").forEach(any -> {}))
                 .hasMessageContaining("must not be null");
         assertThatThrownBy(() -> Clients.read(writer.submitted()).forEach(any -> {}))
-                .isInstanceOf(RequestFailure.class)
+                .isInstanceOf(RuntimeException.class)
                 .hasMessageContainingAll("SubmissionPublisher", "Emitter");
     }
 

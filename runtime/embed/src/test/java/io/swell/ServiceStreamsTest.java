@@ -209,7 +209,7 @@ class ServiceStreamsTest {
                 .hasCauseInstanceOf(Censored.class);
         assertThat(seen).isEqualTo(tokens(5));
         assertThatThrownBy(read(writer.failAfter(5, false))::join)
-                .hasCauseInstanceOf(RequestFailure.class)
+                .hasCauseInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("out of ink");
     }
 

@@ -278,15 +278,18 @@ class ServicesTest {
 
     @ParameterizedTest
     @MethodSource("clients")
-    void anotherExceptionIsTheCauseOfARequestFailure(Search search) {
+    void anUndeclaredExceptionArrivesWithItsClassAndCause(Search search) {
         Throwable failure = catchThrowable(() -> search.find("defect"));
 
         assertThat(failure)
-                .isInstanceOf(RequestFailure.class)
-                .hasStackTraceContaining("anotherExceptionIsTheCauseOfARequestFailure")
-                .hasStackTraceContaining("Caused by: java.lang.IllegalStateException: a defect")
-                .hasStackTraceContaining("Caused by: java.lang.ArithmeticException: its cause");
-        assertThat(failure).cause().hasStackTraceContaining("Searcher.find");
+                .isExactlyInstanceOf(IllegalStateException.class)
+                .hasMessage("a defect")
+                .hasStackTraceContaining("anUndeclaredExceptionArrivesWithItsClassAndCause")
+                .hasStackTraceContaining("Searcher.find");
+        assertThat(failure)
+                .cause()
+                .isExactlyInstanceOf(ArithmeticException.class)
+                .hasMessage("its cause");
     }
 
     @Test

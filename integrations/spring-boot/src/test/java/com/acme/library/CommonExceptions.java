@@ -41,18 +41,8 @@ public final class CommonExceptions {
                 new OptimisticLockException("stale", null, stale),
                 new UnexpectedRollbackException("rolled back"),
                 new TransactionSystemException("no commit", cause),
-                new ProviderNotFoundException("only a catch names it"),
+                new ProviderNotFoundException("no file system"),
                 new BadCredentialsException("wrong password"),
                 new AuthorizationDeniedException("denied"));
-    }
-
-    /** This catch alone makes its class known to the application. */
-    public static boolean lacksProvider(Runnable call) {
-        try {
-            call.run();
-            return false;
-        } catch (ProviderNotFoundException e) {
-            return true;
-        }
     }
 }

@@ -196,12 +196,12 @@ abstract class LibraryChecks {
     }
 
     @Test
-    void aCauseKeepsItsTextAndLosesItsClass(CapturedOutput output) throws IOException {
-        Throwable cause = catchThrowable(() -> desk().failAsLibrary(0)).getCause();
-
-        assertThat(cause).hasMessageContaining("refused");
-        assertThat(cause instanceof SQLException).isEqualTo(way == Way.PLAIN);
-        assertNamedAtReplica(output, "causes of exceptions", "but not as its class", "DuplicateKeyException");
+    void aCauseKeepsItsClassAndFields() {
+        assertThat(catchThrowable(() -> desk().failAsLibrary(0)).getCause())
+                .hasMessage("refused")
+                .isInstanceOfSatisfying(
+                        SQLException.class,
+                        cause -> assertThat(cause.getSQLState()).isEqualTo("42000"));
     }
 
     @Test

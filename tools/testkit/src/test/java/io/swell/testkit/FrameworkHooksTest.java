@@ -7,14 +7,12 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.JsonClient;
 import io.swell.handle.CallOptions;
-import io.swell.handle.RequestFailure;
 import io.swell.service.ExceptionPolicy;
 import java.time.Duration;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What {@code NodeBuilder} offers to integrations with a framework. */
@@ -39,12 +37,6 @@ class FrameworkHooksTest {
     }
 
     static class NotFoundIsAnAnswer implements ExceptionPolicy {
-        @Override
-        public Optional<Class<? extends Throwable>> rethrown(String className) {
-            return Stream.<Class<? extends Throwable>>of(NoSuchElementException.class, RuntimeException.class)
-                    .filter(type -> type.getName().equals(className))
-                    .findAny();
-        }
 
         @Override
         public OptionalInt statusOf(Throwable thrown) {
@@ -61,7 +53,7 @@ class FrameworkHooksTest {
     }
 
     @Test
-    void aPolicyLetsUndeclaredExceptionsArriveAndAConditionKeepsTheNodeFromBeingReady() {
+    void aPolicyMakesAnExceptionAnAnswerAndAConditionKeepsTheNodeFromBeingReady() {
         AtomicReference<Optional<String>> whyNotReady = new AtomicReference<>(Optional.empty());
         try (SwellTestKit kit = SwellTestKit.start(
                 SHOP,
@@ -76,7 +68,7 @@ class FrameworkHooksTest {
             assertThatThrownBy(() -> shop.fail("general"))
                     .isExactlyInstanceOf(RuntimeException.class)
                     .hasMessage("broken");
-            assertThatThrownBy(() -> shop.fail("other")).isInstanceOf(RequestFailure.class);
+            assertThatThrownBy(() -> shop.fail("other")).isExactlyInstanceOf(ArithmeticException.class);
             assertThat(kit.swell().jsonClient("shop").call(CallOptions.defaults(), "fail", "\"missing\""))
                     .succeedsWithin(Duration.ofMinutes(1))
                     .isInstanceOfSatisfying(

@@ -6,17 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.NodeBuilder;
 import io.swell.Swell;
 import io.swell.handle.RequestFailure;
-import io.swell.service.running.MethodFormat;
 import io.swell.testsupport.CompiledSamples;
 import io.swell.testsupport.ForkedJvm;
 import java.io.IOException;
@@ -40,7 +35,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.slf4j.LoggerFactory;
 import org.springframework.util.LinkedCaseInsensitiveMap;
 
 /** A test with one node sees what callers in another process see, and production reports the difference. */
@@ -97,6 +91,18 @@ class SameAnswersTest {
         }
     }
 
+    /** No interface declares it, and its second field holds what cannot be sent. */
+    @SuppressWarnings("serial")
+    static final class SoldOut extends RuntimeException {
+        final String article;
+        final Object worker = Thread.currentThread();
+
+        SoldOut(String article, Throwable cause) {
+            super("sold out", cause);
+            this.article = article;
+        }
+    }
+
     interface Shop {
         List<Note> save(Note note);
 
@@ -148,6 +154,8 @@ class SameAnswersTest {
                 case 0 -> throw new Expired();
                 case 1 -> throw new Unprintable();
                 case 2 -> throw new NoSuchFileException("a.txt");
+                case 4 -> throw new SoldOut("lamp", new Conflict());
+                case 5 -> throw new StackOverflowError("too deep");
                 default -> throw new UncheckedIOException("no disk", new IOException("full"));
             }
         }
@@ -266,7 +274,9 @@ class SameAnswersTest {
     void exceptionsKeepTheirMessagesAndFields(Nodes nodes) {
         Shop shop = caller(nodes).client("shop", Shop.class);
 
-        assertThatThrownBy(() -> shop.fail(0)).isInstanceOf(Declined.class).hasMessage("declined: expired");
+        assertThatThrownBy(() -> shop.fail(0))
+                .isExactlyInstanceOf(Expired.class)
+                .hasMessage("declined: expired");
         assertThatThrownBy(() -> shop.fail(1))
                 .isInstanceOf(RequestFailure.class)
                 .hasMessageContaining("lost");
@@ -276,7 +286,19 @@ class SameAnswersTest {
         assertThatThrownBy(() -> shop.fail(3))
                 .isInstanceOf(UncheckedIOException.class)
                 .hasMessage("no disk")
-                .hasRootCauseMessage("full");
+                .hasRootCauseMessage("full")
+                .hasRootCauseExactlyInstanceOf(IOException.class);
+        assertThatThrownBy(() -> shop.fail(4)).isInstanceOfSatisfying(SoldOut.class, it -> {
+            assertThat(it.article).isEqualTo("lamp");
+            assertThat(it.getCause())
+                    .hasMessage("conflict: taken")
+                    .isInstanceOfSatisfying(
+                            Conflict.class,
+                            cause -> assertThat(cause.getSQLState()).isEqualTo("23505"));
+        });
+        assertThatThrownBy(() -> shop.fail(5))
+                .isInstanceOf(RequestFailure.class)
+                .hasMessageContaining("too deep");
         assertThatThrownBy(shop::insert).hasMessage("conflict: taken").isInstanceOfSatisfying(Conflict.class, it -> {
             assertThat(it.getSQLState()).isEqualTo("23505");
             assertThat(it.getErrorCode()).isEqualTo(7);
@@ -318,28 +340,6 @@ class SameAnswersTest {
 
             awaitFinding(kit, "Shop.pages: result is sorted by a lambda");
         }
-    }
-
-    @Test
-    void aWarningNamesBothClassesOnceIfACatchWouldBeSkipped() {
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.start();
-        Logger logger = (Logger) LoggerFactory.getLogger(MethodFormat.class);
-        logger.setLevel(Level.WARN);
-        logger.addAppender(log);
-        try (SwellTestKit kit = asInProduction()) {
-            Shop shop = kit.client("shop", Shop.class);
-            List.of(0, 0, 2, 3)
-                    .forEach(kind -> assertThatThrownBy(() -> shop.fail(kind)).isNotInstanceOf(RequestFailure.class));
-        } finally {
-            logger.detachAppender(log);
-        }
-
-        assertThat(log.list)
-                .singleElement()
-                .asString()
-                .contains(
-                        "throws clause", "thrown=" + Expired.class.getName(), "arrivesAs=" + Declined.class.getName());
     }
 
     private static SwellTestKit asInProduction() {

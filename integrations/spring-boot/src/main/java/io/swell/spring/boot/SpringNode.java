@@ -135,7 +135,7 @@ final class SpringNode
                     ownWork::resume);
             deployments.calledServices().forEach(node::checkService);
             if (!WebStarter.isPresent()) {
-                SpringValues.addTo(node, beans, own, deployments);
+                SpringValues.addTo(node, beans, deployments);
                 ApplicationJson.addTo(node, beans, own);
             }
             node.interceptCalls(interceptors).interceptRequests(interceptors).readiness(this::whyNotReady);

@@ -26,7 +26,7 @@ public record SpringSettings(
         boolean isStrict,
         boolean allowsWorkInEveryJvm,
         InTransaction callsInTransactions,
-        boolean rethrowsExceptions,
+
         boolean usesApplicationJackson,
         boolean propagatesMdc,
         boolean propagatesLocale,
@@ -79,7 +79,6 @@ public record SpringSettings(
                 section.truth("strict"),
                 section.truth("work-in-every-jvm"),
                 section.inTransaction("calls-in-transactions"),
-                section.truth("rethrow-exceptions"),
                 section.truth("use-application-jackson"),
                 section.truth("propagate.mdc"),
                 section.truth("propagate.locale"),

@@ -2,7 +2,6 @@ package io.swell.spring.values;
 
 import io.swell.NodeBuilder;
 import io.swell.spring.beans.DeploymentBeans;
-import io.swell.spring.settings.SpringSettings;
 import io.swell.value.ValueModule;
 import io.swell.value.ValueTypes;
 import java.util.List;
@@ -37,11 +36,8 @@ public final class SpringValues {
     }
 
     /** The application's modules come last, so they take precedence. */
-    public static void addTo(
-            NodeBuilder node,
-            ConfigurableListableBeanFactory beans,
-            SpringSettings settings,
-            DeploymentBeans deployments) {
+    public static void addTo(NodeBuilder node, ConfigurableListableBeanFactory beans, DeploymentBeans deployments) {
+
         List<Class<?>> own = Stream.concat(
                         deployments.all().stream()
                                 .flatMap(bean -> Stream.concat(Stream.of(bean.type()), bean.service().stream())),
@@ -61,8 +57,6 @@ public final class SpringValues {
             node.values(new ViolationForms(own));
         }
         beans.getBeanProvider(ValueModule.class).orderedStream().forEach(node::values);
-        if (settings.rethrowsExceptions()) {
-            node.exceptions(new SpringExceptions(() -> KnownExceptions.of(beans, own)));
-        }
+        node.exceptions(new SpringExceptions());
     }
 }

@@ -128,33 +128,28 @@ record ClientCall(
     private @Nullable Object result(@Nullable Object response, @Nullable Throwable failure) throws Throwable {
         if (failure != null) {
             throw failure instanceof RequestFailure && failure.getCause() instanceof Thrown.StandIn cause
-                    ? method.inPlaceOf(
-                            cause.thrown(),
-                            method.declaredFailure(cause.thrown()).orElse(failure))
+                    ? method.failure(cause.thrown()).orElse(failure)
                     : failure;
         }
-        Optional<Throwable> declared;
-        try {
-            if (response instanceof ServiceCall.Returned returned) {
+        if (response instanceof ServiceCall.Threw threw) {
+            throw method.exceptions().putTogether(threw).orElseGet(() -> inPlaceOf(threw.thrown()));
+        } else if (!(response instanceof ServiceCall.Returned returned)) {
+            throw unreadable("it is not the answer of a service");
+        } else {
+            try {
                 return method.result(returned);
-            } else if (!(response instanceof ServiceCall.Threw threw)) {
-                throw unreadable("it is not the answer of a service");
-            } else {
-                declared = method.exceptions().putTogether(threw);
+            } catch (NotSerializableException e) {
+                throw unreadable(Failures.message(e));
             }
-        } catch (NotSerializableException e) {
-            throw unreadable(Failures.message(e));
         }
-        Thrown thrown = ((ServiceCall.Threw) response).thrown();
-        throw method.inPlaceOf(thrown, declared.orElseGet(() -> undeclared(thrown)));
     }
 
     private RequestFailure unreadable(String why) {
         return new RequestFailure(new HandlerFailed(handle.deployment(), HandlerFailed.RESPONSE_UNREADABLE, why));
     }
 
-    /** The caller's interface does not name the class, and a message cannot have it loaded. */
-    private RequestFailure undeclared(Thrown thrown) {
+    /** For an exception that the client cannot throw. */
+    private RequestFailure inPlaceOf(Thrown thrown) {
         return new RequestFailure(new HandlerFailed(
                 handle.deployment(),
                 thrown.classes().getFirst(),

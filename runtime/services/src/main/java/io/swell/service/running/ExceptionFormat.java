@@ -1,8 +1,8 @@
 package io.swell.service.running;
 
-import io.swell.service.ExceptionPolicy;
+import io.swell.handle.RequestFailure;
+import io.swell.service.ServiceMethod;
 import io.swell.shared.codec.Conversion;
-import io.swell.shared.codec.Cures;
 import io.swell.shared.codec.ExceptionCopies;
 import io.swell.shared.codec.JdkExceptions;
 import io.swell.shared.protocol.payload.DeclaredType;
@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serializes the exceptions that a method declares, and rebuilds them at the caller with message, stack trace, causes, and the
- * fields of the application's classes. Thread-safe.
+ * Serializes the exceptions of a method, and rebuilds them at the caller with class, message, stack trace, fields and causes. A class that
+ * a message names is loaded, but it is initialized only if it is an exception. Thread-safe.
  */
 public final class ExceptionFormat {
 
@@ -42,7 +42,22 @@ public final class ExceptionFormat {
     /** The same for what a subclass of {@code SQLException} or the like has inherited. */
     private static final String INHERITED = "(super)";
 
-    private final List<ExceptionPolicy> policies;
+    /** The same for the message that a cause was given. */
+    private static final String MESSAGE = "(message)";
+
+    /** In bytes, for a field of an exception that the method does not declare. A failure has little room in its message. */
+    private static final int LARGEST_FIELD = 16 * 1_024;
+
+    /** Precedes the names of a cause's fields, once for each step down the chain. */
+    private static final String OF_CAUSE = "<";
+
+    /** They describe one call or thread, so those of the method's own calls must not be mistaken for the caller's. */
+    private static final Set<Class<?>> OF_ONE_CALL =
+            Set.of(RequestFailure.class, Thrown.StandIn.class, InterruptedException.class);
+
+    private final ServiceMethod method;
+    private final List<ClassLoader> loaders;
+    private final DeclaredType text;
     private final PayloadFormat format;
     private final DeclaredType inherited;
     private final Map<String, Class<?>> known = new LinkedHashMap<>();
@@ -50,8 +65,12 @@ public final class ExceptionFormat {
     private final Map<Class<?>, Map<Field, DeclaredType>> fields = new ConcurrentHashMap<>();
     private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
 
-    ExceptionFormat(List<Class<?>> declared, List<ExceptionPolicy> policies, PayloadFormat format) {
-        this.policies = policies;
+    /** @param loaders where the caller's classes are looked up, in order */
+    ExceptionFormat(ServiceMethod method, List<ClassLoader> loaders, PayloadFormat format) {
+        List<Class<?>> declared = method.exceptions();
+        this.method = method;
+        this.loaders = loaders;
+        this.text = format.declared(String.class, "the message of an exception");
         this.format = format;
         this.inherited = format.declared(JdkExceptions.Arguments.class, "an exception");
         declared.stream().flatMap(ExceptionFormat::withPermitted).forEach(type -> known.put(type.getName(), type));
@@ -71,11 +90,6 @@ public final class ExceptionFormat {
     private static Stream<String> problemsOfClass(Class<?> type, PayloadFormat format) {
         if (format.codecs().converts(type)) {
             return format.problemsOf(type, type.getSimpleName()).stream();
-        } else if (Modifier.isAbstract(type.getModifiers())
-                && format.codecs().classes().subclassesOf(type).isEmpty()) {
-            return Stream.of(
-                    type.getName() + " is abstract, so a caller cannot create it, and its classes are not known; "
-                            + Cures.nameSubclasses(type));
         }
         return fieldsOf(type).flatMap(field -> format.problemsOf(field.getGenericType(), nameOf(field)).stream());
     }
@@ -88,26 +102,65 @@ public final class ExceptionFormat {
                 : Stream.of(type);
     }
 
-    /** For an exception of a class that the method declares. The fields of unknown subclasses are left out. */
-    Threw takeApart(Throwable failure, Class<?> declared) {
+    Threw takeApart(Throwable failure) {
         Thrown thrown = Thrown.of(failure);
-        Class<?> type = nearestKnown(thrown).orElse(declared);
         Map<String, TypedValue> values = new LinkedHashMap<>();
-        Optional<Conversion> conversion = conversionOf(type);
-        if (conversion.isPresent()) {
-            values.put(
-                    FORM, formOf(conversion.get()).of(conversion.get().toForm().apply(failure)));
-        } else {
-            warnOfLostFields(type);
-            typedFields(type)
-                    .forEach((field, itsType) -> values.putIfAbsent(field.getName(), itsType.of(read(field, failure))));
-            JdkExceptions.baseOf(type)
-                    .ifPresent(base -> values.put(INHERITED, inherited.of(base.argumentsOf(failure))));
+        addValues(failure, "", values);
+        Throwable cause = failure;
+        String prefix = OF_CAUSE;
+        for (Optional<Thrown> next = thrown.cause();
+                next.isPresent();
+                next = next.get().cause()) {
+            cause = Objects.requireNonNull(cause.getCause());
+            addValues(cause, prefix, values);
+            values.put(prefix + MESSAGE, text.of(ExceptionCopies.messageFor(cause.getClass(), cause)));
+            prefix += OF_CAUSE;
         }
-        return new Threw(thrown, ExceptionCopies.messageFor(type, failure), values);
+        return new Threw(thrown, ExceptionCopies.messageFor(failure.getClass(), failure), values);
     }
 
-    /** A declared exception with such fields stops the start. One that a policy names is seen only when it is thrown. */
+    private void addValues(Throwable failure, String prefix, Map<String, TypedValue> values) {
+        Class<?> type = failure.getClass();
+        if (OF_ONE_CALL.contains(type)) {
+            return;
+        }
+        Optional<Conversion> conversion = conversionOf(type).or(() -> neededConversion(type));
+        if (conversion.isPresent()) {
+            values.put(
+                    prefix + FORM,
+                    formOf(conversion.get()).of(conversion.get().toForm().apply(failure)));
+            return;
+        }
+        warnOfLostFields(type);
+        typedFields(type).forEach((field, itsType) -> {
+            TypedValue value = itsType.of(read(field, failure));
+            if (known.containsValue(type) || canBeSent(value)) {
+                values.putIfAbsent(prefix + field.getName(), value);
+            }
+        });
+        JdkExceptions.baseOf(type)
+                .ifPresent(base -> values.put(prefix + INHERITED, inherited.of(base.argumentsOf(failure))));
+    }
+
+    /** That of a declared superclass whose fields cannot be sent without it. */
+    private Optional<Conversion> neededConversion(Class<?> type) {
+        return ExceptionCopies.ownClasses(type)
+                .filter(parent -> known.containsValue(parent)
+                        && typedFields(parent).size() < fieldsOf(parent).count())
+                .flatMap(parent -> conversionOf(parent).stream())
+                .findFirst();
+    }
+
+    /** The caller must learn of the exception, not of a field that it may never read. */
+    private static boolean canBeSent(TypedValue value) {
+        try {
+            return value.encoded().encodedSize() <= LARGEST_FIELD;
+        } catch (NotSerializableException | RuntimeException _) {
+            return false;
+        }
+    }
+
+    /** A declared exception of the application with such fields stops the start. Any other is seen only when it is thrown. */
     private void warnOfLostFields(Class<?> type) {
         if (known.containsValue(type) || !checked.add(type)) {
             return;
@@ -115,26 +168,41 @@ public final class ExceptionFormat {
         List<String> problems = problemsOfClass(type, format).toList();
         if (!problems.isEmpty()) {
             LOG.warn(
-                    "An exception reaches callers without some fields, or as a RequestFailure if its message needs them;"
+                    "An exception reaches callers without some fields, or as a superclass if its message needs them;"
                             + " make them transient, or convert the exception in a ValueModule. exception={} problems={}",
                     type.getName(),
                     problems);
         }
     }
 
-    /** The class as which a client gets the exception: one that the method declares, or that a policy names. */
-    Optional<Class<?>> nearestKnown(Thrown thrown) {
+    /** The classes of the exception that this process has, nearest first. General classes do not stand for their subclasses. */
+    private Stream<Class<?>> classesOf(Thrown thrown) {
         return thrown.classes().stream()
-                .flatMap(name -> known.containsKey(name) ? Stream.of(known.get(name)) : rethrown(name, thrown))
-                .filter(type -> !Modifier.isAbstract(type.getModifiers())
-                        || format.codecs().converts(type))
-                .findFirst();
+                .<Class<?>>flatMap(name -> known.containsKey(name) ? Stream.of(known.get(name)) : load(name).stream())
+                .filter(type -> type.getName().equals(thrown.classes().getFirst())
+                        || !ExceptionRules.TOO_GENERAL.contains(type));
     }
 
-    private Stream<Class<?>> rethrown(String name, Thrown thrown) {
-        return policies.stream()
-                .<Class<?>>flatMap(policy -> policy.rethrown(name).stream())
-                .filter(type -> name.equals(thrown.classes().getFirst()) || !ExceptionRules.TOO_GENERAL.contains(type));
+    private Optional<Class<?>> load(String name) {
+        for (ClassLoader loader : loaders) {
+            try {
+                return Optional.<Class<?>>of(Class.forName(name, false, loader))
+                        .filter(type -> Throwable.class.isAssignableFrom(type) && !OF_ONE_CALL.contains(type));
+            } catch (ClassNotFoundException | LinkageError _) {
+                LOG.trace("A class loader lacks the class of an exception. loader={}", loader);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** An error is about the replica's JVM. Java's proxies throw no checked exception that their method does not declare. */
+    private boolean mayThrow(Class<?> type) {
+        return known.containsValue(type)
+                || RuntimeException.class.isAssignableFrom(type)
+                || (Exception.class.isAssignableFrom(type)
+                        && (method.kind() == ServiceMethod.Kind.ASYNC
+                                || Stream.of(method.method().getExceptionTypes())
+                                        .anyMatch(declared -> declared.isAssignableFrom(type))));
     }
 
     private Optional<Conversion> conversionOf(Class<?> type) {
@@ -162,21 +230,51 @@ public final class ExceptionFormat {
     }
 
     /**
-     * The exception as the nearest of its classes that the interface names. A name in the message only chooses among these.
+     * The exception as the nearest of its classes that can be created here.
      *
-     * @return empty if the method declares none of its classes, or if the exception could not be printed without what was left out
+     * @return empty if there is none that the method may throw
      */
-    public Optional<Throwable> putTogether(Threw threw) throws NotSerializableException {
-        Class<?> type = nearestKnown(threw.thrown()).orElse(null);
-        if (type == null) {
-            return Optional.empty();
-        }
+    public Optional<Throwable> putTogether(Threw threw) {
+        return copy(threw, classesOf(threw.thrown()).filter(this::mayThrow));
+    }
+
+    private Optional<Throwable> copy(Threw threw, Stream<Class<?>> classes) {
+        return classes.flatMap(type -> tryAs(type, threw).stream()).findFirst();
+    }
+
+    /** Empty if it cannot be created, or cannot be printed without what was left out. */
+    private Optional<Throwable> tryAs(Class<?> type, Threw threw) {
         try {
             Optional<Throwable> failure = create(type, threw);
-            failure.ifPresent(it -> addTrace(it, threw.thrown().standIn()));
+            failure.ifPresent(it -> addTrace(it, threw));
             return failure.filter(ExceptionCopies::canBePrinted);
-        } catch (ReflectiveOperationException | RuntimeException e) {
-            throw new NotSerializableException("cannot create " + type.getName() + ": " + e);
+        } catch (ReflectiveOperationException | NotSerializableException | RuntimeException | LinkageError e) {
+            LOG.debug("Cannot create an exception. class={}", type.getName(), e);
+            return Optional.empty();
+        }
+    }
+
+    private Throwable causeOf(Threw threw, Thrown cause) {
+        Map<String, TypedValue> values = new LinkedHashMap<>();
+        threw.fields().forEach((name, value) -> {
+            if (name.startsWith(OF_CAUSE)) {
+                values.put(name.substring(OF_CAUSE.length()), value);
+            }
+        });
+        String message = Optional.ofNullable(values.get(MESSAGE))
+                .flatMap(value -> valueOf(value, text))
+                .map(String.class::cast)
+                .or(cause::message)
+                .orElse(null);
+        return copy(new Threw(cause, message, values), classesOf(cause)).orElseGet(cause::standIn);
+    }
+
+    /** Empty for null, and for a value that this process cannot read. */
+    private static Optional<Object> valueOf(TypedValue value, DeclaredType type) {
+        try {
+            return Optional.ofNullable(value.as(type));
+        } catch (NotSerializableException _) {
+            return Optional.empty();
         }
     }
 
@@ -188,7 +286,8 @@ public final class ExceptionFormat {
         if (conversion.isPresent() && form != null) {
             return Optional.of((Throwable)
                     conversion.get().fromForm().apply(Objects.requireNonNull(form.as(formOf(conversion.get())))));
-        } else if (Modifier.isAbstract(type.getModifiers())) {
+        } else if (Modifier.isAbstract(type.getModifiers())
+                || (form != null && fieldsOf(type).findAny().isPresent())) {
             return Optional.empty();
         }
         Optional<String> original = threw.thrown().message();
@@ -197,7 +296,11 @@ public final class ExceptionFormat {
             return Optional.of(first);
         }
         Throwable second = withFields(type, original.orElse(null), threw);
-        return Optional.of(hasMessage(second, original) ? second : first);
+        if (hasMessage(second, original)) {
+            return Optional.of(second);
+        }
+        first.addSuppressed(threw.thrown().standIn()); // it has the original's message
+        return Optional.of(first);
     }
 
     private Throwable withFields(Class<?> type, @Nullable String message, Threw threw)
@@ -205,8 +308,10 @@ public final class ExceptionFormat {
         Throwable failure = withoutFields(type, message, threw.fields().get(INHERITED));
         for (Map.Entry<Field, DeclaredType> field : typedFields(type).entrySet()) {
             TypedValue value = threw.fields().get(field.getKey().getName());
-            if (value != null) {
-                field.getKey().set(failure, value.as(field.getValue()));
+            Object read =
+                    value == null ? null : valueOf(value, field.getValue()).orElse(null);
+            if (read != null) {
+                field.getKey().set(failure, read);
             }
         }
         return failure;
@@ -224,12 +329,9 @@ public final class ExceptionFormat {
                         .map(it -> ShortText.of(it, Failures.LONGEST_MESSAGE)));
     }
 
-    private static void addTrace(Throwable failure, Throwable original) {
-        failure.setStackTrace(original.getStackTrace());
-        Throwable cause = original.getCause();
-        if (cause != null) {
-            ExceptionCopies.addCause(failure, cause);
-        }
+    private void addTrace(Throwable failure, Threw threw) {
+        failure.setStackTrace(threw.thrown().standIn().getStackTrace());
+        threw.thrown().cause().ifPresent(cause -> ExceptionCopies.addCause(failure, causeOf(threw, cause)));
     }
 
     private Map<Field, DeclaredType> typedFields(Class<?> type) {

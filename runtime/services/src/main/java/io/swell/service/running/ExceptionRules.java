@@ -139,11 +139,6 @@ public final class ExceptionRules {
                 });
     }
 
-    /** The class as which a client gets the exception; empty if the method declares none of its classes. */
-    Optional<Class<?>> nearestDeclared(Class<?> thrown) {
-        return classesOf(thrown).filter(known::contains).findFirst();
-    }
-
     private static Optional<Integer> annotatedStatus(Class<?> type) {
         return Arrays.stream(type.getDeclaredAnnotationsByType(Expected.class))
                 .map(Expected::status)

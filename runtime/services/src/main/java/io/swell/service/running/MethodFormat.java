@@ -12,31 +12,19 @@ import io.swell.shared.protocol.service.JsonRouting;
 import io.swell.shared.protocol.service.ServiceCall;
 import io.swell.shared.protocol.service.Thrown;
 import io.swell.shared.text.Failures;
-import io.swell.shared.text.LogText;
 import io.swell.shared.transport.OutgoingStream;
 import java.io.NotSerializableException;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Converts between the arguments, result and exceptions of one method and the payloads of its calls. Thread-safe. */
 public final class MethodFormat {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MethodFormat.class);
-
-    /** For each method; the names come from other processes. */
-    private static final int MOST_WARNINGS = 32;
-
-    private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final List<ExceptionPolicy> policies;
     private final PayloadFormat format;
     private final ServiceMethod method;
@@ -44,7 +32,8 @@ public final class MethodFormat {
     private final DeclaredType result;
     private final ExceptionFormat exceptions;
 
-    MethodFormat(ServiceMethod method, List<ExceptionPolicy> policies, PayloadFormat format) {
+    MethodFormat(
+            ServiceMethod method, List<ExceptionPolicy> policies, List<ClassLoader> loaders, PayloadFormat format) {
         this.policies = policies;
         this.format = format;
         this.method = method;
@@ -52,21 +41,17 @@ public final class MethodFormat {
                 .map(it -> format.declared(it.type(), nameOf(method, it)))
                 .toList();
         this.result = format.declared(method.resultType(), nameOfResult(method));
-        this.exceptions = new ExceptionFormat(method.exceptions(), policies, format);
+        this.exceptions = new ExceptionFormat(method, loaders, format);
         method.method().trySetAccessible(); // the interface need not be public
     }
 
-    static List<String> problemsOf(ServiceMethod method, List<ExceptionPolicy> policies, PayloadFormat format) {
+    static List<String> problemsOf(ServiceMethod method, PayloadFormat format) {
         List<String> problems = new ArrayList<>();
         method.parameters().forEach(it -> problems.addAll(format.problemsOf(it.type(), nameOf(method, it))));
         problems.addAll(format.problemsOf(method.resultType(), nameOfResult(method)));
         // Users cannot change the exception of a library, so it arrives without the fields that cannot be sent.
         method.exceptions().stream()
                 .filter(method.exceptionRules()::isOwn)
-                // A policy that knows an abstract class supplies its subclasses.
-                .filter(type -> !Modifier.isAbstract(type.getModifiers())
-                        || policies.stream()
-                                .allMatch(it -> it.rethrown(type.getName()).isEmpty()))
                 .forEach(type -> problems.addAll(ExceptionFormat.problemsOf(type, format)));
         if (Arrays.stream(method.method().getParameters())
                         .filter(it -> it.isAnnotationPresent(Key.class))
@@ -153,57 +138,38 @@ public final class MethodFormat {
                         .findFirst());
     }
 
-    private Optional<Class<?>> arrivesAs(Throwable thrown) {
-        return method.exceptionRules()
-                .nearestDeclared(thrown.getClass())
-                .or(() -> exceptions.nearestKnown(Thrown.of(thrown)));
-    }
-
     ServiceCall.Threw threw(Throwable thrown) {
-        return arrivesAs(thrown)
-                .map(type -> exceptions.takeApart(thrown, type))
-                .orElseGet(() -> new ServiceCall.Threw(Thrown.of(thrown), Failures.message(thrown), Map.of()));
+        try {
+            return exceptions.takeApart(thrown);
+        } catch (RuntimeException _) { // the caller must learn of the exception, not of a field
+            return new ServiceCall.Threw(Thrown.of(thrown), Failures.message(thrown), Map.of());
+        }
     }
 
-    /** An exception that is no answer. One that the method declares keeps its fields, if they can be sent. */
+    /** An exception that is no answer. It keeps its fields, if they can be sent. */
     Thrown failed(Throwable thrown) {
-        Thrown plain = Thrown.of(thrown);
-        if (arrivesAs(thrown).isEmpty()) {
-            return plain;
-        }
-        try {
-            return plain.withDeclared(Payload.of(threw(thrown)));
-        } catch (RuntimeException _) {
-            return plain; // the caller must learn of the failure, not of a field
-        }
+        ServiceCall.Threw whole = threw(thrown);
+        Thrown withoutTrace = new Thrown(whole.thrown().classes(), Optional.empty(), List.of(), Optional.empty());
+        return whole.thrown()
+                .withDeclared(Payload.of(new ServiceCall.Threw(withoutTrace, whole.message(), whole.fields())));
     }
 
-    /** The exception that has failed a call, as the class that the method declares; empty for none. */
-    public Optional<Throwable> declaredFailure(Thrown thrown) {
+    /** The exception that has failed a call; empty if the client cannot throw any of its classes. */
+    public Optional<Throwable> failure(Thrown thrown) {
+        return exceptions.putTogether(fieldsOf(thrown)
+                .map(whole -> new ServiceCall.Threw(thrown, whole.message(), whole.fields()))
+                .orElseGet(() -> new ServiceCall.Threw(thrown, thrown.message().orElse(null), Map.of())));
+    }
+
+    private Optional<ServiceCall.Threw> fieldsOf(Thrown thrown) {
         try {
-            return exceptions.putTogether(
-                    thrown.declared().isPresent()
-                                    && format.decode(thrown.declared().get().toWire())
-                                            instanceof ServiceCall.Threw whole
-                            ? whole
-                            : new ServiceCall.Threw(thrown, thrown.message().orElse(null), Map.of()));
+            return thrown.declared().isPresent()
+                            && format.decode(thrown.declared().get().toWire()) instanceof ServiceCall.Threw whole
+                    ? Optional.of(whole)
+                    : Optional.empty();
         } catch (NotSerializableException _) {
-            return Optional.empty(); // the RequestFailure has its message and stack trace
+            return Optional.empty();
         }
-    }
-
-    /** Returns the exception that the client throws. Warns once if the method has thrown another class, since that skips a {@code catch}. */
-    public Throwable inPlaceOf(Thrown original, Throwable arriving) {
-        String thrown = original.classes().getFirst();
-        if (!thrown.equals(arriving.getClass().getName()) && warned.size() < MOST_WARNINGS && warned.add(thrown)) {
-            LOG.warn(
-                    "An exception reaches its caller as another class, so a catch of its own class is skipped; add it to the"
-                            + " method's throws clause, or if it is there, convert it in a ValueModule. method={} thrown={} arrivesAs={}",
-                    method,
-                    LogText.oneLine(thrown),
-                    arriving.getClass().getName());
-        }
-        return arriving;
     }
 
     public @Nullable Object result(ServiceCall.Returned returned) throws NotSerializableException {

@@ -12,6 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** How the values of a service's methods are sent in one actor system. Clients and replicas each have one. Thread-safe. */
@@ -27,19 +29,24 @@ public final class ServiceFormat {
     public ServiceFormat(ServiceDescription<?> description, ActorSystem<?> system) {
         requireServices(List.of(description.type()), system);
         List<ExceptionPolicy> policies = Interceptors.get(system).of(ExceptionPolicy.class);
+        List<ClassLoader> loaders = Stream.of(
+                        description.type().getClassLoader(),
+                        system.dynamicAccess().classLoader())
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
         for (ServiceMethod method : description.methods()) {
-            methods.put(method.name(), new MethodFormat(method, policies, PayloadFormat.get(system)));
+            methods.put(method.name(), new MethodFormat(method, policies, loaders, PayloadFormat.get(system)));
         }
     }
 
     /** Throws an {@link IllegalArgumentException} that names everything that keeps these interfaces from being services. */
     public static void requireServices(Collection<? extends Class<?>> services, ActorSystem<?> system) {
         PayloadFormat format = PayloadFormat.get(system);
-        List<ExceptionPolicy> policies = Interceptors.get(system).of(ExceptionPolicy.class);
         List<String> refusals = new ArrayList<>();
         for (Class<?> service : new LinkedHashSet<>(services)) {
             List<String> problems =
-                    ServiceDescription.problemsOf(service, method -> MethodFormat.problemsOf(method, policies, format));
+                    ServiceDescription.problemsOf(service, method -> MethodFormat.problemsOf(method, format));
             if (!problems.isEmpty()) {
                 refusals.add(service.getName() + " cannot be a service:\n  " + String.join("\n  ", problems));
             }

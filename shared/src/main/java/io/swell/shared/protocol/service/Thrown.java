@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * An exception as data, so that a process without its class can show it. Limited in size, to fit into any message.
  *
  * @param classes the names of its class and of all superclasses
- * @param declared a {@link ServiceCall.Threw}, if it is a failure that its method declares
+ * @param declared a {@link ServiceCall.Threw}, with the fields of a method's failure
  */
 public record Thrown(
         List<String> classes,
