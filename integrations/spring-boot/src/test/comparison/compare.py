@@ -14,7 +14,7 @@ BOOT = {"3": "3.5.16", "4": "4.1.0"}
 
 # A setup is a stack, a version of Spring Boot, and optionally what else the application has chosen. After "web-", it has the web starter.
 USUAL = ["mvc-3", "mvc-4", "webflux-3", "webflux-4", "mvc-3-gson", "web-mvc-4-jpa", "web-mvc-3-gson"]
-FURTHER = ["mvc-3-cbor", "mvc-4-jetty", "mvc-4-virtual", "web-mvc-3", "web-webflux-3", "web-webflux-4"]
+FURTHER = ["mvc-3-cbor", "mvc-4-jetty", "mvc-4-jpa", "mvc-4-virtual", "web-mvc-3", "web-webflux-3", "web-webflux-4"]
 
 GENERAL_STARTER = ["io.swell:swell-kubernetes", "io.swell:swell-spring-boot-starter"]
 WEB_STARTER = ["io.swell:swell-web-spring-boot-starter"]
@@ -30,6 +30,9 @@ class Setup:
         self.is_web = name.startswith("web-")
         self.sides = {"without": [], **({"with": WEB_STARTER, "both": GENERAL_STARTER + WEB_STARTER} if self.is_web else {"with": GENERAL_STARTER})}
         self.has_actuator = self.choice != "gson"  # Actuator 3 would bring Jackson
+        # The general starter refuses to start without it.
+        self.cure = None if self.is_web else {"gson": "spring.http.converters.preferred-json-mapper=gson",
+                                              "jpa": "spring.jpa.properties.hibernate.type.json_format_mapper=jackson3"}.get(self.choice)
 
     def write_pom(self, side, swell_version):
         starter = "org.springframework.boot:spring-boot-starter-"
@@ -304,6 +307,11 @@ def main():
         setup.compile()
         plain = serve(setup, "without", "without")
         require_working(plain, setup)
+        if setup.cure:
+            with Shop(setup, "with", "refused") as run:
+                assert run.exit_code() == 1 and setup.cure.split("=")[0] in run.log(), run.log()
+            with (setup.folder / "classes" / "application.properties").open("w") as properties:
+                print(setup.cure, file=properties)
         with_swell = serve(setup, "with", "with")
         if setup.is_web:
             check_web_starter(setup)
