@@ -101,7 +101,7 @@ final class RabbitAdapter implements BrokerAdapter {
     private final AbstractMessageListenerContainer registered;
     private final RabbitQueues queues;
     private final RabbitDeliveries deliveries = new RabbitDeliveries();
-    private final LateAcknowledgements acknowledgements = new LateAcknowledgements();
+    private final RabbitAcknowledgements acknowledgements = new RabbitAcknowledgements();
 
     private final RabbitPrefetch floor;
 

@@ -18,7 +18,7 @@ import org.springframework.aop.framework.ProxyFactory;
  * Finds messages that a listener with manual acknowledgements still holds after its method has returned. They are neither backlog nor
  * running jobs, and return to the queue if their container stops. Thread-safe.
  */
-final class LateAcknowledgements implements MethodInterceptor {
+final class RabbitAcknowledgements implements MethodInterceptor {
 
     private static final Set<String> SETTLING = Set.of("basicAck", "basicNack", "basicReject");
 
@@ -36,7 +36,7 @@ final class LateAcknowledgements implements MethodInterceptor {
     @Override
     public @Nullable Object invoke(MethodInvocation call) throws Throwable {
         Object[] arguments = call.getArguments();
-        Watched watched = channels.computeIfAbsent((Channel) arguments[0], LateAcknowledgements::watch);
+        Watched watched = channels.computeIfAbsent((Channel) arguments[0], RabbitAcknowledgements::watch);
         arguments[0] = watched.channel();
         Collection<?> messages = arguments[1] instanceof Collection<?> batch ? batch : List.of(arguments[1]);
         List<Long> tags = messages.stream()
