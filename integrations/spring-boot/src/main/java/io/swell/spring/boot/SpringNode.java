@@ -128,6 +128,9 @@ final class SpringNode
             this.node = system.map(given -> ProgramSystem.node(given, settings))
                     .orElseGet(() -> Swell.node(settings.given()));
             deployments.all().forEach(deployment -> deployment.addTo(node, instances));
+            if (settings.isInPool()) {
+                listeners.requireStoppable();
+            }
             listeners.addTo(node);
             node.beforeRemoval(
                     ownWork::awaited,

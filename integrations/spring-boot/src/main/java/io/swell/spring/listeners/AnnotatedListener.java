@@ -29,7 +29,14 @@ import org.springframework.util.ReflectionUtils.MethodFilter;
  * @param isOfClass whether the listener's annotation is on the class, so that several methods handle its messages
  * @param slots the default of its {@code max-ongoing-requests}
  */
-record AnnotatedListener(String deployment, String name, String bean, Library library, boolean isOfClass, int slots) {
+record AnnotatedListener(
+        String deployment,
+        String name,
+        String bean,
+        Library library,
+        boolean isOfClass,
+        int slots,
+        boolean perReplicaCallbacks) {
 
     static final String NEEDS_A_NUMBER =
             "max-ongoing-requests must be a number and not auto, since each slot is a consumer at the broker";
@@ -90,7 +97,14 @@ record AnnotatedListener(String deployment, String name, String bean, Library li
         require(given != SwellDeployment.AUTO, NEEDS_A_NUMBER);
         int slots = given == 0 ? concurrency(library, new Attributes(listener, beans), methods) : given;
         require(slots > 0, "its concurrency must be positive, was: " + slots);
-        return new AnnotatedListener(deployment.value(), nameOf(source), bean, library, source instanceof Class, slots);
+        return new AnnotatedListener(
+                deployment.value(),
+                nameOf(source),
+                bean,
+                library,
+                source instanceof Class,
+                slots,
+                deployment.perReplicaCallbacks());
     }
 
     private static MergedAnnotations annotationsOf(AnnotatedElement source) {

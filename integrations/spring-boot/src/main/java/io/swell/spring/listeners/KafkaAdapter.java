@@ -10,8 +10,10 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -19,12 +21,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -41,12 +45,14 @@ import org.springframework.kafka.listener.BatchMessageListener;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
 import org.springframework.kafka.listener.ConsumerSeekAware;
+import org.springframework.kafka.listener.ConsumerSeekAware.ConsumerSeekCallback;
 import org.springframework.kafka.listener.ContainerGroupSequencer;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.ContainerProperties.AckMode;
 import org.springframework.kafka.listener.DelegatingMessageListener;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.listener.adapter.KafkaBackoffAwareMessageListenerAdapter;
+import org.springframework.kafka.support.Acknowledgment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.CollectionUtils;
 import org.springframework.util.ReflectionUtils;
@@ -86,7 +92,8 @@ final class KafkaAdapter implements BrokerAdapter {
                             listeners
                                     .adopt(
                                             scaled.get(),
-                                            containers -> new KafkaAdapter(own, factory, containers, context))
+                                            containers -> new KafkaAdapter(own, factory, containers, context)
+                                                    .checkSeeks(scaled.get().annotated()))
                                     .ifPresent(registered ->
                                             springs.registerListenerContainer(own, factoryOf(registered), starts));
                             return;
@@ -106,6 +113,7 @@ final class KafkaAdapter implements BrokerAdapter {
     private final MethodKafkaListenerEndpoint<?, ?> endpoint;
     private final KafkaListenerContainerFactory<?> factory;
     private final ApplicationContext context;
+    private final ReplicaContainers containers;
     private final RegisteredKafka<?, ?> registered;
     private final Map<String, Object> settings;
 
@@ -120,6 +128,7 @@ final class KafkaAdapter implements BrokerAdapter {
         this.endpoint = endpoint;
         this.factory = factory;
         this.context = context;
+        this.containers = containers;
         Object plain = factory.createListenerContainer(endpoint);
         require(
                 plain instanceof ConcurrentMessageListenerContainer,
@@ -151,6 +160,32 @@ final class KafkaAdapter implements BrokerAdapter {
                 "with enable.auto.commit, a replica that stops would commit records that it has not run");
         require(!properties.isAsyncAcks(), "with asyncAcks, its job goes on after it has returned");
         this.lag = newLagReader();
+    }
+
+    /** A listener that seeks whenever it gets partitions would repeat or skip records at each change of the number of replicas. */
+    private KafkaAdapter checkSeeks(AnnotatedListener annotated) {
+        boolean hasCallback =
+                overrides(endpoint.getBean(), ConsumerSeekAware.class, Map.class, ConsumerSeekCallback.class)
+                        || overrides(
+                                registered.getContainerProperties().getConsumerRebalanceListener(),
+                                ConsumerAwareRebalanceListener.class,
+                                Consumer.class,
+                                Collection.class);
+        require(
+                !hasCallback || annotated.perReplicaCallbacks(),
+                "its onPartitionsAssigned would run at each change of the number of replicas, where a seek repeats or"
+                        + " skips records; if it does not seek, or only to the offsets that it has stored, set"
+                        + " @SwellDeployment(perReplicaCallbacks = true)");
+        return this;
+    }
+
+    private static boolean overrides(@Nullable Object callback, Class<?> role, Class<?>... parameters) {
+        if (callback == null || !role.isInstance(callback)) {
+            return false;
+        }
+        Method method =
+                ClassUtils.getMethod(AopProxyUtils.ultimateTargetClass(callback), "onPartitionsAssigned", parameters);
+        return !method.getDeclaringClass().getPackageName().equals(role.getPackageName());
     }
 
     /** With Kafka's own defaults, where those of {@link KafkaQueue} differ. */
@@ -190,14 +225,18 @@ final class KafkaAdapter implements BrokerAdapter {
         boolean isFixed = settings.containsKey(POLL_RECORDS)
                 || properties.getMessageListener() instanceof BatchMessageListener
                 || properties.getIdleBetweenPolls() > 0
-                || properties.getAckMode() == AckMode.MANUAL
-                || properties.getAckMode() == AckMode.MANUAL_IMMEDIATE
+                || isManual()
                 || maySeek();
         return new PrefetchSetting(
                 POLL_RECORDS,
                 number(POLL_RECORDS),
                 isFixed,
                 Optional.of(new BrokerTimeout(POLL_INTERVAL, Duration.ofMillis(number(POLL_INTERVAL)))));
+    }
+
+    private boolean isManual() {
+        AckMode mode = registered.getContainerProperties().getAckMode();
+        return mode == AckMode.MANUAL || mode == AckMode.MANUAL_IMMEDIATE;
     }
 
     private boolean maySeek() {
@@ -252,7 +291,14 @@ final class KafkaAdapter implements BrokerAdapter {
         if (clientId != null && replica.number() > 0) {
             properties.setClientId(clientId + "-r" + replica.number()); // the id names a consumer's metrics
         }
-        properties.setMessageListener(counting(properties.getMessageListener(), replica));
+        KafkaAcknowledgements late = new KafkaAcknowledgements(
+                properties.getConsumerRebalanceListener(),
+                Duration.ofMillis(number(POLL_INTERVAL) / 2),
+                containers::isClosing);
+        if (isManual()) {
+            properties.setConsumerRebalanceListener(late);
+        }
+        properties.setMessageListener(counting(properties.getMessageListener(), replica, late));
         container.setApplicationEventPublisher(event -> {
             if (event instanceof ConsumerStartedEvent) {
                 replica.recovered();
@@ -266,17 +312,22 @@ final class KafkaAdapter implements BrokerAdapter {
     }
 
     /** Not an advice, which would hide the listener's class from the container, and so change or lose its observations. */
-    private static Object counting(Object listener, ReplicaContainer replica) {
+    private static Object counting(Object listener, ReplicaContainer replica, KafkaAcknowledgements late) {
         Set<Class<?>> interfaces = new LinkedHashSet<>(ClassUtils.getAllInterfacesAsSet(listener));
         interfaces.add(DelegatingMessageListener.class);
         Map<TopicPartition, Long> begun = new ConcurrentHashMap<>();
         InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
             case "getDelegate" -> listener;
-            case "onMessage" ->
-                replica.<Object, @Nullable Object>run(
-                        BrokerAdapter.messages(arguments[0], Object.class),
+            case "onMessage" -> {
+                List<Object> records = BrokerAdapter.messages(arguments[0], Object.class);
+                if (arguments.length > 1 && arguments[1] instanceof Acknowledgment springs) {
+                    arguments[1] = late.watch(springs, records);
+                }
+                yield replica.<Object, @Nullable Object>run(
+                        records,
                         record -> dueSince((ConsumerRecord<?, ?>) record, begun),
                         () -> invoke(listener, method, arguments));
+            }
             default -> invoke(listener, method, arguments);
         };
         return Proxy.newProxyInstance(

@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ final class ListenerReplica {
     private final Deliveries deliveries;
     private final List<CompletableFuture<Void>> retired = new ArrayList<>();
 
+    private final List<LateAcknowledgements> unsettled = new ArrayList<>();
     private final AtomicInteger runningJobs = new AtomicInteger();
     private final AtomicInteger replacedContainers = new AtomicInteger();
 
@@ -60,6 +63,7 @@ final class ListenerReplica {
             } while (isReplaced);
         } finally {
             retired.forEach(CompletableFuture::join);
+            awaitUnlessClosing(() -> unsettled.stream().allMatch(LateAcknowledgements::areOver));
         }
     }
 
@@ -89,10 +93,20 @@ final class ListenerReplica {
                 isOutdated = container.prefetch() != listener.prefetch().choose()
                         || !container.queues().equals(broker.queues());
             }
+            awaitUnlessClosing(() -> container.isToStop()
+                    || !container.springs().isRunning()
+                    || container.acknowledgements().prepareStop());
         } finally {
             retire(container, isOutdated);
         }
         return isOutdated;
+    }
+
+    /** At its own shutdown, the application waits for acknowledgements no more than it would without Swell. */
+    private void awaitUnlessClosing(BooleanSupplier condition) {
+        while (!containers.isClosing() && !condition.getAsBoolean()) {
+            LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
+        }
     }
 
     /**
@@ -107,6 +121,10 @@ final class ListenerReplica {
         int replaced = isReplaced ? 1 : 0;
         countReplaced(replaced);
         retired.removeIf(CompletableFuture::isDone);
+        if (retired.isEmpty()) { // a container that still stops may run further jobs
+            unsettled.removeIf(LateAcknowledgements::areOver);
+        }
+        unsettled.add(container.acknowledgements());
         retired.add(container.stop(runsHeld).thenRun(() -> {
             containers.remove(container);
             countReplaced(-replaced);

@@ -101,7 +101,7 @@ final class RabbitAdapter implements BrokerAdapter {
     private final AbstractMessageListenerContainer registered;
     private final RabbitQueues queues;
     private final RabbitDeliveries deliveries = new RabbitDeliveries();
-    private final RabbitAcknowledgements acknowledgements = new RabbitAcknowledgements();
+    private final ReplicaContainers containers;
 
     private final RabbitPrefetch floor;
 
@@ -118,6 +118,7 @@ final class RabbitAdapter implements BrokerAdapter {
                 "its container must be of the type simple or direct");
         this.factory = (AbstractRabbitListenerContainerFactory<?>) factory;
         this.context = context;
+        this.containers = containers;
         this.registered = RegisteredRabbit.inPlaceOf(this.factory.createListenerContainer(endpoint), containers);
         require(!RABBIT_EXCLUSIVE.get(registered, Boolean.class), "an exclusive consumer locks other replicas out");
         require(
@@ -214,7 +215,7 @@ final class RabbitAdapter implements BrokerAdapter {
 
     @Override
     public String needsReplica() {
-        if (acknowledgements.areDue()) {
+        if (containers.awaitAcknowledgements()) {
             return "the listener holds messages that it has not acknowledged";
         }
         return RabbitQueues.isShort(deliveries.shortestTtlMillis())
@@ -234,10 +235,12 @@ final class RabbitAdapter implements BrokerAdapter {
         container.setPrefetchCount(replica.prefetch());
         container.addAfterReceivePostProcessors(deliveries.watcher(replica.prefetch()));
         List<Advice> advice = new ArrayList<>();
-        advice.add(counting(replica)); // comes first, so that a job includes its retries
-        if (isManual()) {
-            advice.add(acknowledgements);
+        if (isManual()) { // a message that it keeps back is no job
+            RabbitAcknowledgements late = new RabbitAcknowledgements(this::mayLoseReturns, replica::isToStop);
+            replica.watch(late);
+            advice.add(late);
         }
+        advice.add(counting(replica)); // precedes the application's, so that a job includes its retries
         advice.addAll(List.of(RABBIT_ADVICE.get(container, Advice[].class)));
         container.setAdviceChain(advice.toArray(Advice[]::new));
         container.setApplicationEventPublisher(event -> {

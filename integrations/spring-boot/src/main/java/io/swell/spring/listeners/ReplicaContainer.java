@@ -26,6 +26,7 @@ final class ReplicaContainer {
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final AtomicBoolean isToStop = new AtomicBoolean();
     private volatile @Nullable SmartLifecycle springs;
+    private volatile LateAcknowledgements acknowledgements = LateAcknowledgements.NONE;
     private volatile boolean isAborted;
 
     ReplicaContainer(ListenerReplica replica, int number, int prefetch, List<String> queues) {
@@ -41,6 +42,14 @@ final class ReplicaContainer {
 
     SmartLifecycle springs() {
         return requireNonNull(springs);
+    }
+
+    void watch(LateAcknowledgements late) {
+        acknowledgements = late;
+    }
+
+    LateAcknowledgements acknowledgements() {
+        return acknowledgements;
     }
 
     void start(BrokerAdapter broker) {

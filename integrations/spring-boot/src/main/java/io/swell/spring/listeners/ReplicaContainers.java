@@ -77,6 +77,10 @@ final class ReplicaContainers {
         all.remove(container);
     }
 
+    boolean awaitAcknowledgements() {
+        return all.stream().anyMatch(container -> container.acknowledgements().areDue());
+    }
+
     /** The lowest number that no container has. */
     int freeNumber() {
         return IntStream.iterate(0, number -> number + 1)

@@ -19,8 +19,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -35,8 +33,6 @@ import org.springframework.util.ClassUtils;
  * creates their endpoints, for which the adapters give its registries a container that consumes nothing itself.
  */
 public final class ScaledListeners {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ScaledListeners.class);
 
     private final ConfigurableListableBeanFactory beans;
     private final Map<String, ScaledListener> listeners = new TreeMap<>();
@@ -54,7 +50,6 @@ public final class ScaledListeners {
             }
         }
         refuseProblems();
-        warnOfMissingFields();
     }
 
     /** For a listener on a class, the annotation may be on that class, on its {@code @Bean} method, or on its handlers. */
@@ -107,18 +102,18 @@ public final class ScaledListeners {
         return found == null || AnnotatedElementUtils.hasAnnotation(method, Bean.class) ? null : found;
     }
 
-    /** An application that scales no listener of such a library may start. */
-    private void warnOfMissingFields() {
+    /** A pool would remove a node while a plain listener of such a library runs a job. */
+    public void requireStoppable() {
         for (Library library : Library.values()) {
             if (library.isPresent(beans.getBeanClassLoader())) {
                 SpringField.missingIn(library, beans.getBeanClassLoader()).stream()
                         .filter(SpringField.FOR_STOPPING::contains)
-                        .forEach(field -> LOG.warn(
-                                "This version of {} lacks the field {}, so a pool may remove this node while a listener runs a job.",
-                                library,
-                                field));
+                        .forEach(field -> problems.add("This version of " + library + " lacks the field " + field
+                                + ", so a node of a pool cannot wait for its listeners' jobs; use a version that"
+                                + " docs/reference/builds.md lists"));
             }
         }
+        refuseProblems();
     }
 
     /** Adds the listeners to the deployment beans; each has the default of its {@code max-ongoing-requests}. */

@@ -24,12 +24,14 @@ import io.awspring.cloud.sqs.listener.QueueAttributes;
 import io.awspring.cloud.sqs.listener.SqsContainerOptions;
 import io.awspring.cloud.sqs.listener.SqsHeaders.MessageSystemAttributes;
 import io.awspring.cloud.sqs.listener.SqsMessageListenerContainer;
+import io.awspring.cloud.sqs.listener.acknowledgement.handler.AcknowledgementMode;
 import io.swell.worker.Backlog;
 import io.swell.worker.Backlog.Trait;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -224,6 +226,12 @@ final class SqsAdapter implements BrokerAdapter {
         @SuppressWarnings("unchecked")
         List<Object> interceptors = SQS_INTERCEPTORS.get(container, List.class);
         interceptors.add(0, visibility); // before the application's, which may change the visibility
+        if (options.getAcknowledgementMode() == AcknowledgementMode.MANUAL) {
+            SqsAcknowledgements late =
+                    new SqsAcknowledgements(client, Collections.max(timeouts.values()), replica::isToStop);
+            replica.watch(late);
+            interceptors.add(0, late);
+        }
         int messages = replica.slots() * messagesPerJob();
         container.configure(own -> own.maxConcurrentMessages(messages)
                 .maxMessagesPerPoll(Math.min(messages, options.getMaxMessagesPerPoll())));

@@ -2,6 +2,7 @@ package io.swell.spring.listeners;
 
 import static io.swell.spring.listeners.TestBroker.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -67,6 +69,51 @@ final class KafkaListenersIT extends ListenerChecks<KafkaServer> {
         void text(String invoice) throws Exception {
             work.run(invoice);
         }
+    }
+
+    @Import({BootSupport.class, Postponed.class})
+    record AcknowledgingLater(Work work, Postponed later) {
+        @Bean
+        static ContainerCustomizer<Object, Object, ConcurrentMessageListenerContainer<Object, Object>> mode() {
+            return container -> container.getContainerProperties().setAckMode(AckMode.MANUAL_IMMEDIATE);
+        }
+
+        @SwellDeployment("invoices")
+        @KafkaListener(id = "${queue}", topics = "${queue}")
+        void send(String invoice, Acknowledgment acknowledgment) throws Exception {
+            work.run(invoice);
+            later.add(Executors.callable(() -> acknowledgment.acknowledge()));
+        }
+    }
+
+    @Import(KafkaServer.Setup.class)
+    static class Rewinding implements ConsumerSeekAware {
+        @Override
+        public void onPartitionsAssigned(
+                Map<org.apache.kafka.common.TopicPartition, Long> offsets, ConsumerSeekCallback seeks) {
+            seeks.seekToBeginning(offsets.keySet());
+        }
+
+        @SwellDeployment("invoices")
+        @KafkaListener(id = "a", topics = "${queue}")
+        void send(String invoice) {}
+
+        @SwellDeployment(value = "prices", perReplicaCallbacks = true)
+        @KafkaListener(id = "b", topics = "${queue}")
+        void remember(String price) {}
+    }
+
+    @Test
+    void aListenerThatSeeksAtEachAssignmentNeedsPermission() {
+        assertThatThrownBy(() -> node(Rewinding.class).close())
+                .rootCause()
+                .hasMessageContainingAll("Rewinding.send: its onPartitionsAssigned", "perReplicaCallbacks = true")
+                .hasMessageNotContaining("remember");
+    }
+
+    @Override
+    Class<?> acknowledgingLater() {
+        return AcknowledgingLater.class;
     }
 
     @Override

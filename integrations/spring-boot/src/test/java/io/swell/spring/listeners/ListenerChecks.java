@@ -14,9 +14,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +56,18 @@ abstract class ListenerChecks<B extends TestBroker> {
 
     /** Has the deployment {@code invoices} as a listener on a class. */
     abstract Class<?> withHandlers();
+
+    /** Has the deployment {@code invoices}, whose method leaves each acknowledgement to {@link Postponed}. */
+    abstract Class<?> acknowledgingLater();
+
+    /** The acknowledgements that a listener has left to the test's thread. */
+    static final class Postponed {
+        final BlockingQueue<Callable<?>> acknowledgements = new LinkedBlockingQueue<>();
+
+        void add(Callable<?> acknowledgement) {
+            acknowledgements.add(acknowledgement);
+        }
+    }
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
@@ -112,6 +127,30 @@ abstract class ListenerChecks<B extends TestBroker> {
 
     void assertRefused(Class<?> application, String... reasons) {
         assertThatThrownBy(() -> node(application).close()).rootCause().hasMessageContainingAll(reasons);
+    }
+
+    @Test
+    void aDownscaleWaitsForLateAcknowledgements() throws Exception {
+        try (ListenerNode node = node(acknowledgingLater())) {
+            BlockingQueue<Callable<?>> due = node.context.getBean(Postponed.class).acknowledgements;
+            node.letAllRun();
+            node.scale(1);
+            List<String> sent = send(2);
+            await().until(() -> due.size() == 2);
+
+            node.scale(0);
+            node.awaitStatus(status -> status.running() == 0);
+            await().during(A_WHILE.multipliedBy(2)).until(() -> node.status().draining() == 1);
+            for (Callable<?> acknowledgement : due) {
+                acknowledgement.call();
+            }
+            node.awaitReplicas(0);
+
+            node.scale(1);
+            broker().send(queue, List.of("last"));
+            await().during(A_WHILE).until(() -> node.ended.contains("last"));
+            assertThat(node.begun).containsOnlyOnceElementsOf(sent);
+        }
     }
 
     @Test

@@ -17,7 +17,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.amqp.ImmediateRequeueAmqpException;
@@ -75,6 +80,49 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
         Receiver receiver(Work work) {
             return new Receiver(work);
         }
+    }
+
+    @Import({RabbitServer.Setup.class, Postponed.class})
+    record AcknowledgingLater(Work work, Postponed later) {
+        @SwellDeployment("invoices")
+        @RabbitListener(queues = "${queue}", ackMode = "MANUAL")
+        void send(String invoice, Channel channel, @Header(AmqpHeaders.DELIVERY_TAG) long tag) throws Exception {
+            work.run(invoice);
+            later.add(() -> {
+                channel.basicAck(tag, false);
+                return tag;
+            });
+        }
+    }
+
+    @Test
+    void aListenerThatAcknowledgesLaterDrainsBesideABacklogAndRepeatsNothing() throws Exception {
+        try (ListenerNode node = node(AcknowledgingLater.class, "spring.rabbitmq.listener.simple.prefetch=4");
+                ScheduledExecutorService acknowledging = Executors.newSingleThreadScheduledExecutor()) {
+            var due = node.context.getBean(Postponed.class).acknowledgements;
+            node.letAllRun();
+            node.scale(1);
+            List<String> sent = send(2_000);
+            var _ = acknowledging.scheduleWithFixedDelay(
+                    () -> Stream.ofNullable(due.poll()).forEach(each -> new FutureTask<>(each).run()),
+                    0,
+                    50,
+                    TimeUnit.MILLISECONDS);
+            await().until(() -> node.ended.size() > 20);
+
+            node.scale(0);
+            node.awaitReplicas(0);
+
+            assertThat(due).isEmpty();
+            assertThat(node.ended).doesNotHaveDuplicates().hasSizeLessThan(sent.size());
+            await().until(() ->
+                    broker().admin().getQueueInfo(queue).getMessageCount() == sent.size() - node.ended.size());
+        }
+    }
+
+    @Override
+    Class<?> acknowledgingLater() {
+        return AcknowledgingLater.class;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.awspring.cloud.sqs.annotation.SqsListener;
 import io.awspring.cloud.sqs.listener.MessageListenerContainerRegistry;
 import io.awspring.cloud.sqs.listener.SqsHeaders;
 import io.awspring.cloud.sqs.listener.Visibility;
+import io.awspring.cloud.sqs.listener.acknowledgement.Acknowledgement;
 import io.swell.spring.SwellDeployment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,6 +49,21 @@ final class SqsListenersIT extends ListenerChecks<SqsServer> {
         void text(String invoice) throws Exception {
             work.run(invoice);
         }
+    }
+
+    @Import({SqsServer.Setup.class, Postponed.class})
+    record AcknowledgingLater(Work work, Postponed later) {
+        @SwellDeployment("invoices")
+        @SqsListener(value = "${queue}", acknowledgementMode = "MANUAL", messageVisibilitySeconds = "120")
+        void send(String invoice, Acknowledgement acknowledgement) throws Exception {
+            work.run(invoice);
+            later.add(() -> acknowledgement.acknowledgeAsync().get());
+        }
+    }
+
+    @Override
+    Class<?> acknowledgingLater() {
+        return AcknowledgingLater.class;
     }
 
     @Override
