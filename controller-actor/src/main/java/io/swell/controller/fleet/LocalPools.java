@@ -97,11 +97,7 @@ public final class LocalPools {
                 size, all(deployment).mapToInt(LocalPoolCounts::largest).max().orElse(0));
         boolean haveWindows = actors.haveWindows() || actors.running() == 0;
         return new ActorStates(
-                haveWindows,
-                actors.stuck(),
-                actors.suspect(),
-                haveWindows,
-                new ActorCounts(largest, size, 1, false, 0, hold));
+                haveWindows, actors.stuck(), actors.suspect(), haveWindows, new ActorCounts(largest, size, 1, 0, hold));
     }
 
     Optional<Duration> latestStart(DeploymentId deployment) {

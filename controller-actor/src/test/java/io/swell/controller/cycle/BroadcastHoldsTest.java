@@ -31,8 +31,8 @@ class BroadcastHoldsTest {
         UNWRITTEN + ", 4, 8"
     })
     void aBroadcastAtTheStartReachesAllActorsThatWillEverRun(String settings, int poolSize, int actors) {
-        PlayedHosts cluster = new PlayedHosts(settings, A, B);
-        cluster.routee = new RouteeTraits(poolSize, true);
+        PlayedHosts cluster = new PlayedHosts(settings + ", autoscaling.keep-after-peak = 30s", A, B);
+        cluster.routee = new RouteeTraits(poolSize);
         cluster.broadcast().join(C);
 
         cluster.queued = 500;

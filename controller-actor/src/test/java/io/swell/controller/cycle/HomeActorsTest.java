@@ -11,7 +11,6 @@ import io.swell.controller.cycle.PlayedHosts.Actor;
 import io.swell.shared.id.ProcessId;
 import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.load.RouterNeeds.Staying;
-import io.swell.shared.protocol.hosts.RouteeTraits;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,8 +49,7 @@ class HomeActorsTest {
     @ParameterizedTest
     @ValueSource(strings = {SIX, "autoscaling {}", "autoscaling.min-replicas = 1"})
     void eachNodeKeepsAnActorWhileItSendsThem(String settings) {
-        PlayedHosts cluster = new PlayedHosts(settings, A, B, C);
-        cluster.routee = new RouteeTraits(0, true);
+        PlayedHosts cluster = new PlayedHosts(settings + ", autoscaling.keep-after-peak = 30s", A, B, C);
         int usual = cluster.play(5).actors().size();
 
         assertThat(sends(cluster, A, B, C).play(3_600).hostsOfActors()).containsExactlyInAnyOrder(A, B, C);

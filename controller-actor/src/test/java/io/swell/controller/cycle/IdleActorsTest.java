@@ -109,7 +109,7 @@ class IdleActorsTest {
         }
 
         Cluster ofPool(int size) {
-            routee = new RouteeTraits(size, false);
+            routee = new RouteeTraits(size);
             return this;
         }
 
@@ -220,16 +220,14 @@ class IdleActorsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', false, 8",
-        "autoscaling.min-replicas = 3, false, 8",
-        "'', true, 1",
-        "autoscaling.keep-after-peak = 30s, false, 1",
-        "autoscaling.min-replicas = 0, false, 0",
-        "autoscaling.policy = ongoing-requests, false, 1"
+        "'', 8",
+        "autoscaling.min-replicas = 3, 8",
+        "autoscaling.keep-after-peak = 30s, 1",
+        "autoscaling.min-replicas = 0, 0",
+        "autoscaling.policy = ongoing-requests, 1"
     })
-    void actorsStayAfterAPeakUnlessTheUserLetsThemGo(String more, boolean hasStopMessage, int left) {
+    void actorsStayAfterAPeakUnlessTheUserLetsThemGo(String more, int left) {
         Cluster cluster = new Cluster(README + "\n" + more, A);
-        cluster.routee = new RouteeTraits(0, hasStopMessage);
 
         assertThat(cluster.peak(8).play(3_600).hostsOf(TAX)).hasSize(left);
         assertThat(cluster.autoscaler.target(TAX)).isEqualTo(left);

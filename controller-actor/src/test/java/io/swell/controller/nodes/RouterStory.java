@@ -53,7 +53,7 @@ final class RouterStory {
                         + (ofCallee == 0 ? "" : "stock.autoscaling.max-replicas = " + ofCallee),
                 oneOf(1, 2, 3),
                 random);
-        cluster.traits = new RouteeTraits(oneOf(0, 0, 3), oneOf(false, false, true));
+        cluster.traits = new RouteeTraits(oneOf(0, 0, 3));
         cluster.startSeconds = oneOf(0.01, 0.01, 0.1, 2.0);
         seconds = oneOf(0.02, 0.1, 0.5, 2.0);
         rate = oneOf(0.1, 0.5, 2.0) / seconds;

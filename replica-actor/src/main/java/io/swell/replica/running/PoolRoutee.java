@@ -43,7 +43,7 @@ public final class PoolRoutee {
     }
 
     private RouteeTraits traits() {
-        return new RouteeTraits(Math.max(1, family.size()), false);
+        return new RouteeTraits(Math.max(1, family.size()));
     }
 
     public ReplicaId replica() {

@@ -85,7 +85,7 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     }
 
     RouteeTraits traits() {
-        return new RouteeTraits(poolSize, routee.stopMessage().isPresent());
+        return new RouteeTraits(poolSize);
     }
 
     @Override

@@ -532,7 +532,7 @@ final class WireSamples {
                         .filter(any -> blockedMillis > 0),
                 blockedMillis > 0,
                 blockedMillis > 0,
-                Optional.of(new RouteeTraits(4, true)).filter(any -> blockedMillis > 0));
+                Optional.of(new RouteeTraits(4)).filter(any -> blockedMillis > 0));
     }
 
     private static HostCommand.ReplicaSpec spec() {

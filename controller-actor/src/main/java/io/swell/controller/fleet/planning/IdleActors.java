@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 
 /**
  * The rules for a router's actors that the load does not need. Such an actor becomes {@linkplain Replica#isIdle idle} instead of being
- * stopped: it costs next to nothing, while its stop ends its buffers, timers and children. It is stopped only
+ * stopped: it costs next to nothing, while its stop ends its state. It is stopped only
  *
  * <ul>
  *   <li>if the {@link IdleTerms} do not let it stay
@@ -49,7 +49,6 @@ public final class IdleActors {
                         .mapToInt(there -> Math.min(there.size(), poolSize(there, actors)))
                         .sum(),
                 byHost.size(),
-                actors.stream().anyMatch(it -> it.routee().hasStopMessage()),
                 (int) actors.stream().filter(it -> it.isIdle() && it.isPinned()).count(),
                 LocalPoolHold.NONE);
     }

@@ -10,9 +10,8 @@ import io.swell.shared.protocol.hosts.LocalPoolHold;
  * @param idleAtHome idle ones that their node keeps for messages that cannot leave it
  * @param localHold why local pools add no actor, if the actors are theirs
  */
-public record ActorCounts(
-        int all, int ofPools, int nodes, boolean haveStopMessage, int idleAtHome, LocalPoolHold localHold) {
+public record ActorCounts(int all, int ofPools, int nodes, int idleAtHome, LocalPoolHold localHold) {
 
     /** Of a deployment without routers. */
-    public static final ActorCounts NONE = new ActorCounts(0, 0, 0, false, 0, LocalPoolHold.NONE);
+    public static final ActorCounts NONE = new ActorCounts(0, 0, 0, 0, LocalPoolHold.NONE);
 }

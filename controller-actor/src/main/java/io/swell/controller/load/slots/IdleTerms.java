@@ -6,7 +6,7 @@ import io.swell.shared.config.AutoscalingConfig;
  * What a deployment's settings say about the actors of its routers that the load does not need.
  *
  * @param most actors that it may have in all
- * @param mayStay whether all of them stay, unless they have a stop message
+ * @param mayStay whether all of them stay
  * @param hasFloor whether each node keeps the size of a replaced pool, or else two nodes keep an actor each
  */
 public record IdleTerms(int most, boolean mayStay, boolean hasFloor) {
@@ -35,6 +35,6 @@ public record IdleTerms(int most, boolean mayStay, boolean hasFloor) {
     }
 
     public boolean keepsAll(ActorCounts actors) {
-        return mayStay && actors.all() > 0 && !actors.haveStopMessage();
+        return mayStay && actors.all() > 0;
     }
 }

@@ -132,7 +132,7 @@ final class SwellScaler extends MeteredCalls {
                         0,
                         actor.hasWindow(),
                         actor.hasWindow()
-                                ? new ActorCounts(pool.running(), 0, 1, false, 0, LocalPoolHold.NONE)
+                                ? new ActorCounts(pool.running(), 0, 1, 0, LocalPoolHold.NONE)
                                 : ActorCounts.NONE));
     }
 
