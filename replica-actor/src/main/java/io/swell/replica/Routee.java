@@ -90,8 +90,9 @@ public final class Routee<M> {
     }
 
     /**
-     * For an actor that has work left after its replies, such as a buffer. It gets this message after its last request, whenever its replica
-     * moves, is scaled down or ends with its node. It must then stop itself within {@code graceful-shutdown-timeout}.
+     * For an actor whose work Swell cannot see, such as a buffer without a timer. It gets this message after its last request, whenever its
+     * replica moves, is scaled down or ends with its node, and must then stop itself. Swell waits for that instead of its timers. Only a
+     * shutdown, or a written {@code longest-job} or {@code graceful-shutdown-timeout}, sets a deadline.
      */
     public Routee<M> withStopMessage(M message) {
         Objects.requireNonNull(message, "the stop message must not be null");

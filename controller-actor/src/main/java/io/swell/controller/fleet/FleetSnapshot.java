@@ -297,8 +297,8 @@ public record FleetSnapshot(List<HostState> hosts, List<Demand> deployments, boo
                 : 0;
         int placed = deployment.placed() - attempts;
         int outdated = deployment.count(replica -> replica.isServing() && deployment.isOutdated(replica));
-        int ending = deployment.count(
-                replica -> !replica.isServing() && replica.host().takesReplicas());
+        int ending = deployment.count(replica ->
+                !replica.isServing() && !replica.drainsLong() && replica.host().takesReplicas());
         int starting = deployment.count(Replica::isStarting) - attempts;
         int target = deployment.hang().limit(deployment.target());
         int replacements = Math.min(outdated, deployment.pending() - Math.max(0, target - placed)) - ending;

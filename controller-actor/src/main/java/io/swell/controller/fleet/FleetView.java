@@ -221,7 +221,7 @@ public record FleetView(
     }
 
     private static List<Replica> flawed(DeploymentState deployment) {
-        return deployment.replicas(replica -> !replica.flaw().isEmpty() && !replica.drainsStuck());
+        return deployment.replicas(replica -> !replica.flaw().isEmpty() && !replica.drainsLong());
     }
 
     private static String starting(DeploymentState deployment, long now) {

@@ -263,11 +263,14 @@ record Plan(
             case CLOSED ->
                 host.serves()
                         ? "its replicas serve until they are replaced"
-                        : "waits for its requests and jobs to finish: "
-                                + host.node().requestsAtRisk() + " left";
+                        : "waits for "
+                                + host.node()
+                                        .awaited()
+                                        .orElse("its requests and jobs to finish: "
+                                                + host.node().requestsAtRisk() + " left");
             case SEALED ->
                 host.node().requestsAtRisk() > 0
-                        ? "waits for " + host.node().ownWork().orElse("the calls that enter through it")
+                        ? "waits for " + host.node().awaited().orElse("the calls and streams that enter through it")
                         : "waits for the provider to end it";
             case LEAVING -> "it was told to end";
         };

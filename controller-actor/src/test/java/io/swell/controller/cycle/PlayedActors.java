@@ -70,7 +70,11 @@ final class PlayedActors implements Effects {
         final ReplicaOperation.Start order;
         ServingState state = ServingState.SERVING;
         ReplicaPhase phase = ReplicaPhase.RUNNING;
+        final List<ReplicaOperation.Drain> drains = new ArrayList<>();
         String flaw = "";
+
+        /** Why its drain does not end; empty if it does. */
+        String waitsFor = "";
 
         Actor(ReplicaOperation.Start order) {
             this.order = order;
@@ -81,7 +85,7 @@ final class PlayedActors implements Effects {
                     order.replica(),
                     order.template().version(),
                     phase,
-                    flaw,
+                    phase == ReplicaPhase.DRAINING ? waitsFor : flaw,
                     null,
                     OptionalInt.empty(),
                     0,
@@ -188,6 +192,10 @@ final class PlayedActors implements Effects {
         return this;
     }
 
+    void remove() {
+        fleet.remove(ID);
+    }
+
     void deploy(String version) {
         fleet.deploy(ID, template(version, config.resources(), config.gracefulShutdownTimeout()));
     }
@@ -205,7 +213,8 @@ final class PlayedActors implements Effects {
 
     private void reportReplicas() {
         actors.stream()
-                .filter(it -> it.phase == ReplicaPhase.DRAINING && it.state != ServingState.STUCK)
+                .filter(it ->
+                        it.phase == ReplicaPhase.DRAINING && it.state != ServingState.STUCK && it.waitsFor.isEmpty())
                 .forEach(it -> it.phase = ReplicaPhase.DRAINED);
         fleet.hostReported(
                 new HostChanges(
@@ -371,7 +380,8 @@ final class PlayedActors implements Effects {
         Predicate<Actor> isMeant = it -> it.order.replica().equals(order.replica());
         if (order instanceof ReplicaOperation.Start start) {
             actors.add(new Actor(start));
-        } else if (order instanceof ReplicaOperation.Drain) {
+        } else if (order instanceof ReplicaOperation.Drain drain) {
+            actors.stream().filter(isMeant).forEach(it -> it.drains.add(drain));
             actors.stream().filter(isMeant).forEach(it -> it.phase = ReplicaPhase.DRAINING);
         } else {
             actors.removeIf(isMeant);

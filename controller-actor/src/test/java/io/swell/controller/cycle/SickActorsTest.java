@@ -166,12 +166,13 @@ final class SickActorsTest {
     }
 
     @Test
-    void aStuckDrainGivesUpANeededResourceAfterAnHour() {
+    void aStuckDrainKeepsANeededResourceUntilItsMessageHasEnded() {
         PlayedActors tax = quiet("resources.gpu = 1, autoscaling.max-replicas = 1");
         Actor hung = tax.oneBecomes(STUCK);
         hung.flaw = HANGS;
 
-        assertThat(tax.play(3_500).actors).containsExactly(hung);
+        assertThat(tax.play(7_200).actors).containsExactly(hung);
+        hung.state = SERVING;
         assertThat(tax.play(200).actors).hasSize(1).doesNotContain(hung);
     }
 

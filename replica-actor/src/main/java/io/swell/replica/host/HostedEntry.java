@@ -11,12 +11,12 @@ import io.swell.shared.protocol.HostCommand.ReplicaSpec;
 import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.hosts.MessageFindings;
 import io.swell.shared.protocol.hosts.RouteeTraits;
-import io.swell.shared.protocol.hosts.ServingState;
 import io.swell.shared.protocol.hosts.Sickness;
 import io.swell.shared.text.ShortText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /** The state of one replica at its host. Changes that are not legal in its phase are ignored. */
 public final class HostedEntry {
@@ -24,6 +24,7 @@ public final class HostedEntry {
     /** In characters, so that reports stay small. */
     private static final int LONGEST_CYCLE = 200;
 
+    private static final int LONGEST_WAIT = 120;
     private static final int LONGEST_FINDING = 400;
 
     /** Longest cause: one report contains the causes of all failed replicas. */
@@ -38,6 +39,7 @@ public final class HostedEntry {
     private String detail = "";
     private long blockedMillis;
     private String drainReason = "";
+    private @Nullable String wait;
     private String cycle = "";
     private String onlyLocal = "";
     private Optional<Sickness> sickness = Optional.empty();
@@ -48,6 +50,7 @@ public final class HostedEntry {
     private boolean isReconfigurable;
     private boolean stopping;
     private boolean withoutDeadline;
+    private boolean isDeadlineWritten;
     private boolean living = true;
 
     HostedEntry(ReplicaId replica, ReplicaSpec spec, ActorRef<ReplicaCommand> ref, RequestGauge gauge, WarmUp warmUp) {
@@ -115,20 +118,14 @@ public final class HostedEntry {
         return living && phase == ReplicaPhase.RUNNING;
     }
 
-    /** Whether routers send to its actor, which may take any time for a message. */
-    boolean isRouted() {
-        return gauge.isOfRouters();
+    /** Whether its actor may take any time, also if it seems to hang. */
+    boolean hasActorWithoutDeadline() {
+        return gauge.isActor() && !isDeadlineWritten;
     }
 
-    /**
-     * Whether a drain lets its requests outlast {@code graceful-shutdown-timeout}.
-     *
-     * @param isAllowed whether the user has left that timeout unset
-     */
-    boolean awaitsCalls(boolean isAllowed) {
-        boolean isStuck =
-                sickness.filter(it -> it.state() == ServingState.STUCK).isPresent();
-        return isRouted() ? isAllowed || isStuck : isAllowed && detail.isEmpty();
+    /** Whether a drain lets its requests outlast {@code graceful-shutdown-timeout}. */
+    boolean awaitsCalls() {
+        return !isDeadlineWritten && (gauge.isActor() || detail.isEmpty());
     }
 
     void setSickness(Optional<Sickness> present) {
@@ -151,8 +148,21 @@ public final class HostedEntry {
         return move(begins, ReplicaPhase.DRAINING);
     }
 
-    void setDrainReason(String words) {
-        drainReason = words;
+    void setDrainTerms(String reason, boolean hasWrittenDeadline) {
+        drainReason = reason;
+        isDeadlineWritten = hasWrittenDeadline;
+    }
+
+    /** Returns whether its drain waits for the first time. */
+    boolean waits(String why) {
+        boolean isFirst = wait == null;
+        wait = ShortText.of(why, LONGEST_WAIT);
+        return isFirst;
+    }
+
+    /** Why its drain may take any time, in words; empty if nothing says so. */
+    String whyWaits() {
+        return phase == ReplicaPhase.DRAINING && wait != null ? wait : "";
     }
 
     /** Why the controller stops it, in words. */
@@ -261,7 +271,7 @@ public final class HostedEntry {
                 replica,
                 version,
                 phase,
-                detail,
+                phase == ReplicaPhase.DRAINING ? whyWaits() : detail,
                 ref,
                 OptionalInt.of(gauge.atRisk()),
                 blockedMillis,

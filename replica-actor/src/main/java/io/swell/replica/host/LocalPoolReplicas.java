@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.swell.replica.running.FailedStarts;
 import io.swell.replica.running.PoolRoutee;
 import io.swell.replica.running.ReplicaActor;
+import io.swell.replica.running.ReplicaLog;
 import io.swell.replica.running.ReplicaNews;
 import io.swell.replica.running.RouteeFamily;
 import io.swell.shared.id.DeploymentId;
@@ -50,8 +51,15 @@ public final class LocalPoolReplicas {
     /** Gives an actor of a pool its replica. */
     public record Adopt(PoolRoutee routee) implements Message {}
 
-    /** Lets an actor finish its messages, for however long that takes. */
-    public record Drain(ReplicaId replica) implements Message {}
+    /**
+     * Lets an actor finish its messages, for however long that takes, and then its timers, stashes and children.
+     *
+     * @param hasDeadline whether the latter get only {@code graceful-shutdown-timeout}
+     */
+    public record Drain(ReplicaId replica, boolean hasDeadline) implements Message {}
+
+    /** The program stops an actor, so its drain ends with its messages. */
+    public record Dismiss(ReplicaId replica) implements Message {}
 
     /** A pool has another {@link RouteeFamily#hold}, or has stayed Akka's. */
     public record Recount(DeploymentId deployment) implements Message {}
@@ -102,14 +110,19 @@ public final class LocalPoolReplicas {
     void receive(Message message) {
         switch (message) {
             case Adopt(PoolRoutee routee) -> adopt(routee);
-            case Drain(ReplicaId replica) ->
+            case Drain(ReplicaId replica, boolean hasDeadline) ->
                 inventory
                         .find(replica)
                         .filter(HostedEntry::drainWithoutDeadline)
                         .ifPresent(entry -> {
+                            if (hasDeadline) {
+                                entry.ref().tell(ReplicaActor.Order.LIMIT_WAIT_FOR_ACTOR);
+                            }
                             entry.ref().tell(ReplicaActor.Order.DRAIN_WITHOUT_DEADLINE);
                             changed(entry);
                         });
+            case Dismiss(ReplicaId replica) ->
+                inventory.find(replica).ifPresent(entry -> entry.ref().tell(ReplicaActor.Order.END_WAIT_FOR_ACTOR));
             case Recount(DeploymentId deployment) -> countSoon(deployment);
             case Ended(ReplicaId replica) -> inventory.find(replica).ifPresent(this::forget);
             case Tick _ -> {
@@ -149,6 +162,8 @@ public final class LocalPoolReplicas {
             }
         } else if (news instanceof ReplicaNews.Drained && entry.drained()) {
             routee.family().listener().drained(entry.replica());
+        } else if (news instanceof ReplicaNews.Waits waits && entry.waits(waits.why())) {
+            new ReplicaLog(entry.replica().toString()).drainWaits(entry.replica(), "its pool shrinks", waits.why());
         } else if (news instanceof ReplicaNews.Condition condition) {
             entry.setSickness(condition.sickness());
         } else if (news instanceof ReplicaNews.Findings found) {

@@ -2,6 +2,7 @@ package io.swell.replica.host;
 
 import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.protocol.hosts.HostNode;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -22,7 +23,7 @@ final class PoolMember {
     private int inTransit;
     private int reportedAtRisk;
     private boolean reportedLack;
-    private Optional<String> reportedOwnWork = Optional.empty();
+    private Optional<String> reportedWait = Optional.empty();
 
     PoolMember(ReplicaHostSettings settings, ReplicaInventory inventory, OwnWork ownWork) {
         this.settings = settings;
@@ -71,17 +72,17 @@ final class PoolMember {
     /** Whether the last report is out of date. Requests at risk change so often that only another magnitude counts. */
     boolean hasNews() {
         return Integer.highestOneBit(atRisk()) != Integer.highestOneBit(reportedAtRisk)
-                || !awaitedOwnWork().equals(reportedOwnWork)
+                || !awaited().equals(reportedWait)
                 || ownWork.lacksPart() != reportedLack;
     }
 
     HostNode toReport() {
-        boolean withoutDeadline = inventory.anyDrainsWithoutDeadline();
+        boolean withoutDeadline = inventory.drainingWithoutDeadline().findAny().isPresent();
         if (!hasPool()) {
             return new HostNode("", "", false, withoutDeadline, 0, settings.zone(), settings.servesCallers());
         }
         reportedAtRisk = atRisk();
-        reportedOwnWork = awaitedOwnWork();
+        reportedWait = awaited();
         reportedLack = ownWork.lacksPart();
         return new HostNode(
                         settings.pool(),
@@ -93,12 +94,19 @@ final class PoolMember {
                         settings.servesCallers(),
                         Optional.empty(),
                         Optional.empty(),
-                        reportedOwnWork)
+                        reportedWait)
                 .withLacksOwnWork(reportedLack);
     }
 
-    private Optional<String> awaitedOwnWork() {
-        return sealed ? ownWork.unfinished() : Optional.empty();
+    private Optional<String> awaited() {
+        if (sealed) {
+            return ownWork.unfinished();
+        }
+        return inventory
+                .drainingWithoutDeadline()
+                .filter(entry -> !entry.whyWaits().isEmpty())
+                .map(entry -> "a replica of " + entry.replica().deployment() + ": " + entry.whyWaits())
+                .min(Comparator.naturalOrder());
     }
 
     /** No sum, since a call that entered here may also run here. */
@@ -106,7 +114,6 @@ final class PoolMember {
         int running =
                 inventory.all().stream().mapToInt(HostedEntry::requestsAtRisk).sum();
         boolean getsCalls = sealed && settings.servesCallers() && (expectsCalls || !isDraining);
-        return Math.max(
-                running, Math.max(inTransit, getsCalls || awaitedOwnWork().isPresent() ? 1 : 0));
+        return Math.max(running, Math.max(inTransit, getsCalls || awaited().isPresent() ? 1 : 0));
     }
 }

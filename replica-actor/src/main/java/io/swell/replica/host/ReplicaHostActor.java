@@ -235,7 +235,8 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
                 .onMessage(ReplicaNews.Blocked.class, this::onBlocked)
                 .onMessage(ReplicaNews.InCycle.class, this::onInCycle)
                 .onMessage(ReplicaNews.OnlyLocal.class, this::onOnlyLocal)
-                .onMessage(ReplicaNews.ActorEnds.class, this::onActorEnds)
+                .onMessage(ReplicaNews.StartsAnew.class, this::onStartsAnew)
+                .onMessage(ReplicaNews.Waits.class, this::onWaits)
                 .onMessage(ReplicaNews.Findings.class, this::onFindings)
                 .onMessage(ReplicaNews.Records.class, this::onRecords)
                 .onMessage(Measure.class, this::onMeasure)
@@ -344,11 +345,14 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
 
     private Behavior<HostCommand> onDrain(DrainReplica order) {
         inventory.find(order.replica()).ifPresent(entry -> {
-            entry.setDrainReason(order.reason());
-            boolean hasTime = order.withoutDeadline() || entry.awaitsCalls(order.awaitsCalls());
+            entry.setDrainTerms(order.reason(), !order.awaitsCalls());
+            boolean hasTime = order.withoutDeadline() || entry.awaitsCalls();
             if (!hasTime || departure.hasBegun()) {
                 drain(entry);
             } else if (inventory.drainWithoutDeadline(entry)) {
+                if (!order.awaitsCalls()) {
+                    entry.ref().tell(ReplicaActor.Order.LIMIT_WAIT_FOR_ACTOR);
+                }
                 entry.ref()
                         .tell(
                                 order.withoutDeadline()
@@ -541,11 +545,11 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
     }
 
     private Behavior<HostCommand> onNeedsReplacing(ReplicaNews.NeedsReplacing news) {
-        // A request that hangs would keep the node for ever. For a router's actor, the controller decides that.
+        // A request that hangs would keep the node for ever. An actor may only have a long job.
         inventory
                 .find(news.replica())
                 .filter(entry -> entry.drainsWithoutDeadline()
-                        && !entry.isRouted()
+                        && !entry.hasActorWithoutDeadline()
                         && !news.why().isEmpty())
                 .ifPresent(this::drain);
         boolean changed = inventory
@@ -583,19 +587,20 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
         return reportChange(news.replica());
     }
 
-    /** A pool's routees end with their node too, so that is no surprise. */
-    private Behavior<HostCommand> onActorEnds(ReplicaNews.ActorEnds news) {
+    private Behavior<HostCommand> onStartsAnew(ReplicaNews.StartsAnew news) {
         DeploymentId deployment = news.replica().deployment();
-        HostedEntry entry = inventory.find(news.replica()).orElse(null);
-        if (entry == null || departure.hasBegun()) {
-            return this;
-        }
-        if (news.startsAnew() && warnedOfStops.add(deployment)) {
+        if (inventory.has(deployment) && !departure.hasBegun() && warnedOfStops.add(deployment)) {
             log.actorStartsAnew(deployment);
-        } else if (entry.isStopping() && warnedOfStops.add(deployment)) {
-            log.actorIsStopped(deployment, entry.whyStopped());
         }
         return this;
+    }
+
+    private Behavior<HostCommand> onWaits(ReplicaNews.Waits news) {
+        inventory
+                .find(news.replica())
+                .filter(entry -> entry.waits(news.why()))
+                .ifPresent(entry -> log.drainWaits(entry.replica(), entry.whyStopped(), news.why()));
+        return reportChange(news.replica());
     }
 
     private Behavior<HostCommand> onFindings(ReplicaNews.Findings news) {
@@ -659,6 +664,10 @@ public final class ReplicaHostActor extends AbstractBehavior<HostCommand> {
             timers.startSingleTimer(Tick.CONTROLLER_IS_SILENT, Departure.silence(settings));
             timers.startSingleTimer(Tick.REPLACEMENT_TIME_PASSED, patience);
             timers.startSingleTimer(Tick.LIMIT_PASSED, order.limit());
+            // The actors of a pool would end with their node too, whatever their timers.
+            inventory.all().stream()
+                    .filter(HostedEntry::isLiving)
+                    .forEach(entry -> entry.ref().tell(ReplicaActor.Order.END_WAIT_FOR_ACTOR));
             inventory.all().stream().filter(HostedEntry::drainsWithoutDeadline).forEach(this::drain);
             reports.leaves();
         }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The replicas that run on a host, and the ids of stopped replicas, which a repeated command must not start again. */
 final class ReplicaInventory {
@@ -85,8 +86,8 @@ final class ReplicaInventory {
         return entry.drainWithoutDeadline();
     }
 
-    boolean anyDrainsWithoutDeadline() {
-        return withoutDeadline.stream().anyMatch(HostedEntry::drainsWithoutDeadline);
+    Stream<HostedEntry> drainingWithoutDeadline() {
+        return withoutDeadline.stream().filter(HostedEntry::drainsWithoutDeadline);
     }
 
     boolean hasLiving() {

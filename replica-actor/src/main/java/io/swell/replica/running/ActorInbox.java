@@ -97,6 +97,10 @@ final class ActorInbox {
         return failure instanceof TimeoutException && NO_REPLY.equals(failure.getMessage());
     }
 
+    ActorLife<?> life() {
+        return life;
+    }
+
     boolean isCapped() {
         return isCapped;
     }
@@ -455,6 +459,7 @@ final class ActorInbox {
             }
             if (markers != null) {
                 markers.turnBegins();
+                life.routine();
             }
             begin(own, letter);
             Throwable ofScope = receive(letter.message());

@@ -86,6 +86,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
     private volatile @Nullable TurnQueue queue;
     private volatile @Nullable Classic classic;
     private volatile Routee<M> routee;
+    private volatile TimerWait.@Nullable Routine routine;
     private volatile boolean isStopping;
     private volatile boolean hasEverAnswered;
 
@@ -304,24 +305,41 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
         return stopped.isDone();
     }
 
-    /** Sends the stop message, and completes when the actor has ended. Without such a message, the actor ends with its replica. */
+    /** What the actor had before its first request. The first call is to come then, on its thread. */
+    TimerWait.Routine routine() {
+        TimerWait.Routine known = routine;
+        if (known == null) {
+            known = TimerWait.Routine.of(ActorTree.of(Adapter.toClassic(actor())));
+            routine = known;
+        }
+        return known;
+    }
+
+    boolean hasStopMessage() {
+        return routee.stopMessage().isPresent();
+    }
+
+    boolean isStopping() {
+        return isStopping;
+    }
+
+    /** Sends the stop message once, and completes when the actor has ended. Without such a message, the actor ends with its replica. */
     CompletionStage<Void> stop() {
+        boolean wasStopping = isStopping;
         isStopping = true;
-        if (actor == null || ready.isCompletedExceptionally() || stopped.isDone()) {
+        if (actor == null || ready.isCompletedExceptionally() || stopped.isDone() || !hasStopMessage()) {
             return CompletableFuture.completedFuture(null);
         }
-        if (routee.stopMessage().isEmpty()) {
-            reportEnd(false);
-            return CompletableFuture.completedFuture(null);
+        if (!wasStopping) {
+            actor.tell(routee.stopMessage().orElseThrow());
         }
-        actor.tell(routee.stopMessage().get());
         return stopped;
     }
 
-    /** Code that was written for a pool does not expect to end while its node runs, so the host warns. */
-    private void reportEnd(boolean startsAnew) {
+    /** Code that was written for a pool does not expect to start anew while its node runs, so the host warns. */
+    private void reportRenewal() {
         if (ofRouters != null && ready.isDone()) {
-            ofRouters.host().tell(new ReplicaNews.ActorEnds(ofRouters.replica(), startsAnew));
+            ofRouters.host().tell(new ReplicaNews.StartsAnew(ofRouters.replica()));
         }
     }
 
@@ -441,7 +459,7 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
             throw failed();
         }
         if (message == Own.RENEW) {
-            reportEnd(true);
+            reportRenewal();
             routee = latest.get();
             Throwable cause = renewed();
             requireNonNull(inbox).hasThrown(cause, true);

@@ -132,6 +132,10 @@ final class ActorWatch {
         return pace.state() == ServingState.STUCK && !pace.stuckInStash();
     }
 
+    boolean isStuck() {
+        return told.filter(it -> it.state() == ServingState.STUCK).isPresent();
+    }
+
     boolean needsReview(long nowNanos) {
         return told.isPresent() || !inbox.read(state -> state.isAtRest(nowNanos));
     }

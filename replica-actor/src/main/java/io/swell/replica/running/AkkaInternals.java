@@ -4,6 +4,9 @@ import akka.actor.ActorCell;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,6 +32,8 @@ public final class AkkaInternals {
     private static final String NO_ACTORS = "actors cannot run as replicas";
     private static final String NO_SHARDING_CHECKS = "the checks of Cluster Sharding miss wrong settings";
 
+    private static final String NO_TIMERS = "actors are stopped before their timers have fired";
+
     private static final List<Use> OF_ACTORS = List.of(
             new Use(
                     "akka.actor.ActorCell",
@@ -51,6 +56,10 @@ public final class AkkaInternals {
                     "akka.actor.ActorCell",
                     List.of(PROPS),
                     "the stash-capacity of a classic actor's mailbox is ignored"),
+            new Use(
+                    "akka.actor.ActorCell",
+                    List.of("tellWatchersWeDied"),
+                    "System.exit in an actor waits for that actor"),
             new Use("akka.actor.StashSupport", List.of("$theStash"), "messages in a classic stash are no load"),
             new Use(
                     "akka.actor.typed.internal.StashBufferImpl",
@@ -59,12 +68,30 @@ public final class AkkaInternals {
             new Use(
                     "akka.actor.typed.internal.adapter.ActorContextAdapter",
                     List.of("_currentActorThread"),
-                    "the CPU time of an actor's children is not measured"));
+                    "the CPU time of an actor's children is not measured"),
+            new Use("akka.actor.typed.internal.adapter.ActorAdapter", List.of("_ctx", "currentBehavior"), NO_TIMERS),
+            new Use("akka.actor.typed.internal.adapter.ActorContextAdapter", List.of("$$_timer"), NO_TIMERS),
+            new Use("akka.actor.typed.internal.TimerSchedulerImpl", List.of("timers"), NO_TIMERS),
+            new Use("akka.actor.typed.internal.TimerSchedulerImpl$Timer", List.of("repeat", "task"), NO_TIMERS),
+            new Use("akka.actor.AbstractActorWithTimers", List.of("Timers$$_timers"), NO_TIMERS),
+            new Use("akka.actor.TimerSchedulerImpl", List.of("timers"), NO_TIMERS),
+            new Use("akka.actor.TimerSchedulerImpl$Timer", List.of("repeat", "task"), NO_TIMERS),
+            new Use("akka.actor.AbstractFSM", List.of("FSM$$timers", "FSM$$timeoutFuture"), NO_TIMERS),
+            new Use("akka.actor.FSM$Timer", List.of("ref"), NO_TIMERS),
+            new Use("akka.actor.ActorCell", List.of("$$receiveTimeoutData"), NO_TIMERS));
 
     /** Only if Cluster Sharding is on the class path. */
     private static final List<Use> OF_SHARDING = List.of(
             new Use("akka.cluster.singleton.ClusterSingletonManager", List.of("$$settings"), NO_SHARDING_CHECKS),
             new Use("akka.cluster.sharding.ShardCoordinator", List.of("$$allocationStrategy"), NO_SHARDING_CHECKS));
+
+    /** For each class, its fields by the ends of their names. */
+    private static final ClassValue<Map<String, Optional<Field>>> FIELDS = new ClassValue<>() {
+        @Override
+        protected Map<String, Optional<Field>> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
+        }
+    };
 
     private AkkaInternals() {}
 
@@ -108,11 +135,34 @@ public final class AkkaInternals {
         }
     }
 
+    /** The value of the field whose name has this end; null without an owner, or without that field. */
+    static @Nullable Object read(@Nullable Object owner, String nameEnd) {
+        if (owner == null) {
+            return null;
+        }
+        Field field = FIELDS.get(owner.getClass())
+                .computeIfAbsent(nameEnd, _ -> fieldOf(owner.getClass(), nameEnd))
+                .orElse(null);
+        try {
+            return field == null ? null : field.get(owner);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("the field was made accessible: " + field, e);
+        }
+    }
+
+    private static Optional<Field> fieldOf(Class<?> type, String nameEnd) {
+        try {
+            return Stream.<Class<?>>iterate(type, it -> it != null, Class::getSuperclass)
+                    .flatMap(it -> Stream.of(it.getDeclaredFields()))
+                    .filter(field -> field.getName().endsWith(nameEnd) && field.trySetAccessible())
+                    .findFirst();
+        } catch (LinkageError ofAbsentLibrary) {
+            return Optional.empty();
+        }
+    }
+
     /** Accessible; null if it is missing. */
     static @Nullable Field propsOfCell() {
-        return Stream.of(ActorCell.class.getDeclaredFields())
-                .filter(field -> field.getName().endsWith(PROPS) && field.trySetAccessible())
-                .findFirst()
-                .orElse(null);
+        return fieldOf(ActorCell.class, PROPS).orElse(null);
     }
 }

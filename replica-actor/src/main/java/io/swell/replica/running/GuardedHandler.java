@@ -180,6 +180,12 @@ final class GuardedHandler {
         }
     }
 
+    CompletionStage<Void> leaveGroups() {
+        return (Object) handler instanceof RouteeHandler<?> routee
+                ? routee.leaveGroups()
+                : CompletableFuture.completedFuture(null);
+    }
+
     boolean isRoutee() {
         return (Object) handler instanceof RouteeHandler<?>;
     }

@@ -37,8 +37,12 @@ public final class ReplicaActor {
         DRAIN,
         /** A later {@link #DRAIN} begins the deadline. */
         DRAIN_WITHOUT_DEADLINE,
-        /** The deadline is put off while a call is within its own timeout. A later {@link #DRAIN} begins an exact one. */
+        /** The deadline is put off while a call is within its own timeout, and its actor has none. A later {@link #DRAIN} begins an exact one. */
         DRAIN_AWAITING_CALLS,
+        /** Once the requests of a drain have ended, its actor has {@code graceful-shutdown-timeout} to finish. */
+        LIMIT_WAIT_FOR_ACTOR,
+        /** A drain ends with its requests, since the program stops the actor or its node. */
+        END_WAIT_FOR_ACTOR,
         STOP
     }
 
@@ -47,6 +51,7 @@ public final class ReplicaActor {
 
     private enum TimeIsOver implements ReplicaCommand.Local {
         UNTIL_NEXT_CHECK,
+        UNTIL_NEXT_NEWS,
         FOR_DRAINING,
         FOR_DRAINING_UNLESS_AWAITED
     }
@@ -57,7 +62,7 @@ public final class ReplicaActor {
         INSTANCE
     }
 
-    /** How often a replica that drains beyond its deadline checks whether callers still wait. */
+    /** How often a replica that drains checks whether callers still wait beyond its deadline, and what it should tell its host. */
     private static final Duration AWAITED_INTERVAL = Duration.ofSeconds(1);
 
     private final ActorContext<ReplicaCommand> context;
@@ -67,6 +72,7 @@ public final class ReplicaActor {
     private final Duration gracefulShutdownTimeout;
     private final GuardedHandler handler;
     private final ActorRef<HostCommand> host;
+    private final RequestGauge gauge;
     private final Fitness fitness;
     /** Runs tasks even while user code blocks the replica's thread. */
     private final AbandonedRequests.Timer timer;
@@ -76,7 +82,9 @@ public final class ReplicaActor {
     private final FailedStarts failedStarts;
     private final ReplicaLog log;
     private final ReplicaEnd end;
+    private final ActorDrain actorDrain;
     private boolean hasDrained;
+    private String toldWait = "";
 
     public static Props props(String dispatcher) {
         return MailboxSelector.fromConfig(ReplicaMailbox.CONFIG_PATH).withDispatcherFromConfig(dispatcher);
@@ -162,6 +170,7 @@ public final class ReplicaActor {
         this.gracefulShutdownTimeout = spec.gracefulShutdownTimeout();
         this.handler = handler;
         this.host = host;
+        this.gauge = gauge;
         this.fitness = new Fitness(why -> {
             log.needsReplacing(why);
             host.tell(new ReplicaNews.NeedsReplacing(replica, why));
@@ -184,6 +193,7 @@ public final class ReplicaActor {
                 () -> self.tell(WorkIsIdle.INSTANCE));
         this.work = handler.ownWork(site)
                 .orElseGet(() -> new ServedCalls(site, context, timers, handler, answers, fitness, host::tell));
+        this.actorDrain = new ActorDrain(self, timers, gracefulShutdownTimeout, handler, log);
         this.end = new ReplicaEnd(context, timers, gracefulShutdownTimeout, handler, work, answers, log);
     }
 
@@ -220,14 +230,14 @@ public final class ReplicaActor {
 
     private Behavior<ReplicaCommand> draining(boolean startPending) {
         return phase(startPending)
-                .onMessage(
-                        Execute.class,
-                        execute -> execute.routed().isEmpty() || startPending || hasDrained
-                                ? refuse(execute, true)
-                                : toWork(execute))
+                .onMessage(Execute.class, execute -> onLateRequest(execute, startPending))
                 .onMessage(StartEnded.class, ended -> draining(false)) // whether it started or failed
                 .onMessageEquals(Order.DRAIN, this::beginDeadline)
-                .onMessageEquals(TimeIsOver.FOR_DRAINING, this::onDeadline)
+                .onMessageEquals(TimeIsOver.UNTIL_NEXT_NEWS, this::tellWait)
+                .onMessageEquals(TimeIsOver.FOR_DRAINING, () -> {
+                    actorDrain.timeIsOver();
+                    return onDeadline();
+                })
                 .onMessageEquals(
                         TimeIsOver.FOR_DRAINING_UNLESS_AWAITED,
                         () -> work.isAwaited() ? awaitCalls(AWAITED_INTERVAL) : onDeadline())
@@ -243,7 +253,11 @@ public final class ReplicaActor {
         return BehaviorBuilder.<ReplicaCommand>create()
                 .onMessageEquals(Order.STOP, () -> end.begin("was stopped", startPending))
                 .onSignal(ChildFailed.class, ended -> fail(describe(ended.getRef(), ended.getCause()), startPending))
-                .onSignal(Terminated.class, ended -> fail(describe(ended.getRef(), null), startPending))
+                .onSignal(
+                        Terminated.class,
+                        ended -> actorDrain.awaitsEndOf(ended.getRef()) && !handler.isOfLocalPool()
+                                ? reportIfDrained()
+                                : fail(describe(ended.getRef(), null), startPending))
                 .onSignal(PostStop.class, signal -> end.onPostStop());
     }
 
@@ -260,6 +274,10 @@ public final class ReplicaActor {
         }
         failedStarts.forget(replica.deployment());
         work.begin();
+        ActorInbox inbox = gauge.actor();
+        if (inbox != null) {
+            actorDrain.follow(inbox.life());
+        }
         log.started();
         if (handler.isReconfigurable()) {
             host.tell(version.news());
@@ -277,10 +295,19 @@ public final class ReplicaActor {
     }
 
     private Behavior<ReplicaCommand> toWork(ReplicaCommand message) {
-        if (!work.receive(message)) {
+        if (!actorDrain.receive(message) && !work.receive(message)) {
             answers.cannotBeCalled(message);
         }
         return Behaviors.same();
+    }
+
+    private Behavior<ReplicaCommand> onLateRequest(Execute execute, boolean startPending) {
+        if (execute.routed().isEmpty() || startPending || hasDrained || !actorDrain.takesMessages()) {
+            return refuse(execute, true);
+        }
+        actorDrain.messageArrives();
+        toWork(execute);
+        return reportIfDrained();
     }
 
     private Behavior<ReplicaCommand> refuse(Execute execute, boolean draining) {
@@ -295,6 +322,7 @@ public final class ReplicaActor {
 
     private Behavior<ReplicaCommand> beginDeadline() {
         work.hurry();
+        actorDrain.limit();
         timers.startSingleTimer(TimeIsOver.FOR_DRAINING, gracefulShutdownTimeout);
         return Behaviors.same();
     }
@@ -317,14 +345,25 @@ public final class ReplicaActor {
     private Behavior<ReplicaCommand> drain(boolean startPending) {
         log.draining();
         timers.cancel(TimeIsOver.UNTIL_NEXT_CHECK);
+        timers.startTimerWithFixedDelay(TimeIsOver.UNTIL_NEXT_NEWS, AWAITED_INTERVAL);
         work.drain();
         reportIfDrained();
         return draining(startPending);
     }
 
+    private Behavior<ReplicaCommand> tellWait() {
+        String why = work.isIdle() ? actorDrain.awaited() : work.openEnded();
+        if (!why.equals(toldWait)) {
+            toldWait = why;
+            host.tell(new ReplicaNews.Waits(replica, why));
+        }
+        return Behaviors.same();
+    }
+
     private Behavior<ReplicaCommand> reportIfDrained() {
-        if (!hasDrained && work.isIdle()) {
+        if (!hasDrained && work.isIdle() && actorDrain.isOver()) {
             hasDrained = true;
+            timers.cancel(TimeIsOver.UNTIL_NEXT_NEWS);
             timers.cancel(TimeIsOver.FOR_DRAINING);
             log.drained();
             host.tell(new ReplicaNews.Drained(replica));

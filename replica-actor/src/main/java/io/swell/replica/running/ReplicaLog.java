@@ -1,6 +1,7 @@
 package io.swell.replica.running;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.id.ReplicaId;
 import io.swell.shared.input.DurationText;
 import io.swell.shared.protocol.Term;
 import io.swell.shared.text.Failures;
@@ -176,25 +177,27 @@ public final class ReplicaLog {
         LOGGER.warn("A call works only within one process: {}. deployment={}", finding, deployment);
     }
 
-    public void actorIsStopped(DeploymentId deployment, String why) {
-        actorEnds(
-                deployment, why, "To let it finish its work first, give it a stop message with Routee.withStopMessage");
-    }
-
-    /** A stop message would not help, since the actor gets none before it starts anew. */
-    public void actorStartsAnew(DeploymentId deployment) {
-        actorEnds(
-                deployment,
-                "it was registered again with other Props or another behavior, and starts anew",
-                "To avoid that, register it once, or give each pool a deployment of its own");
-    }
-
-    private static void actorEnds(DeploymentId deployment, String why, String advice) {
-        LOGGER.warn(
-                "Swell stops an actor without a stop message: {}. Its buffers, timers and children end with it, and its"
-                        + " postStop runs. {}. Logged once. deployment={}",
+    public void drainWaits(ReplicaId replica, String reason, String why) {
+        LOGGER.info(
+                "A replica that Swell removes is not finished: {}. replica={} reason={}",
                 LogText.oneLine(why),
-                advice,
+                replica,
+                LogText.oneLine(reason));
+    }
+
+    void actorIsUnfinished(String why, Duration timeout) {
+        LOGGER.warn(
+                "Swell stops an actor that is not finished: {}. If it needs more time, raise longest-job or graceful-shutdown-timeout. replica={} timeout={}",
+                LogText.oneLine(why),
+                source,
+                DurationText.of(timeout));
+    }
+
+    public void actorStartsAnew(DeploymentId deployment) {
+        LOGGER.warn(
+                "Swell stops an actor without a stop message: it was registered again with other Props or another behavior, and starts anew."
+                        + " Its buffers, timers and children end with it, and its postStop runs. To avoid that, register it once, or give"
+                        + " each pool a deployment of its own. Logged once. deployment={}",
                 deployment);
     }
 

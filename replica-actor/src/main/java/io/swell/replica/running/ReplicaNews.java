@@ -57,12 +57,15 @@ public sealed interface ReplicaNews extends HostCommand.Local {
     /** A call from its own process would fail or differ from another one. Sent once for each method. */
     record OnlyLocal(ReplicaId replica, String method, String finding) implements ReplicaNews {}
 
+    /** Its router's actor was registered again, and starts anew. Sent from any thread, also while the actor system ends. */
+    record StartsAnew(ReplicaId replica) implements ReplicaNews, DeadLetterSuppression {}
+
     /**
-     * Its router's actor ends, and gets no stop message. Sent from any thread, also while the actor system ends.
+     * Its drain waits for something that may take any time.
      *
-     * @param startsAnew whether it was registered again, so that its replica stays
+     * @param why in words; empty if it no longer does
      */
-    record ActorEnds(ReplicaId replica, boolean startsAnew) implements ReplicaNews, DeadLetterSuppression {}
+    record Waits(ReplicaId replica, String why) implements ReplicaNews {}
 
     /** All that it has found so far. */
     record Findings(ReplicaId replica, MessageFindings findings) implements ReplicaNews {}

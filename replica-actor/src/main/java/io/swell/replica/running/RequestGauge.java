@@ -273,7 +273,7 @@ public final class RequestGauge {
     }
 
     /** Whether its handler is an actor, and not only has one. Known once it has started. */
-    boolean isActor() {
+    public boolean isActor() {
         return isActor;
     }
 

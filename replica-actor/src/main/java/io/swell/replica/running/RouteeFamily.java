@@ -31,7 +31,7 @@ public final class RouteeFamily {
         /** The replica takes messages. */
         void started(ReplicaId replica, ActorRef<ReplicaCommand> ref);
 
-        /** It has finished its messages, after {@code DRAIN_WITHOUT_DEADLINE}. */
+        /** Its actor is finished, after {@code DRAIN_WITHOUT_DEADLINE}. */
         void drained(ReplicaId replica);
 
         /** It has ended, since its actor has. */

@@ -50,6 +50,7 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
     private final int poolSize;
 
     private volatile boolean isRegistered;
+    private @Nullable CompletionStage<Void> leftGroups;
 
     /** Null outside of a replica. */
     private volatile @Nullable MessageNotes notes;
@@ -254,18 +255,24 @@ public final class RouteeHandler<M> implements RequestHandler<Object, Done>, Ask
         return actor;
     }
 
-    /** No handle knows the messages of group routers, so the drain has not waited for them. */
     @Override
     public CompletionStage<Void> stop() {
+        return leaveGroups().thenCompose(left -> actor.stop());
+    }
+
+    /** Completes when the actor has had the last messages of group routers, which no handle knows. It deregisters only once. */
+    synchronized CompletionStage<Void> leaveGroups() {
         if (!isRegistered || actor.hasEnded()) {
-            return actor.stop();
+            return CompletableFuture.completedFuture(null);
         }
-        deregister(routee.serviceKey().orElseThrow());
-        // Akka's scheduler may have ended with the process.
-        return new CompletableFuture<Done>()
-                .completeOnTimeout(Done.done(), DEREGISTRATION.toMillis(), TimeUnit.MILLISECONDS)
-                .thenCompose(heard -> actor.catchUp())
-                .thenCompose(emptied -> actor.stop());
+        if (leftGroups == null) {
+            deregister(routee.serviceKey().orElseThrow());
+            // Akka's scheduler may have ended with the process.
+            leftGroups = new CompletableFuture<Done>()
+                    .completeOnTimeout(Done.done(), DEREGISTRATION.toMillis(), TimeUnit.MILLISECONDS)
+                    .thenCompose(heard -> actor.catchUp());
+        }
+        return leftGroups;
     }
 
     private <T> void deregister(ServiceKey<T> key) {

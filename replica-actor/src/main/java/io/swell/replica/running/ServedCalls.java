@@ -506,7 +506,18 @@ final class ServedCalls implements Work {
 
     @Override
     public boolean isAwaited() {
-        return requests.isAnyAwaited() || awaitsReplies();
+        return requests.isAnyAwaited() || requests.withStreams() > 0 || awaitsReplies();
+    }
+
+    @Override
+    public String openEnded() {
+        if (requests.withStreams() > 0) {
+            return "it has open streams";
+        }
+        if (requests.isEmpty()) {
+            return awaitsReplies() ? "it may still reply" : "";
+        }
+        return actor != null && actor.isStuck() ? "it is stuck" : "";
     }
 
     private boolean awaitsReplies() {

@@ -45,9 +45,14 @@ public interface Work {
     /** Whether a drain is complete. */
     boolean isIdle();
 
-    /** Whether a call that runs is neither cancelled nor past its timeout. */
+    /** Whether a stream is open, or a call that runs is neither cancelled nor past its timeout. */
     default boolean isAwaited() {
         return false;
+    }
+
+    /** Why the drain may take any time, in words; empty if nothing says so. */
+    default String openEnded() {
+        return "";
     }
 
     /** The drain has taken {@code graceful-shutdown-timeout}. */

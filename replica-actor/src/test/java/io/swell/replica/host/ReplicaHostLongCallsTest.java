@@ -90,7 +90,7 @@ final class ReplicaHostLongCallsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aStuckActorOutlastsAWrittenTimeoutButNotItsNode(boolean nodeStops) {
+    void aStuckActorOutlastsTheDefaultTimeoutButNotItsNode(boolean nodeStops) {
         TestProbe<Object> begun = fixture.kit.createTestProbe();
         Behavior<Object> hanging = Behaviors.receiveMessage(message -> {
             begun.getRef().tell(message);
@@ -108,7 +108,7 @@ final class ReplicaHostLongCallsTest {
         Sickness stuck = new Sickness(ServingState.STUCK, "it hangs");
         fixture.host.tell(new ReplicaNews.Condition(A, Optional.of(stuck)));
 
-        fixture.drain(A);
+        fixture.host.tell(new HostCommand.DrainReplica(HostFixture.TERM, A, false, true, /* reason= */ ""));
         fixture.host.tell(new ReplicaNews.NeedsReplacing(A, "it hangs"));
 
         assertThat(fixture.awaitPhase(A, DRAINING).sickness()).contains(stuck);

@@ -8,6 +8,7 @@ import akka.Done;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import io.swell.replica.PromisedHandler;
 import io.swell.replica.TestSystems;
+import io.swell.replica.running.ReplicaNews;
 import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.id.ReplicaId;
 import io.swell.shared.protocol.ControllerCommand.HostReport;
@@ -78,6 +79,20 @@ final class ReplicaHostPoolTest {
     }
 
     @Test
+    void aClosedHostSaysWhatItsReplicaWaitsFor() {
+        drainsAJobWithoutDeadline();
+
+        fixture.host.tell(new ReplicaNews.Waits(A, "its timer FLUSH has not fired"));
+
+        HostReport report = fixture.nextReport();
+        assertThat(report.node().orElseThrow().awaited())
+                .contains("a replica of summarizer: its timer FLUSH has not fired");
+        assertThat(report.replicas())
+                .singleElement()
+                .satisfies(it -> assertThat(it.detail()).contains("FLUSH"));
+    }
+
+    @Test
     void anEmptyHostSealsItselfAndStartsNothingAfterwards() {
         assertThat(seal().node()).contains(new HostNode("general", "pod-1", true, false, 0, /* zone= */ ""));
 
@@ -109,7 +124,7 @@ final class ReplicaHostPoolTest {
 
         HostReport sealed = seal();
         fixture.acknowledge(sealed);
-        assertThat(sealed.node().orElseThrow().ownWork()).contains("the export");
+        assertThat(sealed.node().orElseThrow().awaited()).contains("the export");
         assertThat(sealed.node().orElseThrow().requestsAtRisk()).isOne();
 
         export.countDown();

@@ -4,7 +4,6 @@ import static io.swell.shared.protocol.ControllerCommand.ReplicaPhase.RUNNING;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.Done;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.javadsl.Behaviors;
 import ch.qos.logback.classic.Logger;
@@ -29,11 +28,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** The warning about a router's actor that ends while its node runs. */
+/** The warning about a router's actor that ends unfinished while its node runs. */
 final class ReplicaHostStopsTest {
 
     private static final ReplicaId A = TestSystems.replica("a");
-    private static final ReplicaId B = TestSystems.replica("b");
 
     private final HostFixture fixture = new HostFixture().introduced();
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.swell.replica");
@@ -53,41 +51,9 @@ final class ReplicaHostStopsTest {
     }
 
     @Test
-    void onlyTheFirstStopOfADeploymentIsLoggedWithItsReason() {
-        for (ReplicaId replica : List.of(A, B)) {
-            start(replica);
-            stop(replica, "the deployment scales down to 1");
-        }
-
-        assertThat(warnings())
-                .singleElement()
-                .asString()
-                .contains("the deployment scales down to 1", "buffers, timers and children", "Routee.withStopMessage");
-    }
-
-    @Test
-    void aStopWithoutAReasonIsLoggedToo() {
+    void theStopOfAFinishedActorIsNotLogged() {
         start(A);
-        stop(A, "");
-
-        assertThat(warnings()).singleElement().asString().contains("the controller has ordered it");
-    }
-
-    @Test
-    void anActorWithAStopMessageCausesNoWarning() {
-        routee = routee.withStopMessage("stop");
-        start(A);
-        stop(A, "its node leaves");
-
-        assertThat(warnings()).isEmpty();
-    }
-
-    @Test
-    void aNodeThatEndsCausesNoWarning() {
-        start(A);
-        fixture.host.tell(new ReplicaHostActor.Leave(
-                Duration.ofMinutes(1), fixture.kit.<Done>createTestProbe().getRef()));
-        stop(A, "it was replaced on another node");
+        stop(A, "the deployment scales down to 1");
 
         assertThat(warnings()).isEmpty();
     }

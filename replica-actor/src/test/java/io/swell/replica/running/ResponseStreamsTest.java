@@ -11,6 +11,7 @@ import akka.stream.javadsl.Source;
 import akka.stream.javadsl.StreamRefs;
 import io.swell.replica.RequestContext;
 import io.swell.replica.RequestHandler;
+import io.swell.replica.TestSystems;
 import io.swell.shared.protocol.HandleCommand.RequestCompleted;
 import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.HandleCommand.RequestUnknown;
@@ -55,6 +56,28 @@ class ResponseStreamsTest {
                 .hasSize(3);
         assertThat(ResponseStreams.of(upload, system)).hasSize(1);
         assertThat(ResponseStreams.of(containsItself, system)).isEmpty();
+    }
+
+    @Test
+    void aStreamOutlastsItsCallsTimeoutAtADownscale() {
+        PayloadFormat.get(system).declare(Download.class);
+        Download download = download();
+        RequestHandler<String, Download> handler = (_, _) -> CompletableFuture.completedFuture(download);
+        ActorRef<ReplicaCommand> replica = fixture.hosted(handler, Duration.ofMinutes(1));
+        replica.tell(fixture.request(1));
+        fixture.handle.expectMessageClass(RequestCompleted.class);
+        replica.tell(Messages.abandon(1, fixture.handle.getRef()));
+
+        replica.tell(ReplicaActor.Order.DRAIN_AWAITING_CALLS);
+        for (int i = 0; i < 2; i++) {
+            fixture.expectNothingMore(replica);
+            fixture.time.timePasses(TestSystems.GRACE);
+        }
+
+        fixture.expectNothingMore(replica);
+        fixture.host.expectMessage(new ReplicaNews.Waits(ReplicaFixture.REPLICA, "it has open streams"));
+        download.lines().getSource().take(3).runWith(Sink.ignore(), system);
+        fixture.host.expectMessage(new ReplicaNews.Drained(ReplicaFixture.REPLICA));
     }
 
     @Test

@@ -132,7 +132,7 @@ public sealed interface ControllerCommand {
      * One replica, as its host reports it.
      *
      * @param version of its spec
-     * @param detail why it failed; empty otherwise
+     * @param detail why it failed or should be replaced, or why its drain may take any time; empty otherwise
      * @param requestsAtRisk requests in progress that a drain may interrupt; empty if the host does not count them
      * @param blockedMillis how long each request blocks its thread while others wait; 0 if it is not limited by that
      * @param cycle deployments whose calls to each other have needed its spare slots; empty for none

@@ -57,7 +57,8 @@ public sealed interface HostCommand {
      * Finish running requests, and accept no new ones.
      *
      * @param withoutDeadline whether {@code graceful-shutdown-timeout} begins only if the node has to end
-     * @param awaitsCalls whether each call may run until its own timeout, even beyond {@code graceful-shutdown-timeout}
+     * @param awaitsCalls whether each call may run until its own timeout, and streams and actors for any time. False if the user has
+     *     written {@code graceful-shutdown-timeout}, or removed the deployment
      * @param reason in words, for the host's log; may be empty
      */
     record DrainReplica(

@@ -673,12 +673,11 @@ public final class DeploymentState {
     /** Whether it has exactly the replicas it should have, without problems. */
     public boolean isSettled() {
         return isDeployed()
-                && replicas.stream().filter(DeploymentState::isCounted).count() - count(Replica::drainsStuck)
-                        == target()
+                && replicas.stream().filter(DeploymentState::isCounted).count() - count(Replica::drainsLong) == target()
                 && restraint().equals(Restraint.NONE)
                 && backoff.trouble().isEmpty()
                 && replicas.stream()
-                        .filter(replica -> isCounted(replica) && !replica.drainsStuck())
+                        .filter(replica -> isCounted(replica) && !replica.drainsLong())
                         .allMatch(replica -> replica.isRunning() && isCurrent(replica) && !replica.mustMove());
     }
 

@@ -60,6 +60,7 @@ public final class Replica {
     private boolean isIdle;
     private boolean isPinned;
     private boolean isSilent;
+    private boolean isWaiting;
     private @Nullable Sickness sickness;
     private long sickSinceMicros;
     private boolean hasGrown;
@@ -271,7 +272,7 @@ public final class Replica {
 
     /** Whether other replicas can have its room. */
     public boolean givesWay() {
-        return isIdle && !(isPinned && isServing()) && !drainsStuck();
+        return isIdle && !(isPinned && isServing()) && !drainsLong();
     }
 
     /** Whether it starts or runs. */
@@ -385,7 +386,22 @@ public final class Replica {
         return sickness != null && sickness.state() == ServingState.SUSPECT;
     }
 
+    /** Notes whether its host says that its drain may take any time, and returns whether that changed. */
+    public boolean setWaiting(boolean is) {
+        if (is == isWaiting) {
+            return false;
+        }
+        Holding before = holding();
+        isWaiting = is;
+        host.changed(this, before);
+        return true;
+    }
+
     /** Such a drain may never end, so nothing waits for it. */
+    public boolean drainsLong() {
+        return isDraining() && (isWaiting || isStuck());
+    }
+
     public boolean drainsStuck() {
         return isDraining() && isStuck();
     }

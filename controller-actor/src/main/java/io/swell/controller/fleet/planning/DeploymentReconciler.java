@@ -144,7 +144,7 @@ public final class DeploymentReconciler {
         deployment.backoff().advance(deployment.count(Replica::isStarting) > 0, now);
         deployment.homes().advance(now);
         endOverdue(deployment, now);
-        StuckDrains.review(deployment, timing.orderTimeoutMicros(), now);
+        LongDrains.review(deployment, now);
         deployment.reconfiguration().observe(deployment, now);
         if (!hosts.wasComplete()) {
             return;
@@ -152,6 +152,7 @@ public final class DeploymentReconciler {
         if (!deployment.isDeployed()) {
             deployment.setMisfit("");
             retire(deployment, deployment.withIdle(Replica::isServing), DrainReason.DEPLOYMENT_REMOVED, now);
+            limitLongDrains(deployment, now);
             return;
         }
         deployment.setMisfit(hosts.whyNeverFits(deployment.template().resources()));
@@ -474,6 +475,17 @@ public final class DeploymentReconciler {
         Replica replica = new Replica(id, template.version(), host, nextNumber(), now, new Starting(now));
         lines.add(replica, deployment);
         return replica;
+    }
+
+    /** The drains that began before a deployment's removal get its deadline too. */
+    private void limitLongDrains(DeploymentState deployment, long now) {
+        String reason = DrainReason.DEPLOYMENT_REMOVED.words(deployment);
+        for (Replica replica : deployment.replicas(Replica::drainsLong)) {
+            if (replica.life() instanceof Draining draining
+                    && !draining.reason().equals(reason)) {
+                deployment.move(replica, new Draining(now, drainDeadline(deployment, replica.version(), now), reason));
+            }
+        }
     }
 
     /** Drains what runs, stops what starts. */

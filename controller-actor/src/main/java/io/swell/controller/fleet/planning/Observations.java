@@ -79,6 +79,11 @@ public final class Observations {
             attention.routingChanged(deployment.id());
         }
         replica.setRoutee(observed.routee());
+        if (replica.setWaiting(
+                observed.phase() == ReplicaPhase.DRAINING && !observed.detail().isEmpty())) {
+            attention.touch(deployment.id());
+            attention.touchUnplaced();
+        }
         if (replica.setActor(
                 observed.isOfRouters(),
                 observed.hasWindow(),

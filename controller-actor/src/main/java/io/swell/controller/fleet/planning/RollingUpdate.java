@@ -194,8 +194,7 @@ public final class RollingUpdate {
     }
 
     private static boolean isUnsettled(DeploymentState deployment) {
-        return deployment.isInDoubt()
-                || deployment.count(replica -> !replica.isRunning() && !replica.drainsStuck()) > 0;
+        return deployment.isInDoubt() || deployment.count(replica -> !replica.isRunning() && !replica.drainsLong()) > 0;
     }
 
     private static Predicate<Replica> isOutdated(DeploymentState deployment) {

@@ -90,7 +90,7 @@ final class LocalPool {
     /** Those that start or run, the oldest first. */
     private final SequencedMap<ActorRef, PoolRoutee> actors = new LinkedHashMap<>();
 
-    /** Those that finish their messages, and are then stopped. */
+    /** Those that get no more messages, and are stopped once they are finished. */
     private final Map<ActorRef, PoolRoutee> retiring = new HashMap<>();
 
     /** The replicas that the handle does not know yet. */
@@ -246,7 +246,7 @@ final class LocalPool {
             }
             case MessagesWait(int wanted) -> resize(wanted);
             case LastMessageEnded _ -> {
-                phase = Phase.ENDED; // an actor that has started behind the last broadcast has missed it
+                endPhase(); // an actor that has started behind the last broadcast has missed it
                 actors.keySet().forEach(actor -> actor.tell(PoisonPill.getInstance(), ActorRef.noSender()));
             }
         }
@@ -261,7 +261,7 @@ final class LocalPool {
         starting.remove(routee.replica());
         size.actorHasEnded();
         if (actors.isEmpty() && !plan.hasResizer()) {
-            phase = Phase.ENDED;
+            endPhase();
         }
         passOn();
         resize(0);
@@ -285,7 +285,7 @@ final class LocalPool {
 
     /** For Akka's {@code AdjustPoolSize}. */
     void adjust(int change) {
-        actors().reversed().stream().limit(Math.max(0, -change)).forEach(this::retire);
+        actors().reversed().stream().limit(Math.max(0, -change)).forEach(this::dismiss);
         size.adjust(change);
         resize(0);
     }
@@ -293,9 +293,11 @@ final class LocalPool {
     /** For Akka's {@code RemoveRoutee}. */
     void remove(ActorRef actor) {
         if (actors.containsKey(actor)) {
-            retire(actor);
+            dismiss(actor);
             size.actorHasEnded();
-            phase = actors.isEmpty() && !plan.hasResizer() ? Phase.ENDED : phase;
+            if (actors.isEmpty() && !plan.hasResizer()) {
+                endPhase();
+            }
         }
     }
 
@@ -329,7 +331,21 @@ final class LocalPool {
         retiring.put(actor, routee);
         starting.remove(routee.replica());
         link.drains(routee.replica());
-        host.tell(new LocalPoolReplicas.Drain(routee.replica()));
+        host.tell(
+                new LocalPoolReplicas.Drain(routee.replica(), !plan.deployment().drainAwaitsCalls()));
+    }
+
+    /** Stops an actor behind its messages, as Akka does for the program. */
+    private void dismiss(ActorRef actor) {
+        host.tell(
+                new LocalPoolReplicas.Dismiss(requireNonNull(actors.get(actor)).replica()));
+        retire(actor);
+    }
+
+    /** No timer of an actor that was retired before may hold up the pool's end. */
+    private void endPhase() {
+        phase = Phase.ENDED;
+        retiring.values().forEach(routee -> host.tell(new LocalPoolReplicas.Dismiss(routee.replica())));
     }
 
     /** The pool's actor has stopped, after its children. */

@@ -12,6 +12,7 @@ import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.DeadLetter;
+import akka.actor.PoisonPill;
 import akka.actor.Props;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Adapter;
@@ -72,6 +73,7 @@ class LocalPoolTest {
               held.autoscaling.max-replicas = 4
               stateless { stateless-broadcasts = true, autoscaling.max-replicas = 4 }
               brief.autoscaling { max-replicas = 4, keep-after-peak = 1s }
+              buffers.autoscaling { max-replicas = 2, keep-after-peak = 1s }
             }
             """;
 
@@ -254,6 +256,25 @@ class LocalPoolTest {
     }
 
     @Test
+    void anActorThatIsNoLongerNeededStaysForItsTimerButNotBeyondItsPool() {
+        TestKit probe = new TestKit(node);
+        ActorRef pool = node.actorOf(Swell.pool("buffers", 1, actor((self, message) -> {
+            self.getContext().setReceiveTimeout(Duration.ofHours(1));
+            ((CountDownLatch) message).countDown();
+            ((CountDownLatch) message).await();
+            reply(self, "taken");
+        })));
+        needActors(pool, 2);
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() ->
+                        assertThat(log.all()).anyMatch(line -> line.contains("its receive timeout has not fired")));
+
+        pool.tell(new Broadcast(PoisonPill.getInstance()), ActorRef.noSender());
+        probe.expectTerminated(PATIENCE, probe.watch(pool));
+    }
+
+    @Test
     void theProgramMayAdjustTheSize() {
         ActorRef pool = node.actorOf(Swell.pool("commands", 2, clerk()));
 
@@ -299,13 +320,14 @@ class LocalPoolTest {
     @Test
     void repliesNeedNoWayToAnotherNode() {
         record Receipt(Thread writer) {}
+        int earlierLines = log.all().size(); // until now, the deployment has had no pool
         ActorRef pool = node.actorOf(Swell.pool(
                 "receipts", 1, actor((self, _) -> reply(self, new Receipt(Thread.currentThread())))));
 
         assertThat(Stream.generate(() -> ask(pool, Thread.currentThread())).limit(3))
                 .hasOnlyElementsOfType(Receipt.class);
 
-        assertThat(log.all())
+        assertThat(log.all().stream().skip(earlierLines))
                 .noneMatch(line -> line.contains("receipts") && line.matches("(?s).*(fail|another node).*"));
     }
 

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param servesCallers whether calls enter the cluster through it
  * @param heap empty if it is not measured
  * @param predecessor the last process at its address, if that ended abruptly; reported until a controller knows
- * @param ownWork names the program's own work that a sealed host waits for; it also counts as a request at risk
+ * @param awaited names the replica that a closed host waits for, or the program's own work once it is sealed; it also counts as a request at risk
  * @param rejoinedFrom the host that ran in the same JVM until the cluster removed it
  * @param lacksOwnWork whether some of the program's own work has ended for a seal, and could not begin again
  */
@@ -32,18 +32,18 @@ public record HostNode(
         boolean servesCallers,
         Optional<HostHeap> heap,
         Optional<AbruptEnd> predecessor,
-        Optional<String> ownWork,
+        Optional<String> awaited,
         Optional<ProcessId> rejoinedFrom,
         boolean lacksOwnWork) {
 
-    private static final int LONGEST_OWN_WORK = 300;
+    private static final int LONGEST_AWAITED = 300;
 
     /** Of a node in no pool. */
     public static final HostNode OUTSIDE = new HostNode("", "", false, false, 0, /* zone= */ "");
 
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public HostNode {
-        ownWork = ownWork.map(names -> ShortText.of(names, LONGEST_OWN_WORK));
+        awaited = awaited.map(names -> ShortText.of(names, LONGEST_AWAITED));
     }
 
     /** Of a node in its first actor system. */
@@ -57,7 +57,7 @@ public record HostNode(
             boolean servesCallers,
             Optional<HostHeap> heap,
             Optional<AbruptEnd> predecessor,
-            Optional<String> ownWork) {
+            Optional<String> awaited) {
         this(
                 pool,
                 id,
@@ -68,7 +68,7 @@ public record HostNode(
                 servesCallers,
                 heap,
                 predecessor,
-                ownWork,
+                awaited,
                 Optional.empty(),
                 false);
     }
@@ -112,7 +112,7 @@ public record HostNode(
                 servesCallers,
                 measured,
                 found,
-                ownWork,
+                awaited,
                 rejoinedFrom,
                 lacksOwnWork);
     }
@@ -128,7 +128,7 @@ public record HostNode(
                 servesCallers,
                 heap,
                 predecessor,
-                ownWork,
+                awaited,
                 former,
                 lacksOwnWork);
     }
@@ -144,7 +144,7 @@ public record HostNode(
                 servesCallers,
                 heap,
                 predecessor,
-                ownWork,
+                awaited,
                 rejoinedFrom,
                 lacks);
     }
