@@ -41,7 +41,7 @@ public interface ServerRequest {
     /** Its response is complete, so its caller no longer waits. Only needed if the server reports the end much later. */
     default void responded() {}
 
-    /** The request has become a stream or a WebSocket. It is no load from now on, and keeps its node for at most {@code swell.longest-job}. */
+    /** The request has become a stream or a WebSocket. It is no load from now on, and keeps its node until it ends, or for a written {@code swell.longest-job}. */
     void streams();
 
     /**

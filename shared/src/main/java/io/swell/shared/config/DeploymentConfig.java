@@ -49,7 +49,6 @@ public record DeploymentConfig(
         boolean dedicatedNodes,
         @JsonIgnore boolean hasDefaultSlots) {
 
-    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(20);
     private static final int DEFAULT_SLOTS = 5;
 
     /** Empty for {@code auto}. */
@@ -160,7 +159,7 @@ public record DeploymentConfig(
         RoutingConfig routing = section.part(RoutingConfig.read(section), RoutingConfig.DEFAULT);
         Duration grace = section.duration("graceful-shutdown-timeout");
         // The value counts too, since a user's library may have a reference.conf of its own.
-        boolean isGraceUnset = section.isFromReference("graceful-shutdown-timeout") && grace.equals(DEFAULT_GRACE);
+        boolean isGraceUnset = section.isFromReference("graceful-shutdown-timeout") && grace.equals(LongestJob.DEFAULT);
         OptionalInt slots = section.read("max-ongoing-requests", SLOTS);
         int bound = section.wholeNumber("max-auto-requests");
         section.require(bound >= 1, "max-auto-requests", "must be at least 1");

@@ -9,7 +9,9 @@ import io.swell.PreparedNode;
 import io.swell.Swell;
 import io.swell.node.WebStarter;
 import io.swell.node.shutdown.SystemEnd;
+import io.swell.replica.host.OwnWork;
 import io.swell.server.ServerLoad;
+import io.swell.shared.config.LongestJob;
 import io.swell.shared.config.SwellSettings;
 import io.swell.spring.NodeCustomizer;
 import io.swell.spring.beans.DeploymentBean;
@@ -134,7 +136,8 @@ final class SpringNode
             listeners.addTo(node);
             node.beforeRemoval(
                     ownWork::awaited,
-                    () -> ownWork.finish(settings.get().getDuration("swell.longest-job")),
+                    () -> ownWork.finish(
+                            settings.get().getDuration(LongestJob.KEY), () -> limitsMethods(settings.get())),
                     ownWork::resume);
             deployments.calledServices().forEach(node::checkService);
             if (!WebStarter.isPresent()) {
@@ -240,6 +243,12 @@ final class SpringNode
 
     boolean hasNode() {
         return started != null;
+    }
+
+    /** When a removal is called off, the listeners must not stay stopped for a method that never ends. */
+    private boolean limitsMethods(Config config) {
+        return LongestJob.written(config).isPresent()
+                || !OwnWork.get(swell().currentSystem()).isFinishing();
     }
 
     /** Starts the node, if there is none yet. */

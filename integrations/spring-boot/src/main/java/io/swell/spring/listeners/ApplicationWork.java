@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,13 +68,17 @@ public final class ApplicationWork implements ApplicationListener<ContextRefresh
                 .orElse("the application's own work");
     }
 
-    /** A job may depend on what is stopped after it: on a container for replies, or on a method that it has called. */
-    public void finish(Duration longestJob) throws InterruptedException {
+    /**
+     * A job may depend on what is stopped after it: on a container for replies, or on a method that it has called.
+     *
+     * @param hasDeadline whether methods get only {@code longestJob}, since some never end
+     */
+    public void finish(Duration longestJob, BooleanSupplier hasDeadline) throws InterruptedException {
         starting.await();
         finishContainers(singletons(Lifecycle.class).flatMap(ApplicationWork::registeredIn));
         finishContainers(singletons(Lifecycle.class)
                 .filter(bean -> Containers.classNames(bean).anyMatch(name -> name.endsWith("ListenerContainer"))));
-        finishMethods(longestJob);
+        finishMethods(longestJob, hasDeadline);
     }
 
     /** Starts again what {@link #finish} has stopped, as far as it can, and throws if that is not all. */
@@ -140,8 +145,7 @@ public final class ApplicationWork implements ApplicationListener<ContextRefresh
         }
     }
 
-    /** Some of these methods never end, so they have a deadline. */
-    private void finishMethods(Duration longestJob) throws InterruptedException {
+    private void finishMethods(Duration longestJob, BooleanSupplier hasDeadline) throws InterruptedException {
         List<ScheduledTask> scheduled =
                 schedules.cancel(singletons(ScheduledTaskHolder.class).toList());
         long beganNanos = System.nanoTime();
@@ -160,7 +164,7 @@ public final class ApplicationWork implements ApplicationListener<ContextRefresh
             if (awaited.isEmpty() && async.ended() == ended) { // otherwise a queued call may be about to begin
                 return;
             }
-        } while (System.nanoTime() - beganNanos < longestJob.toNanos());
+        } while (System.nanoTime() - beganNanos < longestJob.toNanos() || !hasDeadline.getAsBoolean());
         LOG.warn("This node no longer waits for {}. Raise swell.longest-job if it would have ended.", awaited());
     }
 }

@@ -2,9 +2,14 @@ package io.swell.spring.listeners;
 
 import static io.swell.spring.listeners.TestBroker.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import io.swell.Swell;
+import io.swell.shared.config.LongestJob;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.broker.BrokerService;
 import org.junit.jupiter.api.Test;
@@ -83,17 +88,42 @@ final class ApplicationWorkIT {
 
     @Test
     void scheduledAndAsyncMethodsFinishAndNoScheduleBeginsAgain() throws Exception {
-        try (ListenerNode node = new ListenerNode(Exports.class, List.of("swell.longest-job=1h"))) {
+        try (ListenerNode node = new ListenerNode(Exports.class, List.of())) {
             node.context.getBean(Exports.class).export(node);
             await().until(() -> node.running() == 2);
 
             CompletableFuture<Void> finished = node.finishOwnWork();
             await().until(() -> node.awaited().matches("@Async .*Exports.export, @Scheduled .*Reports.write"));
             assertThat(finished).isNotDone();
+            assertThat(LongestJob.written(node.context
+                            .getBean(Swell.class)
+                            .system()
+                            .settings()
+                            .config()))
+                    .isEmpty();
             node.letAllRun();
             await().until(finished::isDone);
 
             assertThat(node.ended).containsExactlyInAnyOrder("report", "export");
+        }
+    }
+
+    @Test
+    void aMethodOutlastsLongestJobWithoutADeadline() {
+        try (ListenerNode node = new ListenerNode(Reports.class, List.of())) {
+            await().until(() -> node.running() == 1);
+            AtomicInteger looks = new AtomicInteger();
+            ApplicationWork work = node.context.getBean(ApplicationWork.class);
+
+            assertThatNoException()
+                    .isThrownBy(() -> work.finish(Duration.ZERO, () -> {
+                        if (looks.incrementAndGet() == 3) {
+                            node.letAllRun();
+                        }
+                        return false;
+                    }));
+
+            assertThat(node.ended).containsExactly("report");
         }
     }
 
@@ -118,7 +148,7 @@ final class ApplicationWorkIT {
             ApplicationWork work = node.context.getBean(ApplicationWork.class);
             node.letAllRun();
             for (String mail : List.of("first", "second")) {
-                work.finish(TestBroker.PATIENCE);
+                work.finish(TestBroker.PATIENCE, () -> true);
                 node.ended.clear();
                 new JmsTemplate(JMS).convertAndSend("mails", mail);
                 await().during(ListenerChecks.A_WHILE).until(node.ended::isEmpty);

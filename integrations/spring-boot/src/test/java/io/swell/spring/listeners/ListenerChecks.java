@@ -247,7 +247,7 @@ abstract class ListenerChecks<B extends TestBroker> {
             work.startHasEnded();
 
             FutureTask<?> finished = new FutureTask<>(() -> {
-                work.finish(Duration.ZERO);
+                work.finish(Duration.ZERO, () -> true);
                 return true;
             });
             new Thread(finished).start();

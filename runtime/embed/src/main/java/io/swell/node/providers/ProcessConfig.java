@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.swell.node.RemovalExit;
 import io.swell.node.membership.VersionCheck;
 import io.swell.node.remoting.LoneAccess;
+import io.swell.shared.config.LongestJob;
 import io.swell.shared.config.ResourceAmounts;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,7 +75,7 @@ record ProcessConfig(String system, String mainClass, List<String> arguments, Co
 
     /** The configuration of a process. It shares no file with the node that starts it, and its jars may be newer. */
     static Config merge(Config parent, Config own) {
-        return own.withFallback(RemovalExit.turnedOn(parent)
+        return own.withFallback(LongestJob.withoutDefaults(RemovalExit.turnedOn(parent))
                 .withoutPath(RESOURCES)
                 .withoutPath(VersionCheck.VERSION)
                 .withValue("swell.cluster.state-folder", ConfigValueFactory.fromAnyRef(null))

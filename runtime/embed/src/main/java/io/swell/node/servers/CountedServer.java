@@ -317,7 +317,8 @@ final class CountedServer implements ServerLoad, PoolGauge.Owner {
     }
 
     /** Blocks until the node may go, or no longer goes. */
-    void drain(Duration longestJob, BooleanSupplier isSealed, BooleanSupplier goes) throws InterruptedException {
+    void drain(Optional<Duration> longestJob, BooleanSupplier isSealed, BooleanSupplier goes)
+            throws InterruptedException {
         isDraining = true;
         ServerDrain drain = new ServerDrain(System.nanoTime(), longestJob);
         while (goes.getAsBoolean()) {

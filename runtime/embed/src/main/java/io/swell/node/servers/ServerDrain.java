@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides when a server has drained, so that its node may go. Requests have no deadline. Streams have {@code longest-job}, since some
- * never end.
+ * Decides when a server has drained, so that its node may go. Requests have no deadline. Nor have streams, unless the user has written
+ * {@code longest-job}.
  *
  * @param beganNanos when the node began to fail its readiness probe
  */
-record ServerDrain(long beganNanos, Duration longestJob) {
+record ServerDrain(long beganNanos, Optional<Duration> longestJob) {
 
     /** After this time without a request, the callers have moved. */
     private static final long QUIET_NANOS = Duration.ofSeconds(5).toNanos();
@@ -31,9 +31,12 @@ record ServerDrain(long beganNanos, Duration longestJob) {
         if (open.requests() > 0 && nowNanos - open.oldestNanos() >= LONG_NANOS) {
             return Optional.of(count(open.requests(), "request") + " of its server");
         }
+        if (open.streams() > 0 && longestJob.isEmpty()) {
+            return Optional.of("the streams and WebSockets of its server");
+        }
         if (open.streams() > 0) {
             long since = Math.clamp(open.newestStreamNanos() - beganNanos, 0, PATIENCE_NANOS);
-            if (age - since < longestJob.toNanos()) {
+            if (age - since < longestJob.orElseThrow().toNanos()) {
                 return Optional.of("the streams and WebSockets of its server, for at most longest-job");
             }
         }

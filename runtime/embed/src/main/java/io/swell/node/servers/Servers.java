@@ -23,6 +23,7 @@ import io.swell.replica.processors.ProcessorGuard;
 import io.swell.replica.running.RequestGauge;
 import io.swell.server.ServerLoad;
 import io.swell.shared.config.DeploymentConfig;
+import io.swell.shared.config.LongestJob;
 import io.swell.shared.config.ResourceAmounts;
 import io.swell.shared.config.ServerDeployments;
 import io.swell.shared.config.SwellSettings;
@@ -78,6 +79,7 @@ public final class Servers {
 
     private final SwellSettings settings;
     private final Duration longestJob;
+    private final Optional<Duration> forStreams;
     private final double declaredCpu;
     private final BeforeStart beforeStart;
     private final Map<DeploymentId, AtomicReference<@Nullable RequestGauge>> replicas = new HashMap<>();
@@ -91,7 +93,8 @@ public final class Servers {
 
     public Servers(Config config, SwellSettings settings, BeforeStart beforeStart) {
         this.settings = settings;
-        this.longestJob = config.getDuration("swell.longest-job");
+        this.longestJob = config.getDuration(LongestJob.KEY);
+        this.forStreams = LongestJob.written(config);
         this.declaredCpu = config.hasPath(CPU_KEY) && config.getString(CPU_KEY).equals("auto")
                 ? Double.POSITIVE_INFINITY
                 : settings.replicaHost().resources().amounts().getOrDefault("cpu", Double.POSITIVE_INFINITY);
@@ -202,7 +205,7 @@ public final class Servers {
             NodeHealth health = NodeHealth.get(node.system());
             work.add(new OwnWork.Part(
                     server::awaited,
-                    () -> server.drain(longestJob, health::isSealed, work::isFinishing),
+                    () -> server.drain(forStreams, health::isSealed, work::isFinishing),
                     server::resume));
         });
         return server;

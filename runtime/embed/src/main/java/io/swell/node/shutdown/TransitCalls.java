@@ -8,11 +8,13 @@ import io.swell.handle.HandleActor;
 import io.swell.handle.reports.MetricsPusherActor;
 import io.swell.node.health.NodeHealth;
 import io.swell.replica.host.ReplicaHostActor;
+import io.swell.shared.config.LongestJob;
 import io.swell.shared.config.ReplicaHostSettings;
 import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.HostCommand;
 import io.swell.shared.protocol.PusherCommand;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +36,7 @@ final class TransitCalls {
 
     private static final Duration ASK_LIMIT = Duration.ofSeconds(3);
 
-    /** A call ends with its timeout, but a stream may be endless. */
+    /** The least time that a stream gets under a written {@code longest-job}. */
     private static final Duration STREAM_LIMIT = Duration.ofMinutes(10);
 
     private final ActorSystem<?> system;
@@ -50,6 +52,9 @@ final class TransitCalls {
 
     /** Keeps telling the host how many its pool must wait for, until the system ends. */
     void reportTo(ActorRef<HostCommand> host, ReplicaHostSettings settings, Duration longestJob) {
+        Duration streamLimit = LongestJob.written(system.settings().config())
+                .map(_ -> longer(STREAM_LIMIT, longestJob))
+                .orElse(ChronoUnit.FOREVER.getDuration());
         Duration untilCallsStop = settings.servesCallers() ? ReplicaHostActor.UNTIL_CALLS_STOP : Duration.ZERO;
         AtomicLong unsealedNanos = new AtomicLong(System.nanoTime());
         Runnable report = () -> {
@@ -58,8 +63,7 @@ final class TransitCalls {
             }
             Duration age = longer(
                     LONG, since(unsealedNanos.get()).minus(untilCallsStop).minus(settings.reportInterval()));
-            count(age, longer(STREAM_LIMIT, longestJob), true, 1)
-                    .thenAccept(calls -> host.tell(new ReplicaHostActor.CallsInTransit(calls)));
+            count(age, streamLimit, true, 1).thenAccept(calls -> host.tell(new ReplicaHostActor.CallsInTransit(calls)));
         };
         system.scheduler()
                 .scheduleWithFixedDelay(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.shared.measure.OpenRequests.Open;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,11 @@ class ServerDrainTest {
 
     /** The second at which a node may go that began to drain at 0. */
     private static int end(boolean isSealed, Timeline timeline) {
-        ServerDrain drain = new ServerDrain(0, Duration.ofSeconds(60));
+        return end(Optional.of(Duration.ofSeconds(60)), isSealed, timeline);
+    }
+
+    private static int end(Optional<Duration> longestJob, boolean isSealed, Timeline timeline) {
+        ServerDrain drain = new ServerDrain(0, longestJob);
         return IntStream.range(0, 10_000)
                 .filter(second -> drain.awaited(timeline.at(second * SECOND), isSealed, second * SECOND)
                         .isEmpty())
@@ -42,6 +47,12 @@ class ServerDrainTest {
     @Test
     void aRequestHasNoDeadline() {
         assertThat(end(true, now -> new Open(1, -SECOND, 0, 0, -SECOND, true))).isEqualTo(NEVER);
+    }
+
+    @Test
+    void aStreamHasNoDeadlineUnlessLongestJobIsWritten() {
+        assertThat(end(Optional.empty(), true, now -> new Open(0, 0, now < 3_600 * SECOND ? 1 : 0, 0, 0, true)))
+                .isEqualTo(3_600);
     }
 
     @Test
