@@ -173,6 +173,7 @@ class ArchitectureTest {
                         "AkkaInternals",
                         "ChildActors",
                         "ChildMarkers",
+                        "ExitingActors",
                         "ForwardingCellRef",
                         "ForwardingRef",
                         "LoggedFailures",

@@ -14,6 +14,7 @@ import io.swell.node.Rejoining;
 import io.swell.node.RemovalExit;
 import io.swell.node.membership.ClusterFormation;
 import io.swell.node.membership.OtherNodes;
+import io.swell.replica.running.ExitingActors;
 import io.swell.shared.lasting.LastingNode;
 import io.swell.shared.protocol.SeedCommand.Stop;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -79,6 +81,7 @@ public final class ShutdownPhases {
     public void addTasks() {
         shutdown.addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "swell-announce", () -> announce(Stop.BEGUN));
         shutdown.addTask(CoordinatedShutdown.PhaseServiceRequestsDone(), "swell-leave", this::leave);
+        skipExitingActors();
         String exiting = CoordinatedShutdown.PhaseClusterExiting();
         addBounded(
                 exiting,
@@ -95,6 +98,22 @@ public final class ShutdownPhases {
                 CoordinatedShutdown.PhaseBeforeActorSystemTerminate())) {
             addBounded(phase, "swell-close", () -> closesLast() ? leaving.abort() : DONE);
         }
+    }
+
+    private void skipExitingActors() {
+        AtomicBoolean terminates = new AtomicBoolean();
+        shutdown.addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "swell-exiting-actors", () -> {
+            if (shutdown.getShutdownReason()
+                    .filter(CoordinatedShutdown.jvmExitReason()::equals)
+                    .isPresent()) {
+                ExitingActors.follow(system.classicSystem(), terminates::get);
+            }
+            return DONE;
+        });
+        shutdown.addTask(CoordinatedShutdown.PhaseActorSystemTerminate(), "swell-exiting-actors", () -> {
+            terminates.set(true);
+            return DONE;
+        });
     }
 
     /** The task gives up before Akka would warn. */
