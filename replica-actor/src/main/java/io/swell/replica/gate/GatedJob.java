@@ -49,7 +49,7 @@ public final class GatedJob implements CallWaits.Threads {
     long allocatedBytes;
 
     /** What its gate counts for it. */
-    long expectedBytes;
+    long heldBytes;
 
     private @Nullable Thread thread;
     private long bytesAtEntry;

@@ -5,10 +5,10 @@ import io.swell.replica.heap.HeapBook.Collected;
 import io.swell.shared.config.ReplicaHostSettings;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 
 /**
- * Estimates how much heap one deployment's running jobs may hold. The JVM counts only what a thread allocates, so all of that counts as held
- * until collections show that less survives. Pure; sizes are bytes.
+ * Estimates how much heap one deployment's running jobs may hold, and teaches each kind of job its {@link Survival}. Pure; sizes are bytes.
  */
 final class HeapRoom {
 
@@ -20,9 +20,6 @@ final class HeapRoom {
 
     /** A collection may leave old garbage, so the lowest reading of this time counts. */
     private static final long MEMORY_NANOS = 30_000_000_000L;
-
-    /** For which the highest surviving share counts. */
-    private static final long PEAK_NANOS = 10_000_000_000L;
 
     /** The share of their room from which jobs stand out from the rest of the heap. */
     private static final double TELLING = 0.25;
@@ -41,56 +38,54 @@ final class HeapRoom {
     private long collections = -1;
     private Collected previous = new Collected(0, false);
 
-    /** The share of their allocations that running jobs hold. */
-    private double survival = 1;
-
-    private double peak;
-    private long peakNanos;
-
     HeapRoom(long max) {
         this.max = max;
     }
 
-    /** @param allocated by the running jobs so far */
-    void observe(Heap heap, long allocated, long nowNanos) {
-        if (heap.collections() == collections) {
-            return;
-        }
+    /** Whether there was a collection since the last one that it has observed. */
+    boolean isNews(Heap heap) {
+        return heap.collections() != collections;
+    }
+
+    /** @param allocated by the running jobs of each kind so far */
+    void observe(Heap heap, Map<Survival, Long> allocated, long nowNanos) {
+
         collections = heap.collections();
         long after = heap.latest().bytes();
-        long before = Math.max(0, allocated - Math.max(0, heap.usedBytes() - after));
+        long since = Math.max(0, heap.usedBytes() - after);
+        long all = allocated.values().stream().mapToLong(Long::longValue).sum();
+        long before = Math.max(0, all - since);
+        double held = (double) before
+                / Math.max(1, all)
+                * allocated.entrySet().stream()
+                        .mapToDouble(it -> it.getKey().held(it.getValue()))
+                        .sum();
         // What the jobs hold may have taken the place of old garbage.
-        boolean mayHideJobs = survival * (double) before <= after
+        boolean mayHideJobs = held <= after
                 && (after < previous.bytes() - NOISE * max || (heap.latest().isComplete() && !previous.isComplete()));
         previous = heap.latest();
-        double held = survival * (double) before;
         if (!rests.isEmpty() && before > 0) {
             double grown = Math.max(0, after - rest());
-            followPeak(grown, before, nowNanos);
+            if (Math.min(grown, (double) before) >= TELLING * bytes()) {
+                double least = Math.min(1, (grown - NOISE * max) / (double) before);
+                allocated.keySet().forEach(kind -> kind.isAtLeast(least, nowNanos));
+            }
             if (!mayHideJobs) {
                 held = Math.min(held, grown);
-                lowerSurvival(grown, before);
+                lowerSurvival(allocated, since, grown, nowNanos);
             }
-            survival = Math.max(survival, peak);
         }
         remember(Math.max(0, after - (long) held), nowNanos);
     }
 
-    /** The share does not fall below a recent peak, since a collection may meet jobs that are just ending. */
-    private void followPeak(double grown, long allocated, long nowNanos) {
-        peak = nowNanos - peakNanos > PEAK_NANOS ? 0 : peak;
-        double least = Math.min(1, (grown - NOISE * max) / (double) allocated);
-        if (Math.min(grown, (double) allocated) >= TELLING * bytes() && least >= peak) {
-            peak = least;
-            peakNanos = nowNanos;
-        }
-    }
-
-    /** By halves, so that the jobs at most double at a time. */
-    private void lowerSurvival(double grown, long allocated) {
-        if (held(allocated) >= TELLING * bytes()) {
-            survival = Math.min(survival, Math.max((grown + NOISE * max) / (double) allocated, survival / 2));
-        }
+    /** A collection does not tell whose objects have survived, so each kind is charged all of them. */
+    private void lowerSurvival(Map<Survival, Long> allocated, long since, double grown, long nowNanos) {
+        allocated.forEach((kind, bytes) -> {
+            long before = bytes - since;
+            if (kind.held(before) >= TELLING * bytes() / allocated.size()) {
+                kind.isAtMost((grown + NOISE * max) / (double) before, nowNanos);
+            }
+        });
     }
 
     private void remember(long bytes, long nowNanos) {
@@ -102,12 +97,7 @@ final class HeapRoom {
         return rests.isEmpty() ? 0 : rests.getFirst().bytes();
     }
 
-    /** What jobs hold that have allocated so much. */
-    long held(long allocated) {
-        return (long) (survival * (double) allocated);
-    }
-
-    /** What they may hold, below the limit of the heap that placement uses. */
+    /** What the jobs may hold, below the limit of the heap that placement uses. */
     long bytes() {
         return (long) Math.max(LEAST_SHARE * max, USABLE * (ReplicaHostSettings.FULL_HEAP * max - rest()));
     }

@@ -103,7 +103,7 @@ public final class JobGate {
     private int hanging;
 
     private int jobsPerCore;
-    private long expectedBytes;
+    private long heldBytes;
     private long toldBytes;
     private long lookedNanos;
     private boolean isLookPlanned;
@@ -195,7 +195,7 @@ public final class JobGate {
     }
 
     private int heapRoom() {
-        long each = heap.held(jobs.isEmpty() ? latestKind.bytes() : expectedBytes / jobs.size());
+        long each = jobs.isEmpty() ? latestKind.heldBytes() : heldBytes / jobs.size();
         long room = Math.max(1, heap.bytes() / Math.max(1, each));
         return node.mayLimit && room < VERY_MANY ? (int) room : 0;
     }
@@ -210,16 +210,16 @@ public final class JobGate {
     private boolean hasRoom(JobKind kind, boolean follows, long nowNanos) {
         return !node.mayLimit
                 || jobs.size() - hanging <= (follows ? 1 : 0)
-                || (fitsHeap(follows ? 0 : kind.bytes(), nowNanos) && (follows || findsCore(kind, nowNanos)));
+                || (fitsHeap(follows ? null : kind, nowNanos) && (follows || findsCore(kind, nowNanos)));
     }
 
-    private boolean fitsHeap(long moreBytes, long nowNanos) {
-        long held = heap.held(expectedBytes + moreBytes);
-        if (held <= HeapRoom.LEAST_SHARE * probe.maxHeapBytes()) {
+    /** @param more the kind of a further job; null for none */
+    private boolean fitsHeap(@Nullable JobKind more, long nowNanos) {
+        if (heldWith(more) <= HeapRoom.LEAST_SHARE * probe.maxHeapBytes()) {
             return true;
         }
         observeHeap(nowNanos);
-        if (heap.held(expectedBytes + moreBytes) + node.heldBytes.get() - toldBytes <= heap.bytes()) {
+        if (heldWith(more) + node.heldBytes.get() - toldBytes <= heap.bytes()) {
             return true;
         }
         heapLimit = jobs.size();
@@ -227,12 +227,18 @@ public final class JobGate {
         return false;
     }
 
+    private long heldWith(@Nullable JobKind more) {
+        return heldBytes + (more == null ? 0 : more.heldBytes());
+    }
+
     private void observeHeap(long nowNanos) {
-        long allocated = 0;
-        for (GatedJob job : jobs) {
-            allocated += job.allocatedBytes;
+        NodeProbe.Heap present = probe.heap();
+        if (heap.isNews(present)) {
+            Map<Survival, Long> allocated = new HashMap<>();
+            jobs.forEach(job -> allocated.merge(job.kind.survival, job.allocatedBytes, Long::sum));
+            heap.observe(present, allocated, nowNanos);
+            jobs.forEach(this::expect);
         }
-        heap.observe(probe.heap(), allocated, nowNanos);
     }
 
     private boolean findsCore(JobKind kind, long nowNanos) {
@@ -328,7 +334,7 @@ public final class JobGate {
         }
         for (GatedJob job : jobs) {
             job.kind.looked();
-            expect(job, Math.max(job.allocatedBytes, job.kind.bytes()));
+            expect(job);
         }
     }
 
@@ -336,7 +342,7 @@ public final class JobGate {
         if (!job.isCounted) {
             job.isCounted = true;
             jobs.add(job);
-            expect(job, job.kind.bytes());
+            expect(job);
         }
     }
 
@@ -345,16 +351,17 @@ public final class JobGate {
         hanging -= job.hangs ? 1 : 0;
         job.hangs = false;
         jobs.remove(job);
-        expect(job, 0);
+        expect(job);
     }
 
-    private void expect(GatedJob job, long bytes) {
-        expectedBytes += bytes - job.expectedBytes;
-        job.expectedBytes = bytes;
-        long held = heap.held(expectedBytes);
-        if (Math.abs(held - toldBytes) > NOTABLE_HEAP * probe.maxHeapBytes() || (held == 0 && toldBytes > 0)) {
-            node.heldBytes.addAndGet(held - toldBytes);
-            toldBytes = held;
+    private void expect(GatedJob job) {
+        long bytes = job.isCounted ? job.kind.survival.held(Math.max(job.allocatedBytes, job.kind.bytes())) : 0;
+        heldBytes += bytes - job.heldBytes;
+        job.heldBytes = bytes;
+        if (Math.abs(heldBytes - toldBytes) > NOTABLE_HEAP * probe.maxHeapBytes()
+                || (heldBytes == 0 && toldBytes > 0)) {
+            node.heldBytes.addAndGet(heldBytes - toldBytes);
+            toldBytes = heldBytes;
         }
     }
 

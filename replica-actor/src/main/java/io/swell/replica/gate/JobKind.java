@@ -19,6 +19,8 @@ final class JobKind {
     /** The share of a core that its latest job used, if that was long; otherwise 0. */
     double longShare;
 
+    final Survival survival = new Survival();
+
     private long ended;
     private int shortInRow;
     private long shortEndNanos;
@@ -83,6 +85,11 @@ final class JobKind {
             seenWaiting = 0;
             seenWaitingBytes = 0;
         }
+    }
+
+    /** What a job is expected to hold. */
+    long heldBytes() {
+        return survival.held(bytes());
     }
 
     /** What a job is expected to allocate. */

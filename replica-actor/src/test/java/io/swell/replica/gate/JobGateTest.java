@@ -413,6 +413,36 @@ final class JobGateTest {
     }
 
     @Test
+    void theGarbageOfOneKindSaysNothingOfAnother() {
+        oneByOne(4, "render", 1_000, 30);
+        oneByOne(4, "export", 1_000, 30);
+        List<Replica> exports = new ArrayList<>();
+        for (int round = 0; round < 3; round++) {
+            exports.addAll(batch(20, "export", Activity.WAITS, 30));
+            collect(40, false);
+        }
+        exports.forEach(Replica::ends);
+
+        assertThat(exports).hasSize(17);
+        assertThat(batch(20, "render", Activity.WAITS, 30)).hasSize(4);
+    }
+
+    @Test
+    void aKindThatHoldsItsHeapStillCountsBesideGarbage() {
+        oneByOne(4, "render", 1_000, 30);
+        oneByOne(4, "export", 1_000, 30);
+        List<Replica> running = batch(1, "render", Activity.WAITS, 30);
+        for (int round = 0; round < 3; round++) {
+            running.addAll(batch(20, "export", Activity.WAITS, 30));
+            collect(70, false);
+        }
+        running.forEach(Replica::ends);
+
+        assertThat(running).hasSizeGreaterThan(4);
+        assertThat(batch(20, "render", Activity.WAITS, 30)).hasSize(4);
+    }
+
+    @Test
     void smallJobsRunEvenInAFullHeap() {
         collect(240, true);
         oneByOne(1, "job", 0, 20); // it loads classes
