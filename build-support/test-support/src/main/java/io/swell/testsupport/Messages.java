@@ -116,6 +116,7 @@ public final class Messages {
                 gracefulShutdownTimeout,
                 abandonedRequestMillis,
                 0,
+                /* declaresMemory= */ false,
                 Optional.empty(),
                 /* hasDefaultSlots= */ false);
     }

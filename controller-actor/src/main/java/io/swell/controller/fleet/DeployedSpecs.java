@@ -1,6 +1,7 @@
 package io.swell.controller.fleet;
 
 import io.swell.controller.fleet.deployments.ReplicaTemplate;
+import io.swell.controller.fleet.hosts.Packing;
 import io.swell.shared.config.BatchConfig;
 import io.swell.shared.config.BudgetConfig;
 import io.swell.shared.config.DeploymentConfig;
@@ -140,6 +141,7 @@ public final class DeployedSpecs {
                 config.gracefulShutdownTimeout(),
                 config.abandonedRequestTimeout().map(Duration::toMillis).orElse(0L),
                 config.resources().amounts().getOrDefault("cpu", 0.0),
+                Packing.memory(config.resources()) > 0,
                 batch(config),
                 config.hasDefaultSlots());
     }

@@ -246,7 +246,8 @@ public record FleetView(
         if (leaving > 0) {
             return "%d on nodes that leave, until replaced".formatted(leaving);
         }
-        return deployment.count(replica -> replica.isRunning() && replica.hasOutgrownHost()) == 0
+        return deployment.count(replica -> replica.isRunning() && replica.hasOutgrownHost() && !replica.lacksHeap())
+                        == 0
                 ? ""
                 : "its load has outgrown the CPU that it shares; the replica serves until it is replaced";
     }

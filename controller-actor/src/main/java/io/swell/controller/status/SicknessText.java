@@ -46,6 +46,6 @@ final class SicknessText {
     }
 
     private static String state(SickReplica sick) {
-        return sick.sickness().state().name().toLowerCase(Locale.ROOT);
+        return sick.sickness().state().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

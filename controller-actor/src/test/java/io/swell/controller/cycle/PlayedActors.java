@@ -94,7 +94,8 @@ final class PlayedActors implements Effects {
                     "",
                     false,
                     true,
-                    Optional.of(new Sickness(state, "it is played")).filter(any -> state.isSick()),
+                    Optional.of(new Sickness(state, "it is played"))
+                            .filter(any -> state.isSick() || state == ServingState.WITHOUT_HEAP),
                     MessageFindings.NONE,
                     true,
                     RouteeTraits.PLAIN);

@@ -45,6 +45,15 @@ final class SickActorsTest {
     }
 
     @Test
+    void anActorWithoutHeapIsReplacedWhereThereIsRoom() {
+        PlayedActors tax = quiet(README + ", autoscaling.max-replicas = 1");
+
+        Actor lacking = tax.oneBecomes(ServingState.WITHOUT_HEAP);
+
+        assertThat(tax.play(10).running()).hasSize(1).doesNotContain(lacking);
+    }
+
+    @Test
     void aSlowMessageNowAndThenKeepsASpareWithoutAnAlarm() {
         PlayedActors tax = quiet(README);
 

@@ -155,7 +155,7 @@ final class MessageOrder {
         }
         List<Attempt> stranded = new ArrayList<>();
         for (Track track : tracks.values()) {
-            if (!track.replica.isUsable() || !track.replica.isListed()) {
+            if (!track.replica.isUsable() || !track.replica.isListed() || track.replica.lacksHeap()) {
                 stranded.addAll(track.kept);
             }
         }
@@ -178,6 +178,12 @@ final class MessageOrder {
         release(waiting);
         keep(waiting, track);
         return true;
+    }
+
+    /** The same even if it has had a later one. */
+    void keepOutOfOrder(Attempt waiting, ReplicaLoad replica) {
+        release(waiting);
+        keep(waiting, trackOf(replica));
     }
 
     boolean hasHadLater(ReplicaLoad replica, Call message) {

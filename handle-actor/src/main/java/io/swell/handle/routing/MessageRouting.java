@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>It is <i>forced</i> into an actor's mailbox, if its node stops and no other takes it, or if only a draining replica can take it in order.
  *       So is one in a cycle, since the requests that have the slots may wait for it.
- *       So is a broadcast, behind the messages before it, if it cannot otherwise reach an actor whose stash is stuck.
+ *       So is a broadcast, behind the messages before it, if it cannot otherwise reach an actor whose stash is stuck, or that lacks heap.
  *   <li>It goes to one of the {@link OtherRoutees}. Those get only what would have to wait, and no more than a group router gives them.
  * </ul>
  */
@@ -44,6 +44,9 @@ public final class MessageRouting {
 
     private long lastInCycle;
 
+    /** The number of the latest broadcast that is on its way to the actors. */
+    private long latestSpread;
+
     private boolean isHandingOver;
 
     /** A run whose messages have no context gets one from {@code contexts}. */
@@ -51,7 +54,7 @@ public final class MessageRouting {
         this.dispatcher = dispatcher;
         this.ongoing = dispatcher.ongoing;
         this.queue = ongoing.attempts.queue();
-        this.backlog = new Backlog(dispatcher, order, timeoutNanos, contexts, this::broadcastToOthers);
+        this.backlog = new Backlog(dispatcher, order, timeoutNanos, contexts, this::onSpread);
         this.needs = new NeedsReporter(ongoing, backlog);
         ongoing.routesMessages(backlog);
         dispatcher.inquiries = new Inquiries(ongoing, order, dispatcher.sender);
@@ -96,7 +99,8 @@ public final class MessageRouting {
                 && latest.replica().window().answersSoon(ongoing.attempts.atReplicas());
     }
 
-    private void broadcastToOthers(RoutedMessage broadcast) {
+    private void onSpread(RoutedMessage broadcast) {
+        latestSpread = broadcast.number;
         if (others.share() > 0) {
             latestAtOthers = broadcast.number;
             others.tell(broadcast);
@@ -203,7 +207,7 @@ public final class MessageRouting {
     private void bringBroadcastsToStashes(long now) {
         List<ReplicaLoad> stuck = ongoing.replicas()
                 .withTried()
-                .filter(it -> it.isStuckInStash() && it.isUsable())
+                .filter(it -> (it.isStuckInStash() || it.lacksHeap()) && it.isUsable())
                 .toList();
         if (stuck.isEmpty()) {
             return;
@@ -231,10 +235,13 @@ public final class MessageRouting {
     /** For a message whose keeper takes no more requests. Returns whether it has another keeper. */
     private boolean rescue(Attempt waiting, long now) {
         RunningReplicas running = ongoing.replicas();
-        if (running.replicas().stream().anyMatch(it -> it.isUsable() && order.keepAt(waiting, it))) {
+        if (running.replicas().stream().anyMatch(it -> it.isUsable() && !it.lacksHeap() && order.keepAt(waiting, it))) {
             return true;
         }
         ReplicaLoad keeper = Objects.requireNonNull(order.keeperOf(waiting.call()));
+        if (keeper.lacksHeap() && keeper.isUsable() && keeper.isListed()) {
+            return giveUpOrder(waiting);
+        }
         Failure whyItStays = waiting.call().whyItStays();
         if (!keeper.hasEnded() && dispatcher.sender.reaches(keeper.replica())) {
             if (keeper.isReachable() && order.isNextAt(waiting.call(), keeper)) {
@@ -252,6 +259,21 @@ public final class MessageRouting {
             ongoing.fail(waiting, new NotRunning(ongoing.deployment, why), now);
         }
         return false;
+    }
+
+    /**
+     * For a message that would fill its keeper's heap, and that all other actors have passed. It arrives late at one of those, unless
+     * it would then follow a broadcast. Returns whether it has another keeper.
+     */
+    private boolean giveUpOrder(Attempt waiting) {
+        Optional<ReplicaLoad> other = ongoing.replicas().replicas().stream()
+                .filter(it ->
+                        it.isUsable() && it.takesMessages() && waiting.call().mayGoTo(it))
+                .filter(_ -> waiting.call().number() > latestSpread)
+                .min(Comparator.comparing((ReplicaLoad it) -> order.firstKeptAt(it) != null)
+                        .thenComparingInt(ReplicaLoad::reserved));
+        other.ifPresent(it -> order.keepOutOfOrder(waiting, it));
+        return other.isPresent();
     }
 
     private boolean shareOut(Attempt waiting, long now) {

@@ -153,6 +153,10 @@ public final class ReplicaLoad {
         return window.pace().occupied() || (reserved.get() > 0 && window.size() == 0 && !window.isKnown());
     }
 
+    boolean lacksHeap() {
+        return window.pace().state() == ServingState.WITHOUT_HEAP;
+    }
+
     boolean isStuckInStash() {
         return window.pace().stuckInStash();
     }

@@ -187,6 +187,40 @@ class MessageRoutingTest {
         assertThat(story.got).containsExactly(3, 3);
     }
 
+    /** The actor that has the first message refuses it for good, when the other one has a later message. */
+    private static Story refusedForHeap(boolean hasBroadcast) {
+        Story story = new Story(serving(SECOND), serving(SECOND));
+        story.send(2);
+        Attempt first = story.sent.get(0);
+        Attempt later = story.sent.get(1);
+        RunReceipt receipt = new RunReceipt(serving(SECOND), 0, 1, List.of());
+        story.complete(later.id(), receipt, 0);
+        if (hasBroadcast) {
+            story.broadcast(7);
+        }
+        story.sent.clear();
+        story.replies.paceChanged(first.replica().replica(), serving(SECOND).withState(ServingState.WITHOUT_HEAP), 0);
+        story.refuse(first.id(), 0);
+        story.routing.advance(0);
+        return story;
+    }
+
+    @Test
+    void aMessageLeavesAnActorWithoutHeapEvenIfAllOthersHavePassedIt() {
+        Story story = refusedForHeap(false);
+
+        assertThat(story.sent).flatMap(Loads::numbersIn).containsExactly(0);
+        assertThat(story.sent.getFirst().replica().lacksHeap()).isFalse();
+    }
+
+    @Test
+    void aMessageStaysBeforeItsBroadcastEvenAtAnActorWithoutHeap() {
+        Story story = refusedForHeap(true);
+
+        assertThat(story.sent.getFirst().replica().lacksHeap()).isTrue();
+        assertThat(story.sent).flatMap(Loads::numbersIn).endsWith(0, 7);
+    }
+
     @Test
     void besideAServingActorAStuckStashGetsOnlyTheBroadcast() {
         Story story = new Story(serving(SECOND), STUCK_IN_STASH);

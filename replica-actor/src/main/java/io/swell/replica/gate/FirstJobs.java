@@ -19,6 +19,10 @@ public final class FirstJobs {
         this.most = Math.max(1, poolSize);
     }
 
+    int size() {
+        return most;
+    }
+
     /** Replicas are counted, since an actor runs one job at a time. */
     @SuppressWarnings("ReferenceEquality") // identity is meant
     boolean hasRoom(JobKind kind, Runnable replica) {

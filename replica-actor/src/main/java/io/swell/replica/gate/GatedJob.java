@@ -28,6 +28,11 @@ public final class GatedJob implements CallWaits.Threads {
     /** A job may wait for its input for so long before it computes like the one before it. */
     private static final long PREPARING_NANOS = 5_000_000_000L;
 
+    /** A job that allocates this share of the heap within that time may be loading a model. */
+    private static final double LOADING_SHARE = 0.002;
+
+    private static final long LOADING_NANOS = 50_000_000;
+
     private final JobGate gate;
     final JobKind kind;
     final long begunNanos;
@@ -43,6 +48,15 @@ public final class GatedJob implements CallWaits.Threads {
     /** Whether its request was given up while its thread goes on. It then holds its heap, but keeps no other job from a core. */
     boolean hangs;
 
+    /** The actor whose first job of this kind it is; null for other jobs. */
+    @Nullable
+    GatedActor firstOf;
+
+    /** Whether a collection has shown what it has kept. */
+    boolean isMeasured;
+
+    long endedNanos;
+
     /** Whether it was seen to wait for something other than a processor. */
     boolean waits;
 
@@ -53,6 +67,11 @@ public final class GatedJob implements CallWaits.Threads {
 
     private @Nullable Thread thread;
     private long bytesAtEntry;
+
+    /** For how long it has waited or computed since it last allocated a notable amount, and what it had by then. */
+    private long steadyNanos;
+
+    private long grownBytes;
     private long lookedNanos;
     private boolean wasWaiting;
     private long computedNanos;
@@ -140,8 +159,19 @@ public final class GatedJob implements CallWaits.Threads {
         }
         lookedNanos = nowNanos;
         allocatedBytes = Math.max(0, probe.allocatedBytes(its) - bytesAtEntry);
+
         Activity activity = probe.activity(its);
+        long cpuBefore = Math.max(0, cpuNanos);
         boolean computes = sample(probe, its, activity, nanos);
+        // Time in which its thread has had no processor says nothing.
+        steadyNanos += activity == Activity.COMPUTES && cpuNanos >= 0
+                ? cpuNanos - cpuBefore
+                : Math.min(nanos, LOADING_NANOS / 4);
+        if (allocatedBytes - grownBytes >= LOADING_SHARE * probe.maxHeapBytes()) {
+            grownBytes = allocatedBytes;
+            steadyNanos = 0;
+        }
+
         // One sample may have met the loading of a class, or a lock of the log.
         waits = !computes && (wasWaiting || (activity == Activity.WAITS && kind.seemsShort()));
         wasWaiting = !computes;
@@ -159,6 +189,11 @@ public final class GatedJob implements CallWaits.Threads {
         long used = before < 0 ? 0 : threadCpuNanos - before;
         cpuNanos = threadCpuNanos < 0 ? cpuNanos : Math.max(0, cpuNanos) + used;
         return activity == Activity.COMPUTES || (activity == Activity.IN_NATIVE_CODE && used >= NATIVE_SHARE * nanos);
+    }
+
+    /** Whether it has only just begun, or its heap still grows fast. */
+    boolean mayBeLoading() {
+        return isCounted && !hangs && steadyNanos < LOADING_NANOS;
     }
 
     boolean provesLong() {

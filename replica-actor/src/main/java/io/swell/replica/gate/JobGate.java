@@ -1,5 +1,6 @@
 package io.swell.replica.gate;
 
+import io.swell.replica.gate.KeptHeap.Room;
 import io.swell.shared.protocol.hosts.GateState;
 import java.time.Duration;
 import java.util.Comparator;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * cores  Long jobs get a core each, or as many share one as the controller says. A young job counts as long until it is seen
  *        to wait or ends, unless its {@link JobKind} is known to be quick.
  * heap   What the jobs are expected to hold must fit into the {@link HeapRoom}. While that is not known, a pool has its {@link FirstJobs}.
+ *        An actor's first job of a kind also needs room for the {@link KeptHeap}.
  * </pre>
  *
  * Threads are sampled when a request arrives or waits. Thread-safe. Times are in nanoseconds.
@@ -35,21 +37,26 @@ public final class JobGate {
         /** What the jobs of all deployments are expected to hold. */
         private final AtomicLong heldBytes = new AtomicLong();
 
+        /** What the actors of all deployments are expected to keep, and the most that they may. */
+        private final AtomicLong keptBytes = new AtomicLong();
+
+        private volatile long mostKeptBytes = Long.MAX_VALUE;
+
         /** @param mayLimit false to measure only */
         public Node(NodeProbe probe, boolean mayLimit) {
             this.probe = probe;
             this.mayLimit = mayLimit;
         }
+
+        /** Sets the heap that the first jobs of all actors may keep together. */
+        public void setMostKept(long bytes) {
+            mostKeptBytes = bytes;
+        }
     }
 
     /** A replica that has refused a request, which has been waiting since then. */
     private record Waiter(
-            Runnable wake, JobKind kind, @Nullable FirstJobs pool, long sinceNanos) {
-
-        boolean hasRoomInPool() {
-            return pool == null || pool.hasRoom(kind, wake);
-        }
-    }
+            Runnable wake, JobKind kind, @Nullable GatedActor actor, long sinceNanos) {}
 
     /** A job is no endless loop before it has used this CPU time, however short {@code longest-job} is. */
     private static final Duration LEAST_ENDLESS = Duration.ofMinutes(1);
@@ -94,6 +101,7 @@ public final class JobGate {
     private final Node node;
     private final NodeProbe probe;
     private final HeapRoom heap;
+    private final KeptHeap kept;
     private final Map<String, JobKind> kinds = new HashMap<>();
     private final Set<GatedJob> jobs = new LinkedHashSet<>();
     private final Map<Runnable, Waiter> waiters = new LinkedHashMap<>();
@@ -105,8 +113,10 @@ public final class JobGate {
     private int jobsPerCore;
     private long heldBytes;
     private long toldBytes;
+    private long toldKeptBytes;
     private long lookedNanos;
     private boolean isLookPlanned;
+    private boolean isMemoryDeclared;
     private int heapLimit;
     private long heapLimitNanos;
 
@@ -114,6 +124,7 @@ public final class JobGate {
         this.node = node;
         this.probe = node.probe;
         this.heap = new HeapRoom(probe.maxHeapBytes());
+        this.kept = new KeptHeap(probe.maxHeapBytes());
         this.lookedNanos = probe.nanoTime();
     }
 
@@ -121,6 +132,11 @@ public final class JobGate {
     public synchronized void setJobsPerCore(int most) {
         jobsPerCore = most;
         wake(2, probe.nanoTime());
+    }
+
+    /** The program has said what each actor needs, and placement obeys that. So the {@link KeptHeap} holds none back. */
+    public synchronized void setMemoryDeclared(boolean is) {
+        isMemoryDeclared = is;
     }
 
     public synchronized void setLongestJob(Duration longest) {
@@ -132,13 +148,13 @@ public final class JobGate {
      *
      * @param kindName its method, or the class of its message
      * @param follows whether it will wait behind another job for the same thread, as in an actor's mailbox
-     * @param pool null unless the replica replaces a routee of a pool
+     * @param actor null unless the replica is an actor
      * @param wake stands for the replica; it runs under the gate's lock
      */
     public synchronized @Nullable GatedJob tryBegin(
             String kindName,
             boolean follows,
-            @Nullable FirstJobs pool,
+            @Nullable GatedActor actor,
             long waitedNanos,
             Runnable wake,
             long nowNanos) {
@@ -148,26 +164,34 @@ public final class JobGate {
         if (!waiters.isEmpty()) {
             waiters.remove(wake);
         }
-        boolean isPoolFull = node.mayLimit && pool != null && !pool.hasRoom(kind, wake);
-        if (isPoolFull || !hasRoom(kind, follows, nowNanos) || givesWay(sinceNanos, nowNanos)) {
-            waiters.put(wake, new Waiter(wake, kind, pool, sinceNanos));
+        Room room = roomFor(actor, kind, wake);
+        if (actor != null && room == Room.NONE) {
+            kept.refuse(actor, kind);
+            return null;
+        }
+        if (room == Room.NOT_YET || !hasRoom(kind, follows, nowNanos) || givesWay(sinceNanos, nowNanos)) {
+            waiters.put(wake, new Waiter(wake, kind, actor, sinceNanos));
             planLook(SOON_NANOS);
             return null;
         }
-        GatedJob job = begin(kindName, follows, nowNanos);
-        if (pool != null) {
-            pool.add(job, wake);
+        GatedJob job = begin(kindName, follows, actor, nowNanos);
+        if (actor != null && actor.pool != null) {
+            actor.pool.add(job, wake);
         }
         wake(2, nowNanos);
         return job;
     }
 
     /** Begins a job that must not wait, even without room. */
-    public synchronized GatedJob begin(String kindName, boolean follows, long nowNanos) {
+    public synchronized GatedJob begin(String kindName, boolean follows, @Nullable GatedActor actor, long nowNanos) {
         latestKind = kindOf(kindName);
         GatedJob job = new GatedJob(this, latestKind, nowNanos);
         if (!follows) {
             count(job);
+        }
+        if (actor != null) {
+            kept.begins(actor, job);
+            tellKept();
         }
         return job;
     }
@@ -182,6 +206,54 @@ public final class JobGate {
         waiters.remove(wake);
     }
 
+    /** The actor takes no more messages, so others must. */
+    public synchronized void drains(GatedActor actor) {
+        actor.isDraining = true;
+        reviewKept();
+    }
+
+    /** The actor has ended, and keeps nothing. */
+    public synchronized void remove(GatedActor actor) {
+        kept.remove(actor);
+        reviewKept();
+    }
+
+    /** Whether the host should measure what the actors keep, and pass that to {@link #collected}. */
+    public synchronized boolean needsCollection() {
+        kept.count();
+        tellKept(); // later jobs may have shown that the first ones were usual
+
+        return node.mayLimit && kept.needsCollection(jobs);
+    }
+
+    /** See {@link KeptHeap#collected}. */
+    public synchronized void collected(long unexplainedBytes, long begunNanos) {
+        kept.collected(unexplainedBytes, begunNanos);
+        tellKept();
+    }
+
+    public synchronized KeptHeap.Measured kept() {
+        return kept.measured();
+    }
+
+    /** To be called after {@link Node#setMostKept}. */
+    public synchronized void reviewKept() {
+        kept.count();
+        tellKept();
+        kept.review(freeToKeep());
+    }
+
+    private void tellKept() {
+        if (kept.bytes() != toldKeptBytes) {
+            node.keptBytes.addAndGet(kept.bytes() - toldKeptBytes);
+            toldKeptBytes = kept.bytes();
+        }
+    }
+
+    private long freeToKeep() {
+        return node.mostKeptBytes - node.keptBytes.get();
+    }
+
     /** To be called about once a second while the deployment is in use. */
     public synchronized GateState read() {
         long nowNanos = probe.nanoTime();
@@ -191,7 +263,7 @@ public final class JobGate {
         int longJobs = (int) jobs.stream()
                 .filter(job -> job.isLong && job.computes(endlessNanos))
                 .count();
-        return new GateState(longJobs, jobsPerCore, heapLimit, heapRoom());
+        return new GateState(longJobs, jobsPerCore, heapLimit > 0 ? heapLimit : kept.limit(), heapRoom());
     }
 
     private int heapRoom() {
@@ -205,6 +277,20 @@ public final class JobGate {
         return known != null
                 ? known
                 : kinds.computeIfAbsent(kinds.size() < MOST_KINDS ? name : "", first -> new JobKind());
+    }
+
+    /** The limits that depend on the actor. */
+    private Room roomFor(@Nullable GatedActor actor, JobKind kind, Runnable wake) {
+        if (actor == null || !node.mayLimit) {
+            return Room.ENOUGH;
+        }
+        if (actor.lacksHeap()) {
+            return Room.NONE;
+        }
+        if (actor.pool != null && !actor.pool.hasRoom(kind, wake)) {
+            return Room.NOT_YET;
+        }
+        return isMemoryDeclared ? Room.ENOUGH : kept.roomFor(actor, kind, freeToKeep());
     }
 
     private boolean hasRoom(JobKind kind, boolean follows, long nowNanos) {
@@ -276,7 +362,7 @@ public final class JobGate {
     private @Nullable Waiter firstWithRoom(long nowNanos) {
         Map<JobKind, Boolean> haveRoom = new HashMap<>();
         return waiters.values().stream()
-                .filter(Waiter::hasRoomInPool)
+                .filter(each -> roomFor(each.actor(), each.kind(), each.wake()) != Room.NOT_YET)
                 .filter(each -> haveRoom.computeIfAbsent(each.kind(), kind -> hasRoom(kind, false, nowNanos)))
                 .min(Comparator.comparingLong(each -> each.sinceNanos() - nowNanos))
                 .orElse(null);
@@ -391,7 +477,7 @@ public final class JobGate {
             job.leave(bytes);
             if (--job.threads == 0) {
                 job.kind.ended(job, nowNanos);
-                release(job, nowNanos);
+                release(job, true, nowNanos);
             }
         }
     }
@@ -413,14 +499,19 @@ public final class JobGate {
                 job.hangs = true;
                 wake(1, probe.nanoTime());
             } else {
-                release(job, probe.nanoTime());
+                release(job, false, probe.nanoTime());
             }
         }
     }
 
-    private void release(GatedJob job, long nowNanos) {
+    private void release(GatedJob job, boolean hasRun, long nowNanos) {
         job.hasEnded = true;
+        job.endedNanos = nowNanos;
         uncount(job);
+        if (job.firstOf != null) {
+            kept.firstJobEnded(job.firstOf, job, hasRun);
+            tellKept();
+        }
         wake(1, nowNanos);
     }
 

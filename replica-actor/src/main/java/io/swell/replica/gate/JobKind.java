@@ -1,5 +1,7 @@
 package io.swell.replica.gate;
 
+import org.jspecify.annotations.Nullable;
+
 /** What a {@link JobGate} knows of the jobs of one method or one class of messages. Guarded by the gate's lock. */
 final class JobKind {
 
@@ -20,6 +22,10 @@ final class JobKind {
     double longShare;
 
     final Survival survival = new Survival();
+    final FirstUse firstUse = new FirstUse(survival);
+
+    /** The earliest job that an actor has begun; null without actors, and once a job has ended. */
+    private @Nullable GatedJob first;
 
     private long ended;
     private int shortInRow;
@@ -36,6 +42,10 @@ final class JobKind {
 
     void ended(GatedJob job, long nowNanos) {
         ended++;
+        first = null;
+        if (job.firstOf == null) {
+            firstUse.laterJobEnded(job.allocatedBytes);
+        }
         // The first one has loaded classes, so the second takes its place.
         endedBytes += ((double) job.allocatedBytes - endedBytes) / (double) Math.clamp(ended - 1, 1L, JOBS_IN_MEAN);
         runningBytes = 0;
@@ -43,6 +53,17 @@ final class JobKind {
         longJobs -= job.isLong ? 1 : 0;
         shortInRow = job.isLong ? 0 : Math.min(PROVEN, shortInRow + 1);
         shortEndNanos = nowNanos;
+    }
+
+    void firstJobBegins(GatedJob job) {
+        if (!isKnown() && (first == null || first.hasEnded)) {
+            first = job;
+        }
+    }
+
+    /** Further actors wait for that, since nothing tells yet how much each of them would load. */
+    boolean firstJobMayBeLoading() {
+        return first != null && !survival.makesGarbage() && first.mayBeLoading();
     }
 
     boolean isKnown() {
@@ -73,13 +94,13 @@ final class JobKind {
     /** Those that wait have allocated what they need, while others may have only begun. */
     void looked() {
         if (seen > 0) {
-            int first = ended == 1 ? 1 : 0;
-            long ofFirst = first * (long) endedBytes;
+            int firsts = ended == 1 ? 1 : 0;
+            long ofFirst = firsts * (long) endedBytes;
             runningBytes = Math.max(
                     1,
                     Math.max(
-                            (seenBytes + ofFirst) / (seen + first),
-                            (seenWaitingBytes + ofFirst) / Math.max(1, seenWaiting + first)));
+                            (seenBytes + ofFirst) / (seen + firsts),
+                            (seenWaitingBytes + ofFirst) / Math.max(1, seenWaiting + firsts)));
             seen = 0;
             seenBytes = 0;
             seenWaiting = 0;

@@ -18,6 +18,11 @@ final class Survival {
         return (long) (share * (double) allocated);
     }
 
+    /** Whether several collections have shown that. One may have been misled by old garbage. */
+    boolean makesGarbage() {
+        return share <= 0.25;
+    }
+
     /** The share does not fall below a recent peak, since a collection may meet jobs that are just ending. */
     void isAtLeast(double least, long nowNanos) {
         if (least >= peak(nowNanos)) {

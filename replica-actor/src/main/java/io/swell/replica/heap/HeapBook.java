@@ -26,6 +26,9 @@ public final class HeapBook {
      */
     public record Collected(long bytes, boolean isComplete) {}
 
+    /** @param each of a further actor, beside {@code all} of the present ones */
+    private record Kept(long each, long all) {}
+
     /** Shares of the heap that starts must allocate to be measured: immediately, or once no more follow. */
     private static final double LARGE = 0.05;
 
@@ -36,6 +39,9 @@ public final class HeapBook {
 
     /** Any start may allocate this much, for its actors and reports. Thousands of small starts must not add up to a large one. */
     private static final long OF_ANY_START = HostHeap.MIB;
+
+    /** The first reading may include this much garbage of the JVM's start. */
+    private static final long GARBAGE_OF_START = 16L * HostHeap.MIB;
 
     private static final double WORTH_CONFIRMING = 0.7;
     private static final int SHORTEST_PAUSE_SECONDS = 2;
@@ -51,11 +57,14 @@ public final class HeapBook {
     private static final int REPLACEMENT_SECONDS = 60;
 
     private final long max;
-    private final long own;
+    private long own;
     private final Growth growth = new Growth(REPLACEMENT_SECONDS);
     private final Deque<Long> latest = new ArrayDeque<>();
     /** What all replicas of each deployment took to start. */
     private final Map<DeploymentId, Long> taken = new HashMap<>();
+    /** What the actors of each deployment keep after their first messages. */
+    private final Map<DeploymentId, Kept> kept = new HashMap<>();
+
     /** What the threads of each deployment have allocated in starts that are not measured yet. */
     private final Map<DeploymentId, Long> unmeasured = new HashMap<>();
 
@@ -112,6 +121,7 @@ public final class HeapBook {
         } else {
             live = Math.min(live, heap.bytes());
         }
+        own = Math.min(own, live);
         if (unmeasured.values().stream().allMatch(bytes -> bytes < NOTABLE * max)) {
             growth.observe((double) live / max);
         }
@@ -233,6 +243,46 @@ public final class HeapBook {
         }
     }
 
+    /** The most of this heap that the deployment's actors can have kept after their first messages. */
+    public long unexplained(Collected heap, DeploymentId deployment) {
+        long ofStarts = taken.values().stream().mapToLong(Long::longValue).sum();
+        return heap.bytes()
+                - Math.max(0, own - GARBAGE_OF_START)
+                - ofStarts
+                - (allKept() - keptBy(deployment).all());
+    }
+
+    /** Sets what the deployment's actors keep after their first messages. It counts like their starts. */
+    public void keeps(DeploymentId deployment, long each, long all) {
+        long more = all - keptBy(deployment).all();
+        kept.compute(deployment, (_, _) -> all == 0 ? null : new Kept(each, all));
+        if (more > 0) {
+            live = Math.max(live, Math.min(latest.getLast(), live + more));
+        } else {
+            live = Math.max(own, live + more);
+        }
+        if (more >= NOTABLE * max) {
+            growth.excuse((double) live / max);
+        }
+    }
+
+    public boolean hasKept(DeploymentId deployment) {
+        return kept.containsKey(deployment);
+    }
+
+    /** What the actors of all deployments may keep, below the limit that placement uses. */
+    public long mostKept() {
+        return (long) (ReplicaHostSettings.FULL_HEAP * max) - live + allKept();
+    }
+
+    private Kept keptBy(DeploymentId deployment) {
+        return kept.getOrDefault(deployment, new Kept(0, 0));
+    }
+
+    private long allKept() {
+        return kept.values().stream().mapToLong(Kept::all).sum();
+    }
+
     /** The estimates, given the number of each deployment's replicas whose start has ended. */
     public HostHeap report(ToIntFunction<DeploymentId> replicas, boolean isMeasuring, String otherLeak) {
         Map<String, Integer> sizes = new HashMap<>();
@@ -243,6 +293,12 @@ public final class HeapBook {
                 sizes.put(deployment.name(), each);
             }
         });
+        kept.forEach((deployment, its) -> {
+            if (isNotable(its.each()) || its.all() >= LARGE * max) {
+                sizes.merge(deployment.name(), mib(its.each()), Integer::sum);
+            }
+        });
+        sizes.values().removeIf(each -> each == 0);
         String leak = growth.isLeak()
                 ? "the live heap keeps growing, and is at " + mib(live) + " of " + mib(max) + " MiB"
                 : otherLeak;

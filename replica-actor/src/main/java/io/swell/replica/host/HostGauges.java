@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import scala.concurrent.ExecutionContext;
 
 /**
@@ -96,8 +97,9 @@ final class HostGauges {
     /** From now on heap and CPU use are measured too. */
     void measure(ProcessGauge process) {
         Optional<HeapGauge> heap = HeapGauge.ofThisJvm();
-        node = Optional.of(new JobGate.Node(new JvmProbe(context.getSystem(), heap), settings.processorGuard()));
-        memory = heap.map(gauge -> new HostMemory(context, gauge, dispatchers));
+        JobGate.Node shared = new JobGate.Node(new JvmProbe(context.getSystem(), heap), settings.processorGuard());
+        node = Optional.of(shared);
+        memory = heap.map(gauge -> new HostMemory(context, gauge, dispatchers, shared));
         ServiceThreads services = ServiceThreads.get(context.getSystem());
         processors = Optional.of(new HostProcessors(process, active::used, dispatchers, services, settings));
         timers.startTimerWithFixedDelay(Tick.CHECK_USE, HostProcessors.INTERVAL);
@@ -117,6 +119,8 @@ final class HostGauges {
     String follow(StartReplica order, RequestGauge replica) {
         String dispatcher = follow(order.replica().deployment(), order.spec(), replica);
         setJobsPerCore(order.replica().deployment(), order.jobsPerCore());
+        Optional.ofNullable(gates.get(order.replica().deployment()))
+                .ifPresent(gate -> gate.setMemoryDeclared(order.spec().declaresMemory()));
         return dispatcher;
     }
 
@@ -209,7 +213,8 @@ final class HostGauges {
                 .withCollectedHeap(memory.map(HostMemory::fill).orElse(0.0))
                 .withPauses(PauseWatch.share(), PauseWatch.longestMillis())
                 .withMemory(ProcessGauge.MEMORY_MIB);
-        use = withThreads(withGates(use, hosted.keySet()), hosted);
+        Map<DeploymentId, JobGate> gatesInUse = gatesOf(hosted.keySet());
+        use = withThreads(withGates(use, gatesInUse), hosted);
         context.getSystem().eventStream().tell(new EventStream.Publish<>(use)); // for a recording
         tell(metrics.used(use));
         if (isHurried) {
@@ -217,7 +222,7 @@ final class HostGauges {
             context.getSystem().eventStream().tell(new EventStream.Publish<>(new FirstTurnsMeasured()));
         }
         readPools(hosted, use.cpu() / use.processors());
-        if (memory.filter(HostMemory::check).isPresent()) {
+        if (memory.filter(it -> it.check(gatesInUse)).isPresent()) {
             reports.changed();
         }
     }
@@ -242,11 +247,13 @@ final class HostGauges {
                 System::nanoTime);
     }
 
-    private HostUse withGates(HostUse use, Set<DeploymentId> inUse) {
+    private Map<DeploymentId, JobGate> gatesOf(Set<DeploymentId> deployments) {
+        return deployments.stream().filter(gates::containsKey).collect(Collectors.toMap(it -> it, gates::get));
+    }
+
+    private static HostUse withGates(HostUse use, Map<DeploymentId, JobGate> inUse) {
         Map<DeploymentId, GateState> states = new HashMap<>();
-        for (DeploymentId deployment : inUse) {
-            Optional.ofNullable(gates.get(deployment)).ifPresent(gate -> states.put(deployment, gate.read()));
-        }
+        inUse.forEach((deployment, gate) -> states.put(deployment, gate.read()));
         return use.withDeployments(use.deployments().stream()
                 .map(share -> Optional.ofNullable(states.get(share.deployment()))
                         .map(share::withGate)

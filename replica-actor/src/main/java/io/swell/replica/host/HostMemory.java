@@ -2,6 +2,7 @@ package io.swell.replica.host;
 
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
+import io.swell.replica.gate.JobGate;
 import io.swell.replica.heap.HeapBook;
 import io.swell.replica.heap.HeapBook.Collected;
 import io.swell.replica.heap.HeapGauge;
@@ -36,6 +37,7 @@ final class HostMemory {
     private final ActorContext<HostCommand> context;
     private final HeapGauge gauge;
     private final HeapBook book;
+    private final KeptByActors kept;
     private final ThreadLeak threads;
     private final UserDispatchers dispatchers;
     private final HeapGauge.Allocations allocations;
@@ -48,6 +50,7 @@ final class HostMemory {
     private final Map<DeploymentId, String> versions = new HashMap<>();
 
     private boolean isCollecting;
+    private long collectingSinceNanos;
     /** Whether a start has ended during the collection, which may have missed much of what that start took. */
     private boolean isCollectionStale;
 
@@ -55,12 +58,13 @@ final class HostMemory {
     private String threadLeak = "";
     private HostHeap reported;
 
-    HostMemory(ActorContext<HostCommand> context, HeapGauge gauge, UserDispatchers dispatchers) {
+    HostMemory(ActorContext<HostCommand> context, HeapGauge gauge, UserDispatchers dispatchers, JobGate.Node gates) {
         this.context = context;
         this.gauge = gauge;
         this.dispatchers = dispatchers;
         this.book =
                 new HeapBook(Runtime.getRuntime().maxMemory(), gauge.latest().bytes());
+        this.kept = new KeptByActors(gates, book);
         this.threads = new ThreadLeak(context.getSystem().name());
         // The controller and Akka's replicator are busiest while many replicas start, and run none of their code.
         String controller = context.getSystem().name() + "-swell.controller.";
@@ -138,8 +142,12 @@ final class HostMemory {
         }
     }
 
-    /** To be called once a second; returns whether the controller should be told. */
-    boolean check() {
+    /**
+     * To be called once a second; returns whether the controller should be told.
+     *
+     * @param gates of the deployments that are in use
+     */
+    boolean check(Map<DeploymentId, JobGate> gates) {
         if (!isCollecting) {
             gauge.news().ifPresent(book::observe);
             if (!starting.isEmpty()) {
@@ -148,9 +156,13 @@ final class HostMemory {
                 collect();
             }
         }
+        if (kept.check(gates) && starting.isEmpty()) {
+            collect();
+        }
         threadLeak = threads.check();
         HostHeap heap = present();
         return heap.measuring() != reported.measuring()
+                || heap.replicaMib().size() != reported.replicaMib().size()
                 || heap.leak().isEmpty() != reported.leak().isEmpty()
                 || (heap.spareBytes() > 0) != (reported.spareBytes() > 0)
                 || book.isNotable((long) Math.abs(heap.spareBytes() - reported.spareBytes()));
@@ -159,6 +171,7 @@ final class HostMemory {
     private void collect() {
         if (!isCollecting) {
             isCollecting = true;
+            collectingSinceNanos = System.nanoTime();
             Executor blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
             context.pipeToSelf(
                     CompletableFuture.supplyAsync(gauge::collect, blocking),
@@ -173,6 +186,7 @@ final class HostMemory {
             collect();
         } else {
             book.measured(measured.heap());
+            kept.collected(measured.heap(), collectingSinceNanos);
         }
     }
 

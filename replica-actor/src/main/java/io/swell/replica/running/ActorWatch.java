@@ -16,10 +16,14 @@ import java.util.function.Consumer;
 /** Acts on the state of a replica's actor: tells handles and the host, gives messages back, and frees slots. The replica's thread only. */
 final class ActorWatch {
 
+    private static final Sickness WITHOUT_HEAP = new Sickness(
+            ServingState.WITHOUT_HEAP, "its node has no room for what an actor keeps after its first message");
+
     private final ActorInbox inbox;
     private final Work.Site site;
     private final RunningRequests requests;
     private final MessageDoor door;
+    private final GatePass gate;
     private final Answers answers;
     private final PaceNews handles;
     private Optional<Sickness> told = Optional.empty();
@@ -27,11 +31,18 @@ final class ActorWatch {
     /** Such an actor may have been paused, and a new one would work through the pause. So it is replaced only if a turn hangs. */
     private boolean hasHadBroadcast;
 
-    ActorWatch(ActorInbox inbox, Work.Site site, RunningRequests requests, MessageDoor door, Answers answers) {
+    ActorWatch(
+            ActorInbox inbox,
+            Work.Site site,
+            RunningRequests requests,
+            MessageDoor door,
+            GatePass gate,
+            Answers answers) {
         this.inbox = inbox;
         this.site = site;
         this.requests = requests;
         this.door = door;
+        this.gate = gate;
         this.answers = answers;
         this.handles = new PaceNews(answers::paceChanged);
     }
@@ -42,7 +53,9 @@ final class ActorWatch {
     }
 
     private ReplicaPace pace(long nowNanos) {
-        return inbox.read(state -> state.pace(site.gauge().allowedFor(state), requests.withStreams(), nowNanos));
+        ReplicaPace pace =
+                inbox.read(state -> state.pace(site.gauge().allowedFor(state), requests.withStreams(), nowNanos));
+        return gate.lacksHeap() && pace.state().takesMessages() ? pace.withState(ServingState.WITHOUT_HEAP) : pace;
     }
 
     void arrives(Execute execute, long nowNanos) {
@@ -112,7 +125,8 @@ final class ActorWatch {
     /** Does what has become due, and returns why the replica must be replaced; empty if it need not be. */
     String review(Consumer<ReplicaNews> host, long nowNanos) {
         inbox.review(nowNanos);
-        Optional<Sickness> sickness = inbox.read(state -> state.sickness(nowNanos));
+        Optional<Sickness> sickness = inbox.read(state -> state.sickness(nowNanos))
+                .or(() -> gate.lacksHeap() ? Optional.of(WITHOUT_HEAP) : Optional.empty());
         if (!sickness.equals(told)) {
             told = sickness;
             host.accept(new ReplicaNews.Condition(site.replica(), sickness));
@@ -137,7 +151,7 @@ final class ActorWatch {
     }
 
     boolean needsReview(long nowNanos) {
-        return told.isPresent() || !inbox.read(state -> state.isAtRest(nowNanos));
+        return told.isPresent() || gate.lacksHeap() || !inbox.read(state -> state.isAtRest(nowNanos));
     }
 
     /** Whether the actor may still answer a message, also one that no longer counts. */

@@ -1,5 +1,6 @@
 package io.swell.replica.running;
 
+import io.swell.replica.gate.GatedActor;
 import io.swell.replica.gate.GatedJob;
 import io.swell.replica.gate.JobGate;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
@@ -16,6 +17,9 @@ final class GatePass {
     private final Runnable wake;
     private @Nullable GatedJob latest;
     private boolean wasRefused;
+
+    /** Null until the first request, and unless the replica is an actor. */
+    private @Nullable GatedActor actor;
 
     GatePass(RequestGauge gauge) {
         this.gauge = gauge;
@@ -35,7 +39,7 @@ final class GatePass {
             return null;
         }
         long waitedNanos = TimeUnit.MICROSECONDS.toNanos(execute.waitedMicros());
-        GatedJob job = gate.tryBegin(kindOf(execute), follows(), gauge.firstJobs(), waitedNanos, wake, nowNanos);
+        GatedJob job = gate.tryBegin(kindOf(execute), follows(), actor(), waitedNanos, wake, nowNanos);
         wasRefused = job == null;
         latest = job == null ? latest : job;
         return job;
@@ -44,20 +48,44 @@ final class GatePass {
     /** For a request that cannot wait, such as one that the running jobs wait for. */
     @Nullable
     GatedJob force(Execute execute, long nowNanos) {
-        latest = gate == null ? null : gate.begin(kindOf(execute), follows(), nowNanos);
+        latest = gate == null ? null : gate.begin(kindOf(execute), follows(), actor(), nowNanos);
         return latest;
     }
 
     /** Whether it has refused a request, and has not been woken since. */
     boolean isClosed() {
         wasRefused = wasRefused && gate != null && gate.holdsBack(wake);
-        return wasRefused;
+        return wasRefused || lacksHeap();
     }
 
+    /** Whether its actor takes no messages, since the node has no room for what it would keep of them. */
+    boolean lacksHeap() {
+        return actor != null && actor.lacksHeap();
+    }
+
+    /** The replica takes no more requests. */
     void leave() {
         if (gate != null) {
             gate.forget(wake);
+            if (actor != null) {
+                gate.drains(actor);
+            }
         }
+    }
+
+    /** The replica ends. */
+    void end() {
+        leave();
+        if (gate != null && actor != null) {
+            gate.remove(actor);
+        }
+    }
+
+    private @Nullable GatedActor actor() {
+        if (actor == null && gauge.isActor()) {
+            actor = new GatedActor(gauge.firstJobs(), wake);
+        }
+        return actor;
     }
 
     /** An actor works on one request at a time, however many wait in its mailbox. */

@@ -173,7 +173,7 @@ final class ServedCalls implements Work {
         hasBegun = true;
         context.getSelf().tell(mailbox);
         ActorInbox inbox = site.gauge().actor();
-        actor = inbox == null ? null : new ActorWatch(inbox, site, requests, door, answers);
+        actor = inbox == null ? null : new ActorWatch(inbox, site, requests, door, gate, answers);
         site.gauge().whenAllowedMore(() -> context.getSelf().tell(Signal.MORE_ALLOWED));
     }
 
@@ -322,6 +322,9 @@ final class ServedCalls implements Work {
         }
         if (job != null) {
             job.drop();
+        }
+        if (gate.lacksHeap()) {
+            followActor(nowNanos); // the handle must know that when the message comes back
         }
         door.refuse(execute, false, line.stands(execute));
         return nowNanos;
@@ -559,7 +562,7 @@ final class ServedCalls implements Work {
 
     private void failAll(String why, boolean crashed) {
         door.refuseEarly();
-        gate.leave();
+        gate.end();
         if (actor != null && handler.isRoutee()) {
             endMessages(actor, new Answers.Stopped("replica " + replica + " " + why));
         }

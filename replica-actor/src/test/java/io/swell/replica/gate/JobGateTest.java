@@ -29,6 +29,7 @@ final class JobGateTest {
     private final class Replica implements Runnable {
         final ExecutorService thread = Executors.newSingleThreadExecutor();
         final JobGate own;
+        final @Nullable GatedActor actor = pool == null && !areActors ? null : new GatedActor(pool, this);
 
         @Nullable
         GatedJob job;
@@ -50,7 +51,7 @@ final class JobGateTest {
         }
 
         boolean begins(String kind, Activity what, long mib, long waitedMillis) {
-            GatedJob begun = own.tryBegin(kind, false, pool, waitedMillis * MILLI, this, now);
+            GatedJob begun = own.tryBegin(kind, false, actor, waitedMillis * MILLI, this, now);
             if (begun != null) {
                 job = begun;
                 on(() -> begun.entered(now));
@@ -121,6 +122,7 @@ final class JobGateTest {
     private final JobGate.Node node = new JobGate.Node(new Probe(), true);
     private JobGate gate = new JobGate(node);
     private @Nullable FirstJobs pool;
+    private boolean areActors;
 
     @AfterEach
     void stopThreads() {
@@ -461,6 +463,131 @@ final class JobGateTest {
         oneByOne(2, "job", 0, 30);
 
         assertThat(batch(10, "job", Activity.WAITS, 30)).hasSize(1);
+    }
+
+    /** An actor whose first job of that kind has allocated so much, and whose second has allocated nothing. */
+    private Replica loaded(String kind, long mib) {
+        areActors = true;
+        node.setMostKept(160 * MIB);
+        Replica actor = new Replica(gate);
+        for (long allocated : new long[] {mib, 0}) {
+            assertThat(actor.begins(kind, Activity.WAITS, allocated, 0)).isTrue();
+            actor.ends();
+        }
+        return actor;
+    }
+
+    private void measureKept(long mib) {
+        assertThat(gate.needsCollection()).isTrue();
+        gate.collected(mib * MIB, now);
+    }
+
+    private List<Replica> lackingHeap() {
+        return replicas.values().stream()
+                .filter(it -> it.actor != null && it.actor.lacksHeap())
+                .toList();
+    }
+
+    @Test
+    void actorsThatGetTheirFirstMessageTogetherLoadOnlyTheModelsThatFit() {
+        Replica first = loaded("job", 40);
+
+        List<Replica> loading = batch(9, "job", Activity.WAITS, 40);
+        assertThat(loading).hasSize(3);
+        assertThat(lackingHeap()).as("nothing is measured yet").isEmpty();
+        loading.forEach(Replica::ends);
+        measureKept(170);
+
+        assertThat(batch(6, "job", Activity.WAITS, 40)).isEmpty();
+        assertThat(lackingHeap()).hasSize(6);
+        assertThat(first.begins("job", Activity.WAITS, 0, 0)).isTrue();
+        assertThat(gate.kept()).isEqualTo(new KeptHeap.Measured(40 * MIB, 160 * MIB));
+        assertThat(gate.read().heapLimit()).isEqualTo(4);
+    }
+
+    @Test
+    void anActorThatEndsLeavesItsRoomToOneThatLacksIt() {
+        Replica first = loaded("job", 100);
+        measureKept(110);
+        assertThat(batch(1, "job", Activity.WAITS, 100)).isEmpty();
+        Replica second = lackingHeap().getFirst();
+
+        gate.remove(requireNonNull(first.actor));
+
+        assertThat(second.wakes).isOne();
+        assertThat(second.begins("job", Activity.WAITS, 100, 0)).isTrue();
+    }
+
+    @Test
+    void aModelCountsWhicheverMessagesCameBeforeIt() {
+        Replica first = loaded("ping", 0);
+        List<Replica> others = batch(5, "ping", Activity.WAITS, 0);
+        others.forEach(Replica::ends);
+        first.begins("job", Activity.WAITS, 100, 0);
+        first.ends();
+        first.begins("other job", Activity.WAITS, 0, 0);
+        first.ends();
+        measureKept(110);
+
+        assertThat(others.get(0).begins("job", Activity.WAITS, 100, 0)).isFalse();
+        assertThat(others.get(1).begins("other job", Activity.WAITS, 100, 0)).isFalse();
+    }
+
+    @Test
+    void theGarbageOfAFirstMessageHoldsNoActorBack() {
+        loaded("job", 100);
+        measureKept(0);
+
+        assertThat(batch(9, "job", Activity.WAITS, 0)).hasSize(9);
+        assertThat(gate.kept()).isEqualTo(KeptHeap.Measured.NONE);
+    }
+
+    @Test
+    void aModelThatAllShareCountsOnce() {
+        loaded("job", 70);
+        measureKept(80);
+        batch(1, "job", Activity.WAITS, 0).getFirst().ends();
+
+        assertThat(batch(9, "job", Activity.WAITS, 0)).hasSize(9);
+        assertThat(gate.kept()).isEqualTo(new KeptHeap.Measured(0, 70 * MIB));
+    }
+
+    @Test
+    void jobsThatAllAllocateAlikeKeepNothing() {
+        areActors = true;
+        oneByOne(2, "job", 0, 30);
+
+        assertThat(gate.needsCollection()).isFalse();
+    }
+
+    @Test
+    void aPoolsOwnSizeAndDeclaredMemoryAreKnownToFit() {
+        pool = new FirstJobs(3);
+        loaded("job", 100);
+        measureKept(110);
+        assertThat(batch(9, "job", Activity.WAITS, 0)).hasSize(2);
+
+        gate.setMemoryDeclared(true);
+        assertThat(batch(9, "job", Activity.WAITS, 0)).hasSize(9);
+    }
+
+    @Test
+    void furtherActorsWaitWhileTheVeryFirstJobFillsTheHeap() {
+        areActors = true;
+        cores = 16;
+        Replica first = batch(1, "job", Activity.COMPUTES, 1).getFirst();
+        for (int i = 0; i < 10; i++) {
+            assertThat(computing(1)).isEmpty();
+            first.bytes += MIB;
+            pass(50);
+        }
+
+        first.cpuShare = 0;
+        pass(1_000);
+        assertThat(computing(1)).as("it has had no processor").isEmpty();
+        first.cpuShare = 1;
+        pass(300);
+        assertThat(computing(3)).hasSize(3);
     }
 
     @Test

@@ -41,6 +41,22 @@ class HeapBookTest {
     }
 
     @Test
+    void whatActorsKeepAfterTheirFirstMessageCountsLikeTheirStart() {
+        start(20, 50);
+        Collected heap = new Collected(250 * MIB, false);
+        book.measured(heap);
+        assertThat(book.unexplained(heap, MODEL)).isBetween(200 * MIB, 220 * MIB);
+
+        book.keeps(MODEL, 100 * MIB, 200 * MIB);
+
+        assertThat(report(2).replicaMib()).isEqualTo(Map.of("model", 110));
+        assertThat(report(2).liveMib()).isEqualTo(250);
+        assertThat(book.mostKept()).isEqualTo(750 * MIB);
+        book.keeps(MODEL, 0, 0);
+        assertThat(report(2).liveMib()).isEqualTo(50);
+    }
+
+    @Test
     void replicasThatShareAModelShareItsSize() {
         start(120, 150);
 

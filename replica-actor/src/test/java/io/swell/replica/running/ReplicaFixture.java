@@ -89,7 +89,17 @@ final class ReplicaFixture implements AutoCloseable {
         return kit.spawn(
                 ReplicaActor.create(
                         REPLICA,
-                        new HostCommand.ReplicaSpec("v1", "", "", 5, TestSystems.GRACE, 1, 0, Optional.empty(), true),
+                        new HostCommand.ReplicaSpec(
+                                "v1",
+                                "",
+                                "",
+                                5,
+                                TestSystems.GRACE,
+                                1,
+                                0,
+                                /* declaresMemory= */ false,
+                                Optional.empty(),
+                                true),
                         TestSystems.factories(factory),
                         host.getRef(),
                         gauge,

@@ -132,6 +132,7 @@ public sealed interface HostCommand {
      * @param abandonedRequestMillis the replica is replaced if a request runs for so long after its caller has given
      *     up; 0 for never
      * @param cpu processors that the replica declares
+     * @param declaresMemory whether {@code resources.memory} says what it needs of the heap
      * @param batch empty for the default
      */
     record ReplicaSpec(
@@ -142,6 +143,7 @@ public sealed interface HostCommand {
             Duration gracefulShutdownTimeout,
             long abandonedRequestMillis,
             double cpu,
+            @JsonInclude(Include.NON_DEFAULT) boolean declaresMemory,
             @JsonInclude(Include.NON_ABSENT) Optional<BatchConfig> batch,
             @JsonInclude(Include.NON_DEFAULT) boolean hasDefaultSlots) {}
 

@@ -544,6 +544,7 @@ final class WireSamples {
                 Duration.ofSeconds(20),
                 0,
                 0,
+                /* declaresMemory= */ true,
                 Optional.empty(),
                 /* hasDefaultSlots= */ false);
     }

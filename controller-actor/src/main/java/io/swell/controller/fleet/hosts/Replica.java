@@ -204,13 +204,14 @@ public final class Replica {
         return reserved > offered + TOLERATED_OVERBOOKING * (isQuiet ? offered : Packing.cpu(declared));
     }
 
+    /** Whether its host lacks the CPU or the heap for it. */
     public boolean hasOutgrownHost() {
-        return hasOutgrownHost;
+        return hasOutgrownHost || (lacksHeap() && !isPinned);
     }
 
     /** Whether it serves only until it is replaced on another host. */
     public boolean mustMove() {
-        return hasOutgrownHost || host.isVacated();
+        return hasOutgrownHost() || host.isVacated();
     }
 
     public boolean isStarting() {
@@ -380,6 +381,11 @@ public final class Replica {
 
     public boolean isStuck() {
         return sickness != null && sickness.state() == ServingState.STUCK;
+    }
+
+    /** Whether its actor takes no messages, since its host has no room for what it would keep. */
+    public boolean lacksHeap() {
+        return sickness != null && sickness.state() == ServingState.WITHOUT_HEAP;
     }
 
     public boolean isSuspect() {

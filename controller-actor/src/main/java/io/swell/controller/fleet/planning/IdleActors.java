@@ -110,7 +110,7 @@ public final class IdleActors {
         Collections.reverse(best);
         best.sort(Comparator.comparing(it -> !it.isPinned()));
         for (Replica actor : best) {
-            if (missing > 0 && deployment.isCurrent(actor) && mayWake(actor, deployment, need)) {
+            if (missing > 0 && deployment.isCurrent(actor) && !actor.lacksHeap() && mayWake(actor, deployment, need)) {
                 deployment.setIdle(actor, false);
                 missing--;
             }

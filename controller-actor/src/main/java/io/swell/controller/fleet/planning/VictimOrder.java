@@ -16,7 +16,7 @@ import java.util.Map;
  * <ol>
  *   <li>it is still starting, so no request uses it
  *   <li>its host cannot be reached, or does not answer
- *   <li>it hangs, or else its actor is stuck, or else suspect
+ *   <li>it hangs, or else its actor is stuck or lacks heap, or else is suspect
  *   <li>its node is to be retired
  *   <li>its zone has the most replicas of the deployment
  *   <li>it has the fewest requests that a drain might lose
@@ -119,6 +119,6 @@ final class VictimOrder {
         if (!replica.flaw().isEmpty()) {
             return 0;
         }
-        return replica.isStuck() ? 1 : replica.isSuspect() ? 2 : 3;
+        return replica.isStuck() || replica.lacksHeap() ? 1 : replica.isSuspect() ? 2 : 3;
     }
 }

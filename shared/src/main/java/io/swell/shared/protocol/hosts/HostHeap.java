@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @param liveMib in use without garbage, as far as that is known
  * @param ownMib of that, what the process used before it had replicas
- * @param replicaMib by name of deployment, what one of its replicas took to start; small ones are missing
+ * @param replicaMib by name of deployment, what one of its replicas took to start, and keeps after its first message; small ones are missing
  * @param measuring whether a start is filling the heap, or has not been measured yet
  * @param leak what keeps growing and will end the process, in words; empty for nothing
  */

@@ -7,6 +7,8 @@ public enum ServingState {
     FULL,
     /** That has lasted. The replica is no capacity and no load, though its message may still finish. */
     STUCK,
+    /** It takes no message, since its node's heap has no room for what it would keep, such as a model. Its actor is sound. */
+    WITHOUT_HEAP,
     /** It takes messages, but they fail, lack their usual replies, or end far too quickly. */
     SUSPECT;
 

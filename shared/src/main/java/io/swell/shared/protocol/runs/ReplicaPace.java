@@ -36,4 +36,8 @@ public record ReplicaPace(
     public ReplicaPace(ServingState state, long turnNanos, int lanes, boolean replies) {
         this(state, turnNanos, lanes, replies, false, 0, false);
     }
+
+    public ReplicaPace withState(ServingState other) {
+        return new ReplicaPace(other, turnNanos, lanes, replies, stuckInStash, cap, occupied);
+    }
 }
