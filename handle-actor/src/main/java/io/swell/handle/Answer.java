@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 final class Answer<T> extends CompletableFuture<T> {
 
     private final String requestId;
-    private final Runnable givenUp;
+
+    /** Dropped at the answer: it refers to the request, and callers may keep their futures. */
+    private volatile Runnable givenUp;
+
     private volatile boolean arrived;
     private volatile @Nullable InterceptedCall intercepted;
 
@@ -21,7 +24,7 @@ final class Answer<T> extends CompletableFuture<T> {
         CompletionStage<T> completed = this;
         completed.whenComplete((response, error) -> {
             if (!arrived) {
-                givenUp.run();
+                cancelAtHandle();
             }
         });
     }
@@ -49,6 +52,7 @@ final class Answer<T> extends CompletableFuture<T> {
     @Nullable
     T arrive(Supplier<T> response) {
         arrived = true;
+        givenUp = () -> {};
         try {
             T value = response.get();
             return complete(value) ? null : value;

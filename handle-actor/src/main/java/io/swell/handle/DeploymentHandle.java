@@ -65,6 +65,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
 
     private final DeploymentId deployment;
     private final HandleLink link;
+    private final Intake intake;
     private final Class<Res> responseType;
     private final Duration defaultTimeout;
     private final List<CallInterceptor> interceptors;
@@ -121,6 +122,7 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
             DeploymentId deployment, HandleLink link, Class<Res> responseType, Duration defaultTimeout) {
         this.deployment = deployment;
         this.link = link;
+        this.intake = new Intake(deployment, link, Intake::ofHandles);
         this.responseType = boxed(responseType);
         PayloadFormat.get(link.system()).declare(responseType);
         this.defaultTimeout = checked(defaultTimeout);
@@ -315,6 +317,10 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         if (parent != null && parent.isAbandoned()) {
             return failed(new RequestOutcome.Cancelled(deployment, false), context);
         }
+        Runnable release = intake.isDue() ? intake.measure(request) : Intake.UNCOUNTED;
+        if (release == null) {
+            return failed(intake.refusal(), context);
+        }
         NestedCall nested = link.nest(origin, deployment, options.isDetached);
         CallChain inherited = nested == null ? CallChain.NONE : nested.chain();
         CallChain chain = options.priority == null ? inherited : inherited.withPriority(options.priority.level());
@@ -331,7 +337,13 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
                     options.key);
             return nested == null ? call : new HandleActor.Nested(call, nested);
         };
-        SentCall sent = new SentCall(deployment, link, message, options.isIdempotent, wait);
+        SentCall sent;
+        try {
+            sent = new SentCall(deployment, link, message, options.isIdempotent, wait);
+        } catch (RuntimeException noSystem) {
+            release.run();
+            throw noSystem;
+        }
         CompletionStage<RequestOutcome> outcome = sent.outcome();
         Runnable cancel = sent::cancel;
         Answer<T> answer = new Answer<>(context.requestId(), cancel);
@@ -340,11 +352,14 @@ public final class DeploymentHandle<Req, Res> implements AutoCloseable {
         }
         step.endsWith(outcome, DeploymentHandle::problem);
         outcome.whenCompleteAsync(
-                (arrived, error) -> step.context()
-                        .thread()
-                        .run(() -> StreamReader.discard(
-                                answer.arrive(() -> response(arrived, error, context.requestId(), expected)),
-                                link.system())),
+                (arrived, error) -> {
+                    release.run();
+                    step.context()
+                            .thread()
+                            .run(() -> StreamReader.discard(
+                                    answer.arrive(() -> response(arrived, error, context.requestId(), expected)),
+                                    link.system()));
+                },
                 code -> HandleThreads.runAfterTurn(code, HandleThreads.threadsOf(link.system())));
         return answer;
     }

@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
                     EndWith,
                     Outside,
                     OwnerEnded,
+                    Refused,
                     DueTimer.Due,
                     RouterHandle.Open {}
 
@@ -136,6 +138,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
         BEGINS,
         ENDS
     }
+
+    /** An {@link Intake} has refused requests. The handle resets their count. */
+    record Refused(AtomicInteger count) implements Own {}
 
     private record OwnerEnded(Runnable ending) implements Own {}
 
@@ -354,6 +359,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             case Nested inner -> onCall(inner.call(), inner.nested(), now);
             case SlotFreed _ -> dispatcher.dispatch(now);
             case DueTimer.Due due -> onDue(due, now);
+            case Refused refused -> ongoing.countRefused(refused.count().getAndSet(0), now);
             case Outside wait -> ongoing.waitsOutside(wait == Outside.BEGINS, now);
             case RouterHandle.Open open -> {
                 router = new RouterHandle(getContext(), ongoing, dispatcher, open);

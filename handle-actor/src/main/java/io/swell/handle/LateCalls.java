@@ -1,7 +1,7 @@
 package io.swell.handle;
 
 import akka.Done;
-import akka.actor.DeadLetter;
+import akka.actor.AllDeadLetters;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -12,7 +12,9 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.StatusReply;
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.HandleCommand;
 import io.swell.shared.protocol.RequestOutcome;
+import io.swell.shared.transport.DeadLetterFilter;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -38,10 +40,10 @@ final class LateCalls implements Extension {
     private final Map<akka.actor.ActorRef, DeploymentId> spawned = Collections.synchronizedMap(new WeakHashMap<>());
 
     private LateCalls(ActorSystem<?> system) {
-        ActorRef<DeadLetter> listener =
+        ActorRef<AllDeadLetters> listener =
                 system.systemActorOf(Behaviors.receiveMessage(this::onDeadLetter), "swell-late-calls", Props.empty());
-        // The typed event stream subscribes later, on another thread.
-        Adapter.toClassic(system).eventStream().subscribe(Adapter.toClassic(listener), DeadLetter.class);
+        DeadLetterFilter.subscribe(
+                listener, message -> message instanceof HandleCommand || message instanceof ActorHandle.Call, system);
     }
 
     static LateCalls get(ActorSystem<?> system) {
@@ -52,9 +54,11 @@ final class LateCalls implements Extension {
         spawned.put(Adapter.toClassic(handle), deployment);
     }
 
-    private Behavior<DeadLetter> onDeadLetter(DeadLetter letter) {
+    private Behavior<AllDeadLetters> onDeadLetter(AllDeadLetters letter) {
         if (letter.message() instanceof ActorHandle.Call<?, ?> call) {
-            Optional.ofNullable(spawned.get(letter.recipient())).ifPresent(deployment -> refuse(call, deployment));
+            Optional.ofNullable(spawned.get(letter.recipient()))
+                    .ifPresent(deployment ->
+                            refuse(call, new RequestOutcome.NotRunning(deployment, "the handle has stopped")));
         } else if (letter.message() instanceof MessageBatch batch) {
             RequestOutcome why = new RequestOutcome.NotRunning(batch.deployment, "the handle has stopped");
             batch.take().forEach(message -> message.end(why));
@@ -70,10 +74,9 @@ final class LateCalls implements Extension {
         return Behaviors.same();
     }
 
-    private static <Res> void refuse(ActorHandle.Call<?, Res> call, DeploymentId deployment) {
+    static <Res> void refuse(ActorHandle.Call<?, Res> call, RequestOutcome.Failure why) {
         call.replyTo()
-                .tell(StatusReply.<Res>error(new RequestFailure(
-                        new RequestOutcome.NotRunning(deployment, "the handle has stopped"),
-                        Objects.requireNonNullElse(call.options().requestId, ""))));
+                .tell(StatusReply.<Res>error(
+                        new RequestFailure(why, Objects.requireNonNullElse(call.options().requestId, ""))));
     }
 }

@@ -1,6 +1,7 @@
 package io.swell.handle;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Adapter;
 import io.swell.handle.routing.Nanos;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
@@ -38,12 +39,13 @@ public final class LocalPoolLink {
      * @param newHandle spawns what {@link HandleActor#createForPool} returns
      */
     public LocalPoolLink(
-            ActorRef<?> pool,
+            akka.actor.ActorContext context,
             DeploymentId deployment,
             RoutingLimits limits,
             Listener listener,
             LastingNode node,
             Function<DeploymentId, ActorRef<HandleCommand>> newHandle) {
+        ActorRef<?> pool = Adapter.toTyped(context.self());
         this.group = new RouterGroup(
                 new RouterGroup.Traits(
                         deployment,
@@ -55,6 +57,7 @@ public final class LocalPoolLink {
         this.router = new SpawnedRouter(node.system(), pool, group);
         this.handle = group.link.actor();
         handle.tell(new LocalPoolHandle.Open(limits, listener));
+        router.guard(context, Intake::ofPools);
     }
 
     /** On the pool's thread, as are the next three. */

@@ -45,6 +45,17 @@ final class RequestSize {
         }
     }
 
+    /** The same in some microseconds. A request with too many objects or levels counts only with the large values that were met. */
+    static Size atAGlance(Object request) {
+        RequestSize walk = new RequestSize();
+        try {
+            long bytes = walk.measure(request, true);
+            return new Size(walk.isTooDeep ? 0 : bytes, walk.largeParts);
+        } catch (RuntimeException | LinkageError _) {
+            return new Size(0, walk.largeParts);
+        }
+    }
+
     /** Whether the value may refer to an actor of this JVM, such as that of an ask. */
     static boolean hasLocalActor(@Nullable Object value) {
         RequestSize walk = new RequestSize();
@@ -72,7 +83,7 @@ final class RequestSize {
                 value, (child, times) -> below[0] += times * (double) measure(child, isExact && times == 1));
         path.remove(path.size() - 1);
         long bytes = own + (long) Math.min(1e15, below[0]);
-        if (isExact && bytes >= LARGE) {
+        if (isExact && bytes >= LARGE && !isTooDeep) {
             largeParts.add(new Part(value, bytes));
             return 0;
         }

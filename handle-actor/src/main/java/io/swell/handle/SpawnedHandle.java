@@ -4,6 +4,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.PreRestart;
 import akka.actor.typed.Signal;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.StatusReply;
 import io.swell.shared.annotation.InternalApi;
@@ -30,6 +31,9 @@ public final class SpawnedHandle<Req, Res> {
     /** By request id, which need not be unique. Calls end on other threads. */
     private final Map<String, Set<Answer<?>>> open = new HashMap<>();
 
+    /** Null if the program has chosen the mailbox. */
+    private @Nullable IntakeQueue mailbox;
+
     private SpawnedHandle(DeploymentHandle<Req, Res> handle) {
         this.handle = handle;
     }
@@ -39,13 +43,33 @@ public final class SpawnedHandle<Req, Res> {
         return Behaviors.setup(context -> {
             SpawnedHandle<Req, Res> calls = new SpawnedHandle<>(handles.get());
             calls.handle.link().belongTo(context.getSelf());
+            calls.guard(Adapter.toClassic(context));
             LateCalls.get(context.getSystem()).answerFor(context.getSelf(), calls.handle.deployment());
             return Behaviors.receive(
                     (same, message) -> calls.onMessage(message), (same, signal) -> calls.onSignal(signal));
         });
     }
 
+    /** A call counts while it is in the mailbox. From then on, the handle counts it. */
+    private void guard(akka.actor.ActorContext actor) {
+        Intake intake = new Intake(handle.deployment(), handle.link(), Intake::ofHandles);
+        mailbox = IntakeQueue.install(actor, intake, new IntakeQueue.Owner() {
+            @Override
+            public boolean counts(Object message) {
+                return message instanceof ActorHandle.Call;
+            }
+
+            @Override
+            public void refuse(Object message, akka.actor.ActorRef sender) {
+                LateCalls.refuse((ActorHandle.Call<?, ?>) message, intake.refusal());
+            }
+        });
+    }
+
     private Behavior<ActorHandle<Req, Res>> onMessage(ActorHandle<Req, Res> message) {
+        if (mailbox != null) {
+            mailbox.takeRoom().run();
+        }
         switch (message) {
             case ActorHandle.Call<Req, Res> call ->
                 send(call).whenComplete((response, error) -> call.replyTo().tell(reply(response, error)));

@@ -1,5 +1,6 @@
 package io.swell.handle;
 
+import akka.actor.AutoReceivedMessage;
 import akka.actor.DeadLetterSuppression;
 import akka.actor.Deploy;
 import akka.actor.Kill;
@@ -16,6 +17,7 @@ import akka.routing.Broadcast;
 import akka.routing.RouterEnvelope;
 import akka.routing.RouterManagementMesssage;
 import io.swell.handle.routing.RoutedMessage;
+import io.swell.handle.routing.WaitingMemory;
 import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.protocol.RequestOutcome;
@@ -26,6 +28,7 @@ import io.swell.shared.trace.Interceptors;
 import io.swell.shared.trace.Tracing;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +53,9 @@ public final class SpawnedRouter extends RoutedMessage.Source {
 
     private boolean isFinishing;
 
+    /** Null if the program has chosen the mailbox. */
+    private @Nullable IntakeQueue mailbox;
+
     /** For a local pool, which opens envelopes itself. */
     SpawnedRouter(ActorSystem<?> system, ActorRef<?> self, RouterGroup group) {
         this(system, self, group, _ -> false);
@@ -72,6 +78,7 @@ public final class SpawnedRouter extends RoutedMessage.Source {
                     context.getSelf(),
                     groups.join(context.getSelf(), deployment, options),
                     isStopMessage);
+            router.guard(Adapter.toClassic(context), Intake::ofHandles);
             return Behaviors.receive(
                     (same, message) -> {
                         if (message instanceof Finished) {
@@ -92,6 +99,34 @@ public final class SpawnedRouter extends RoutedMessage.Source {
     /** The same router for a classic parent. */
     public static <M> Props props(Behavior<M> router) {
         return Adapter.props(() -> router).withMailbox(RouterMailbox.ID).withDeploy(Deploy.local());
+    }
+
+    /** From now on, the messages for this actor count against that memory as soon as they are sent. */
+    void guard(akka.actor.ActorContext actor, Function<ActorSystem<?>, WaitingMemory> memory) {
+        Intake intake = new Intake(group.traits.deployment(), group.link, memory);
+        mailbox = IntakeQueue.install(actor, intake, new IntakeQueue.Owner() {
+            @Override
+            public boolean counts(Object message) {
+                return !(isForRouter(message)
+                        || message instanceof AutoReceivedMessage
+                        || message instanceof DeadLetterSuppression);
+            }
+
+            @Override
+            public void refuse(Object message, akka.actor.ActorRef sender) {
+                group.giveUp(
+                        message,
+                        senderOf(sender),
+                        self,
+                        system,
+                        intake.refusal().message());
+            }
+        });
+    }
+
+    private RoutedMessage routed(Object message, @Nullable Object sender, RoutedMessage.@Nullable Own own) {
+        RoutedMessage routed = new RoutedMessage(message, sender, this, own);
+        return mailbox == null ? routed : routed.releasing(mailbox.takeRoom());
     }
 
     private void onMessage(Object message, akka.actor.ActorRef from) {
@@ -155,7 +190,7 @@ public final class SpawnedRouter extends RoutedMessage.Source {
         } else if (isBroadcast || TRACING.isOn()) {
             var _ = send(message, sender, isBroadcast, CallContext.random());
         } else {
-            group.send(new RoutedMessage(message, sender, this, null), sendsAlone());
+            group.send(routed(message, sender, null), sendsAlone());
         }
     }
 
@@ -180,10 +215,7 @@ public final class SpawnedRouter extends RoutedMessage.Source {
         Tracing.Step step = TRACING.call(group.traits.deployment(), context);
         CompletableFuture<RequestOutcome> ended = new CompletableFuture<>();
         step.endsWith(ended, outcome -> outcome instanceof Failure failure ? failure.message() : null);
-        group.send(
-                new RoutedMessage(
-                        message, sender, this, new RoutedMessage.Own(step.context(), ended::complete, isBroadcast)),
-                false);
+        group.send(routed(message, sender, new RoutedMessage.Own(step.context(), ended::complete, isBroadcast)), false);
         return ended;
     }
 

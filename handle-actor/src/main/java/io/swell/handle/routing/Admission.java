@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class Admission {
 
     private static final String DISPLACED = "the queue is full, and a more important request took its place";
-    private static final String NO_MEMORY =
+    static final String NO_MEMORY =
             "the requests that wait for it in this process have reached the limit for its memory";
 
     private Admission() {}

@@ -12,6 +12,8 @@ import io.swell.shared.protocol.RequestOutcome.Cancelled;
 import io.swell.shared.protocol.RequestOutcome.Expired;
 import io.swell.shared.protocol.RequestOutcome.Failure;
 import io.swell.shared.protocol.RequestOutcome.HandlerFailed;
+import io.swell.shared.trace.CallChain;
+import io.swell.shared.trace.CallContext;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -125,6 +127,15 @@ public final class OngoingRequests {
     public void reject(Call call, Failure why, long nowNanos) {
         meter.rejected(nowNanos);
         answer(call, why, nowNanos);
+    }
+
+    /** Counts requests that have found no memory before they came here. */
+    public void countRefused(int requests, long nowNanos) {
+        Failure why = WaitingMemory.refusal(deployment);
+        for (int i = 0; i < requests; i++) {
+            listener.happened(CallEvent.REFUSED_MEMORY);
+            reject(new Call(why, CallContext.random(), CallChain.NONE, false, _ -> {}, nowNanos, 0), why, nowNanos);
+        }
     }
 
     /** Accepts a new call. Its attempt must be queued or assigned next. */

@@ -81,6 +81,9 @@ public final class RoutedMessage {
 
     List<WaitingMemory.Part> heldParts = List.of();
 
+    /** Frees the room that it has had since it was sent; null for none. */
+    private @Nullable Runnable release;
+
     private volatile boolean hasEnded;
 
     /** The sender is null unless a classic actor has sent it. */
@@ -89,6 +92,12 @@ public final class RoutedMessage {
         this.sender = sender;
         this.source = source;
         this.own = own;
+    }
+
+    /** To be called before its handle has it. */
+    public RoutedMessage releasing(Runnable atItsEnd) {
+        release = atItsEnd;
+        return this;
     }
 
     public Object content() {
@@ -142,6 +151,9 @@ public final class RoutedMessage {
         }
         if (own != null) {
             own.ending().accept(outcome);
+        }
+        if (release != null) {
+            release.run();
         }
         source.ended();
         hasEnded = true;

@@ -1,6 +1,7 @@
 package io.swell.handle.routing;
 
 import io.swell.shared.id.DeploymentId;
+import io.swell.shared.protocol.RequestOutcome;
 import io.swell.shared.trace.Baggage;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the bytes of the calls that wait in one JVM. A deployment may take three quarters of what the others leave, so there
@@ -66,6 +68,15 @@ public final class WaitingMemory {
         this.sizes = sizes;
     }
 
+    /** Why a request has found no room. */
+    public static RequestOutcome.Rejected refusal(DeploymentId deployment) {
+        return new RequestOutcome.Rejected(deployment, -1, Admission.NO_MEMORY);
+    }
+
+    public Size sizeOfRequest(Object request) {
+        return sizes.apply(request);
+    }
+
     Size sizeOf(Call call) {
         return sizeOf(call.content(), call.context().baggage());
     }
@@ -105,6 +116,13 @@ public final class WaitingMemory {
             message.heldParts = size.largeParts();
         }
         return true;
+    }
+
+    /** Counts so many requests of this size. Returns what releases them, to be run once; null if there is no room. */
+    public @Nullable Runnable hold(DeploymentId deployment, Size size, int requests) {
+        Account account = new Account(deployment, NORMAL);
+        long ownBytes = requests * (BYTES_PER_MESSAGE + size.bytes());
+        return hold(account, ownBytes, size) ? () -> release(account, ownBytes, size.largeParts()) : null;
     }
 
     private synchronized boolean hold(Account account, long ownBytes, Size size) {

@@ -1,9 +1,8 @@
 package io.swell.replica.host;
 
 import akka.actor.ActorPath;
-import akka.actor.DeadLetter;
+import akka.actor.AllDeadLetters;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.Behaviors;
 import io.swell.shared.id.DeploymentId;
 import io.swell.shared.id.ReplicaId;
@@ -11,6 +10,7 @@ import io.swell.shared.protocol.HandleCommand.RequestRefused;
 import io.swell.shared.protocol.PackedCalls;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.payload.WireFormat;
+import io.swell.shared.transport.DeadLetterFilter;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -27,9 +27,12 @@ public final class LateRequests {
     private LateRequests() {}
 
     /** For the replicas of this host, whose names are {@link #nameOf} */
-    public static Behavior<DeadLetter> create(ActorPath host) {
+    public static Behavior<AllDeadLetters> create(ActorPath host) {
         return Behaviors.setup(context -> {
-            context.getSystem().eventStream().tell(new EventStream.Subscribe<>(DeadLetter.class, context.getSelf()));
+            DeadLetterFilter.subscribe(
+                    context.getSelf(),
+                    message -> message instanceof Execute || message instanceof PackedCalls.Arrived,
+                    context.getSystem());
             return Behaviors.receiveMessage(letter -> {
                 ActorPath replica = letter.recipient().path();
                 List<?> messages = letter.message() instanceof PackedCalls.Arrived several

@@ -8,7 +8,6 @@ import akka.actor.DeadLetterSuppression;
 import akka.actor.Kill;
 import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.PoisonPill;
-import akka.actor.typed.javadsl.Adapter;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.handle.LocalPoolLink;
 import io.swell.replica.host.LocalPoolReplicas;
@@ -115,7 +114,7 @@ final class LocalPool {
         this.hasStatelessBroadcasts = config.routing().statelessBroadcasts();
         ActorRef self = context.self();
         this.link = new LocalPoolLink(
-                Adapter.toTyped(self),
+                context,
                 config.id(),
                 new RoutingLimits(
                         config.maxOngoingRequests(),
