@@ -32,6 +32,7 @@ public record RouterEntry(String path, ConfigObject settings) {
     private static final String ROUTER = "router";
     private static final String DEPLOYMENT = "deployment";
     private static final String SIZE = "nr-of-instances";
+    private static final String TOTAL_IN_CLUSTER = "cluster.max-total-nr-of-instances";
     private static final String SIZE_IN_CLUSTER = "cluster.max-nr-of-instances-per-node";
 
     /** The ceiling that is proposed for a small pool, and its multiple for a larger one: two nodes, each with a peak of twice the pool. */
@@ -106,12 +107,16 @@ public record RouterEntry(String path, ConfigObject settings) {
                 .map(Integer::valueOf);
     }
 
-    /** Whether the pool's size is 1 in writing, and not only by default. */
+    /** Whether the pool's size is 1 in writing, and not only by default. Across nodes, Akka ignores an {@code nr-of-instances} of 1. */
     public boolean isWrittenAsOne() {
-        return !isClusterAware()
-                && ConfigSection.find(settings, SIZE)
-                        .flatMap(RouterEntry::count)
-                        .equals(Optional.of(1));
+        return isClusterAware()
+                ? written(TOTAL_IN_CLUSTER).equals(Optional.of(1))
+                        && written(SIZE).orElse(1) <= 1
+                : written(SIZE).equals(Optional.of(1));
+    }
+
+    private Optional<Integer> written(String key) {
+        return ConfigSection.find(settings, key).flatMap(RouterEntry::count);
     }
 
     /** The path of the entry that Akka applies to a pool's routees. */

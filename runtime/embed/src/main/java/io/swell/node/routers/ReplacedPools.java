@@ -188,7 +188,7 @@ public final class ReplacedPools implements Extension {
     private static void warnOfOrder(RouterEntry entry, AutoscalingConfig scaling) {
         if (entry.isWrittenAsOne() && scaling.hasWrittenMaximum() && scaling.maxReplicas() > 1) {
             log().warn(
-                            "The pool {} has nr-of-instances = 1, but max-replicas allows it {} actors. If the order of its messages matters, remove that key from swell.deployments.{}.",
+                            "The pool {} is written with one actor, but max-replicas allows it {} actors. If the order of its messages matters, remove that key from swell.deployments.{}.",
                             entry.path(),
                             scaling.maxReplicas(),
                             entry.deployment());

@@ -175,7 +175,7 @@ public final class SwellPool extends PoolBase {
         Optional<String> obstacle = !takesAnyActor(akkas)
                 ? Optional.of("it is a " + akkas.getClass().getSimpleName()
                         + ", which chooses its routees by a rule of its own")
-                : isAcrossNodes ? obstacleAcrossNodes(pools, pool, routees) : pools.obstacleIn(routees);
+                : isAcrossNodes ? obstacleAcrossNodes(pools, pool, routees, config) : pools.obstacleIn(routees);
         if (pools.leavesToAkka(path, config.id(), obstacle)) {
             return ofAkka.get();
         }
@@ -199,7 +199,12 @@ public final class SwellPool extends PoolBase {
                 pool.self());
     }
 
-    private Optional<String> obstacleAcrossNodes(ReplacedPools pools, ActorContext pool, Props routees) {
+    private Optional<String> obstacleAcrossNodes(
+            ReplacedPools pools, ActorContext pool, Props routees, DeploymentConfig config) {
+        if (pools.entryOf(pool.self().path()).isWrittenAsOne()
+                && !config.autoscaling().hasWrittenMaximum()) {
+            return Optional.of("its one actor keeps the messages in order; write max-replicas to allow more");
+        }
         return supervisorStrategy() instanceof AllForOneStrategy
                 ? Optional.of("its supervisor strategy acts on all actors at once, which Swell cannot do across nodes")
                 : RouteeFamily.mailboxObstacleIn(routees, pool.system()).or(() -> pools.rivalOf(pool.self(), routees));

@@ -1,5 +1,7 @@
 package io.swell.node.routers;
 
+import akka.routing.Routees;
+import akka.routing.ActorRefRoutee;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -109,10 +111,11 @@ class SwellPoolTest {
               /coded { router = swell, cluster.enabled = on }
               "/rivals/*" { router = swell, cluster.enabled = on, deployment = rivals }
               /group.router = swell
+              /single { router = swell, cluster { enabled = on, max-total-nr-of-instances = 1 } }
               /spread { router = swell, cluster { enabled = on, max-nr-of-instances-per-node = 4 } }
               "/stopping/*" { router = swell, deployment = stopping }
             }
-            swell.deployments { far {}, three.replicas = 3, owned {}, commands {}, coded {}, group {}, spread {}, stopping {}, rivals {} }
+            swell.deployments { far {}, three.replicas = 3, owned {}, commands {}, coded {}, group {}, spread {}, stopping {}, rivals {}, single {} }
             swell.deployments.growing.autoscaling { max-replicas = 4, slo.wait = 200ms }
             swell.deployments.sized.autoscaling { max-replicas = 10, slo.wait = 500ms }
             """;
@@ -252,6 +255,20 @@ class SwellPoolTest {
                 .map(letter -> ((DeadLetter) letter).message())
                 .isEqualTo(refused);
         assertThat(ask(pool)).isEqualTo("a");
+    }
+
+    @Test
+    void aPoolAcrossNodesWithATotalOfOneStaysOne() {
+        ActorRef pool = node.actorOf(fromConfig("a"), "single");
+
+        assertThat(ask(pool)).isEqualTo("a");
+        assertThat(log.all()).anyMatch(line -> line.startsWith("The pool /user/single stays a pool of Akka"));
+        assertThat(routeesOf(pool)).singleElement().matches(it -> it.path().parent().equals(pool.path()));
+    }
+
+    private static List<ActorRef> routeesOf(ActorRef pool) {
+        Routees all = (Routees) Patterns.ask(pool, GetRoutees.getInstance(), PATIENCE).toCompletableFuture().join();
+        return all.getRoutees().stream().map(it -> ((ActorRefRoutee) it).ref()).toList();
     }
 
     @Test
