@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import akka.routing.Routees;
 import io.swell.handle.directory.DirectoryNotice;
 import io.swell.handle.directory.DirectoryNotice.ReplicaEnded;
 import io.swell.handle.directory.DirectoryNotice.RoutesChanged;
@@ -47,6 +48,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +84,7 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
                     Outside,
                     OwnerEnded,
                     Refused,
+                    ListRoutees,
                     DueTimer.Due,
                     RouterHandle.Open {}
 
@@ -141,6 +144,9 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
 
     /** An {@link Intake} has refused requests. The handle resets their count. */
     record Refused(AtomicInteger count) implements Own {}
+
+    /** A router has got a {@code GetRoutees}. */
+    record ListRoutees(Consumer<Routees> answer) implements Own {}
 
     private record OwnerEnded(Runnable ending) implements Own {}
 
@@ -359,6 +365,10 @@ public final class HandleActor extends AbstractBehavior<HandleCommand> {
             case Nested inner -> onCall(inner.call(), inner.nested(), now);
             case SlotFreed _ -> dispatcher.dispatch(now);
             case DueTimer.Due due -> onDue(due, now);
+            case ListRoutees question -> {
+                var _ = RouteeList.of(replicaMessages.running(), getContext().getSystem())
+                        .thenAccept(question.answer());
+            }
             case Refused refused -> ongoing.countRefused(refused.count().getAndSet(0), now);
             case Outside wait -> ongoing.waitsOutside(wait == Outside.BEGINS, now);
             case RouterHandle.Open open -> {

@@ -74,6 +74,12 @@ final class ReplicaMessages implements ReplicaSender {
         isOfLocalPool = true;
     }
 
+    List<ActorRef<ReplicaCommand>> running() {
+        return routes.replicas().replicas().stream()
+                .flatMap(it -> routes.find(it.replica()).stream())
+                .toList();
+    }
+
     void use(Routes newer) {
         routes = newer;
         List<ReplicaLoad> replicas = newer.replicas().replicas();

@@ -14,6 +14,7 @@ import akka.actor.typed.PreRestart;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.routing.Broadcast;
+import akka.routing.GetRoutees;
 import akka.routing.RouterEnvelope;
 import akka.routing.RouterManagementMesssage;
 import io.swell.handle.routing.RoutedMessage;
@@ -131,7 +132,9 @@ public final class SpawnedRouter extends RoutedMessage.Source {
 
     private void onMessage(Object message, akka.actor.ActorRef from) {
         Object sender = senderOf(from);
-        if (isForRouter(message)) {
+        if (message instanceof GetRoutees) {
+            group.link.actor().tell(new HandleActor.ListRoutees(all -> from.tell(all, Adapter.toClassic(self))));
+        } else if (isForRouter(message)) {
             onEnvelope(message, sender);
         } else {
             route(message, sender, false);
@@ -154,7 +157,7 @@ public final class SpawnedRouter extends RoutedMessage.Source {
                     sender,
                     envelope instanceof RouterEnvelope
                             ? "any replica may get any message, so the only envelope that a router opens is Broadcast"
-                            : "Swell starts and stops the replicas, so a router takes no commands about routees; use swell status or swell scale");
+                            : "Swell starts and stops the replicas, so a router takes no commands that change them; use swell scale");
             return;
         }
         Object content = broadcast.message();

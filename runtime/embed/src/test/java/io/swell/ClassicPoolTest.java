@@ -21,7 +21,6 @@ import akka.pattern.StatusReply;
 import akka.routing.AdjustPoolSize;
 import akka.routing.Broadcast;
 import akka.routing.ConsistentHashingRouter.ConsistentHashableEnvelope;
-import akka.routing.GetRoutees;
 import akka.testkit.javadsl.TestKit;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
@@ -259,7 +258,6 @@ class ClassicPoolTest {
         dead.ignoreMsg(letter -> !((DeadLetter) letter).recipient().equals(router));
         far.eventStream().subscribe(dead.getRef(), DeadLetter.class);
         List<Object> refused = List.of(
-                GetRoutees.getInstance(),
                 new AdjustPoolSize(1),
                 new ConsistentHashableEnvelope("name", 1),
                 new Broadcast(Kill.getInstance()),

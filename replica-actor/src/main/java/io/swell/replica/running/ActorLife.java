@@ -127,7 +127,11 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
         ActorNames names = ActorNames.of(context.system());
         DeploymentId deployment = context.replica().deployment();
         int number = names.take(deployment);
-        releaseName = () -> names.release(deployment, number);
+        if (PoolEntries.get(context.system().classicSystem())
+                .parentOf(deployment)
+                .isEmpty()) {
+            releaseName = () -> names.release(deployment, number);
+        }
         ActorRef<Object> spawned;
         try {
             // The public onFailure(Class, …) has one return type in Pekko 1.0, and another from 1.1.
@@ -215,6 +219,13 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
         classic = new Classic(above, turns);
         turns.call(); // it may have started already, and its calls have gone to its predecessor
         return above;
+    }
+
+    /** The actor with the program's code. A classic one runs below {@link #actor}. */
+    ActorRef<?> programsActor() {
+        Classic present = classic;
+        ClassicActor above = present == null ? null : present.above();
+        return above == null ? actor() : Adapter.toTyped(above.child());
     }
 
     /** Another context than Swell's cannot choose a mailbox, so it spawns a parent that can. */

@@ -2,6 +2,8 @@ package io.swell.replica.running;
 
 import static java.util.Objects.requireNonNull;
 
+import akka.actor.typed.ActorRefResolver;
+import io.swell.shared.protocol.ReplicaCommand;
 import io.swell.shared.protocol.ReplicaCommand.Execute;
 import io.swell.shared.protocol.ReplicaCommand.Inquire;
 import io.swell.shared.protocol.ReplicaCommand.Routed;
@@ -67,6 +69,10 @@ final class ActorWatch {
 
     void answer(Inquire question, long nowNanos) {
         handles.tell(question.replyTo(), pace(nowNanos), nowNanos);
+    }
+
+    void answer(ReplicaCommand.GetActor question) {
+        question.replyTo().tell(ActorRefResolver.get(site.system()).toSerializationFormat(inbox.life().programsActor()));
     }
 
     /** To be called after each event, and before each answer. */

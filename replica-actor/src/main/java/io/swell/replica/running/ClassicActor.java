@@ -18,6 +18,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.dispatch.Dispatchers;
 import akka.japi.pf.DeciderBuilder;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,6 +41,9 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
 
     private final ActorRef parent;
     private final Supplier<Optional<PoolEntries.Parent>> pool;
+
+    /** Null until the parent has created it. */
+    private volatile @Nullable ActorRef created;
 
     /** Why the actor could not be created. */
     private volatile @Nullable Throwable failedStart;
@@ -73,6 +77,11 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
     public static Behavior<Object> behavior(Props props) {
         return Behaviors.setup(
                 context -> new ClassicActor(context, props, "classic", ActorNames.CLASSIC, null, Optional::empty));
+    }
+
+    /** The classic actor, or meanwhile what passes messages on to it. */
+    ActorRef child() {
+        return Objects.requireNonNullElse(created, parent);
     }
 
     /** Completes when the classic actor has had the messages that were passed on so far. */
@@ -117,6 +126,7 @@ public final class ClassicActor extends ExtensibleBehavior<Object> {
                     ? ActorMailbox.actorOf(getContext(), props, name, turns)
                     : getContext().actorOf(props, name);
             getContext().watch(child);
+            created = child;
             if (turns != null && !fits) {
                 turns.forwardTo(child);
             }

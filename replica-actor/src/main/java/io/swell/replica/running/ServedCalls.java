@@ -195,6 +195,11 @@ final class ServedCalls implements Work {
                 useFreeSlots();
             }
             case ReplicaCommand.Inquire question -> onInquiry(question);
+            case ReplicaCommand.GetActor question -> {
+                if (actor != null) {
+                    actor.answer(question);
+                }
+            }
             case ReplicaCommand.MessagesStay stay -> handler.noteStaying(stay.type());
             case MessageDoor.Signal.LINGERING_IS_OVER -> door.close();
             case ReplicaCommand.Local _ -> {} // of the replica's life

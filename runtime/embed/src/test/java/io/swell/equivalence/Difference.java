@@ -13,7 +13,7 @@ enum Difference {
     UNSUPERVISED("a typed actor that throws without a supervisor"),
     STOPPED("an actor that stops, or fails at its start"),
     POISON_PILL("`Broadcast(PoisonPill)`"),
-    COMMANDS("`GetRoutees`, `Broadcast(Kill)`, other commands and envelopes");
+    COMMANDS("`Broadcast(Kill)`, other commands and envelopes");
 
     /** The row's first cell. */
     final String title;

@@ -58,9 +58,11 @@ final class RoutingFeatures {
 
     static Feature listsItsRoutees() {
         return classic(ClassicActors::echo)
-                .when(caller -> command(caller, GetRoutees.getInstance()))
-                .shows("commander: routees: 1")
-                .butWithSwell(Difference.COMMANDS, "commander: dead letter");
+                .when(caller -> {
+                    caller.ask("is there an actor?");
+                    command(caller, GetRoutees.getInstance());
+                })
+                .shows("commander: routees: 1");
     }
 
     /** Traces its answer, or that it has become a dead letter. */

@@ -225,6 +225,9 @@ public sealed interface ReplicaCommand {
     /** The process has no request for the offered slot. */
     record DeclineSlot(ActorRef<HandleCommand> handle) implements ReplicaCommand, WireMessage {}
 
+    /** Asks for the program's actor. The answer is its serialized path; a replica without one gives none. */
+    record GetActor(ActorRef<String> replyTo) implements ReplicaCommand, WireMessage {}
+
     /** A router in the replica's process has a message of this class that cannot reach another process. The replica reports that. */
     record MessagesStay(Class<?> type) implements Local, DeadLetterSuppression {}
 

@@ -305,7 +305,8 @@ final class WireSamples {
                                 List.of(new RunReceipt.FailedMessage(1, "type", "error"))))),
                 new HandleCommand.PaceChanged(
                         REPLICA, new ReplicaPace(ServingState.STUCK, 900, 2, true, true, 5, /* occupied= */ false)),
-                new HandleCommand.KeepMessages("shop.Order", "its reply has a counter"),
+                new ReplicaCommand.GetActor(replica.unsafeUpcast().narrow()),
+new HandleCommand.KeepMessages("shop.Order", "its reply has a counter"),
                 new HandleCommand.RequestFailed(
                         2,
                         "java.lang.IllegalStateException",

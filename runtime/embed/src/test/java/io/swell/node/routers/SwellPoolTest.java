@@ -1,7 +1,5 @@
 package io.swell.node.routers;
 
-import akka.routing.Routees;
-import akka.routing.ActorRefRoutee;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,11 +17,13 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.japi.pf.DeciderBuilder;
 import akka.pattern.Patterns;
+import akka.routing.ActorRefRoutee;
 import akka.routing.AdjustPoolSize;
 import akka.routing.Broadcast;
 import akka.routing.ConsistentHashingRouter.ConsistentHashableEnvelope;
 import akka.routing.FromConfig;
 import akka.routing.GetRoutees;
+import akka.routing.Routees;
 import akka.testkit.javadsl.TestKit;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -111,11 +111,12 @@ class SwellPoolTest {
               /coded { router = swell, cluster.enabled = on }
               "/rivals/*" { router = swell, cluster.enabled = on, deployment = rivals }
               /group.router = swell
+              /listed { router = swell, cluster.enabled = on }
               /single { router = swell, cluster { enabled = on, max-total-nr-of-instances = 1 } }
               /spread { router = swell, cluster { enabled = on, max-nr-of-instances-per-node = 4 } }
               "/stopping/*" { router = swell, deployment = stopping }
             }
-            swell.deployments { far {}, three.replicas = 3, owned {}, commands {}, coded {}, group {}, spread {}, stopping {}, rivals {}, single {} }
+            swell.deployments { far {}, three.replicas = 3, owned {}, commands {}, coded {}, group {}, spread {}, stopping {}, rivals {}, single.autoscaling.slo.wait = 500ms, listed.replicas = 2 }
             swell.deployments.growing.autoscaling { max-replicas = 4, slo.wait = 200ms }
             swell.deployments.sized.autoscaling { max-replicas = 10, slo.wait = 500ms }
             """;
@@ -246,8 +247,7 @@ class SwellPoolTest {
         dead.ignoreMsg(
                 letter -> !((DeadLetter) letter).recipient().path().parent().equals(pool.path()));
         node.eventStream().subscribe(dead.getRef(), DeadLetter.class);
-        List<Object> refused =
-                List.of(GetRoutees.getInstance(), new AdjustPoolSize(-1), new ConsistentHashableEnvelope("name", 1));
+        List<Object> refused = List.of(new AdjustPoolSize(-1), new ConsistentHashableEnvelope("name", 1));
 
         refused.forEach(message -> pool.tell(message, ActorRef.noSender()));
 
@@ -263,12 +263,30 @@ class SwellPoolTest {
 
         assertThat(ask(pool)).isEqualTo("a");
         assertThat(log.all()).anyMatch(line -> line.startsWith("The pool /user/single stays a pool of Akka"));
-        assertThat(routeesOf(pool)).singleElement().matches(it -> it.path().parent().equals(pool.path()));
+        assertThat(routeesOf(pool))
+                .singleElement()
+                .matches(it -> it.path().parent().equals(pool.path()));
     }
 
     private static List<ActorRef> routeesOf(ActorRef pool) {
-        Routees all = (Routees) Patterns.ask(pool, GetRoutees.getInstance(), PATIENCE).toCompletableFuture().join();
+        Routees all = (Routees) Patterns.ask(pool, GetRoutees.getInstance(), PATIENCE)
+                .toCompletableFuture()
+                .join();
         return all.getRoutees().stream().map(it -> ((ActorRefRoutee) it).ref()).toList();
+    }
+
+    @Test
+    void aPoolAcrossNodesListsItsActorsAndReusesNoName() {
+        ActorRef pool = node.actorOf(fromConfig("a"), "listed");
+        List<ActorRef> first = await().atMost(PATIENCE).until(() -> routeesOf(pool), all -> all.size() == 2);
+        assertThat(first).map(it -> it.path().name()).containsExactlyInAnyOrder("actor", "actor-2");
+        assertThat(ask(first.getFirst())).isEqualTo("a");
+
+        first.getFirst().tell(PoisonPill.getInstance(), ActorRef.noSender());
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() ->
+                        assertThat(routeesOf(pool)).map(it -> it.path().name()).contains("actor-3"));
     }
 
     @Test
