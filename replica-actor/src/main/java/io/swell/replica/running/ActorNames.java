@@ -10,7 +10,7 @@ import java.util.Map;
 
 /**
  * Numbers the actors that one deployment has on this node, since programs name files and journals after an actor. A new actor takes the
- * lowest free number, and so finds what an ended one has stored. Thread-safe.
+ * lowest free number, and so finds what an ended one has stored. Akka never repeats the name of a pool's routee, so a pool releases none. Thread-safe.
  */
 final class ActorNames implements Extension {
 
