@@ -67,6 +67,12 @@ class UnsendableMessagesTest {
     /** Its reply is a voucher with a discount. */
     record Claim(int number, ActorRef<Voucher> replyTo) implements Job {}
 
+    /** Its reply fits no frame. */
+    record Export(int number, ActorRef<Sheet> replyTo) implements Job {}
+
+    /** Its serializer pads it to 300 kB. */
+    record Sheet(int number) implements Job {}
+
     /** Its serializer reads it only on the first node. */
     record Newer(int number) implements Job {}
 
@@ -93,7 +99,9 @@ class UnsendableMessagesTest {
 
         @Override
         public byte[] toBinary(Object job) {
-            return String.valueOf(((Job) job).number()).getBytes(UTF_8);
+            return job instanceof Sheet
+                    ? new byte[300_000]
+                    : String.valueOf(((Job) job).number()).getBytes(UTF_8);
         }
 
         @Override
@@ -116,6 +124,9 @@ class UnsendableMessagesTest {
             (isHere ? here : there).add(job);
             if (job instanceof Claim claim) {
                 claim.replyTo().tell(new Voucher(claim.number(), 10));
+            }
+            if (job instanceof Export export) {
+                export.replyTo().tell(new Sheet(export.number()));
             }
             if (isHere && job.equals(BLOCK)) {
                 gate.join();
@@ -157,13 +168,14 @@ class UnsendableMessagesTest {
                 akka.actor.serialization-bindings {
                   "io.swell.UnsendableMessagesTest$Newer" = picky
                   "io.swell.UnsendableMessagesTest$Even" = picky
+                  "io.swell.UnsendableMessagesTest$Sheet" = picky
                 }
                 knows-newer = %b
                 swell.cluster.state-folder = null
                 swell.deployment-defaults { resources.cpu = 0.05, max-ongoing-requests = 1, autoscaling.max-replicas = 2 }
-                swell.deployments { typed {}, classic {}, newer {}, even {}, lossy {}, claims {} }
+                swell.deployments { typed {}, classic {}, newer {}, even {}, lossy {}, claims {}, exports {} }
                 """.formatted(isHere ? seed : 0, seed, isHere)));
-        for (String name : List.of("typed", "newer", "even", "lossy", "claims")) {
+        for (String name : List.of("typed", "newer", "even", "lossy", "claims", "exports")) {
             Seen its = seenBy(name);
             node = node.actor(
                     name,
@@ -247,6 +259,24 @@ class UnsendableMessagesTest {
 
         assertThat(caller.receiveSeveralMessages(5, PATIENCE)).allMatch(it -> it.discount == 10);
         awaitStatus("claims", Claim.class.getName());
+    }
+
+    @Test
+    void aReplyThatFitsNoFrameKeepsLaterMessagesOfItsClassAtHome() {
+        Seen its = seenBy("exports");
+        ActorRef<Job> router = routerWithBlockedActorHere("exports");
+        TestProbe<Sheet> caller = TestProbe.create(sender.system());
+
+        router.tell(new Export(0, caller.ref()));
+        await().atMost(PATIENCE).until(() -> numbersIn(its.there).contains(0));
+        IntStream.rangeClosed(1, 5).forEach(number -> router.tell(new Export(number, caller.ref())));
+        router.tell(new Plain(6));
+        await().atMost(PATIENCE).until(() -> numbersIn(its.there).contains(6));
+        its.gate.complete(null);
+
+        assertThat(caller.receiveSeveralMessages(5, PATIENCE))
+                .map(Sheet::number)
+                .containsExactly(1, 2, 3, 4, 5);
     }
 
     private ActorRef<Job> routerWithBlockedActorHere(String deployment) {

@@ -127,7 +127,11 @@ final class ActorLife<M> extends BehaviorInterceptor<Object, Object> implements 
         ActorNames names = ActorNames.of(context.system());
         DeploymentId deployment = context.replica().deployment();
         int number = names.take(deployment);
-        if (PoolEntries.get(context.system().classicSystem()).parentOf(deployment).isEmpty()) { releaseName = () -> names.release(deployment, number); }
+        if (PoolEntries.get(context.system().classicSystem())
+                .parentOf(deployment)
+                .isEmpty()) {
+            releaseName = () -> names.release(deployment, number);
+        }
         ActorRef<Object> spawned;
         try {
             // The public onFailure(Class, …) has one return type in Pekko 1.0, and another from 1.1.

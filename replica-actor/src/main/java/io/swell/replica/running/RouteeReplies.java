@@ -47,7 +47,8 @@ final class RouteeReplies {
     /** In UTF-8. */
     private static final int MOST_BYTES_OF_CHAR = 3;
 
-    /** Akka serializes a reply only when it leaves, so one in so many is serialized here too, to estimate the memory of waiting ones. */
+    /** Akka serializes a reply only when it leaves, so one in so many is serialized here too, to estimate the memory of waiting ones.
+     * After a large one, so is the next. */
     private static final int REPLIES_PER_SAMPLE = 32;
 
     private static final Logger LOG = LoggerFactory.getLogger(RouteeReplies.class);
@@ -106,9 +107,13 @@ final class RouteeReplies {
             giveUp(reply, recipient, sender);
             return report(type, Failures.message(e));
         }
-        Optional<String> refusal = encoded == null
-                ? outbox.send(reply, sizeOf(content, type), recipient, sender)
-                : outbox.send(encoded, encoded.size(), recipient, sender);
+        int bytes = encoded == null ? sizeOf(content, type) : encoded.size();
+        Optional<String> refusal = outbox.send(encoded == null ? reply : encoded, bytes, recipient, sender);
+        if (home != null && refusal.isPresent()) {
+            stayRequests.ask(home, "its reply is a dead letter: " + refusal.get());
+        } else if (home != null && encoded == null && !channel.fitsOwnFrame(bytes)) {
+            stayRequests.ask(home, "its reply takes " + bytes + " bytes, more than Akka's maximum-frame-size");
+        }
         if (refusal.isEmpty()) {
             return null;
         }
@@ -175,6 +180,7 @@ final class RouteeReplies {
             } catch (NotSerializableException | RuntimeException | LinkageError reportedByAkka) {
                 type.sampledBytes = 0;
             }
+            type.unsampled = PayloadChannel.fitsAnyFrame(type.sampledBytes) ? type.unsampled : 0;
         }
         return type.sampledBytes;
     }

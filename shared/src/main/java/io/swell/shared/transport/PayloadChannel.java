@@ -399,6 +399,11 @@ public final class PayloadChannel implements Extension {
                         + " that a reply may have; send it in parts");
     }
 
+    /** Whether Akka sends a message of so many bytes, by the settings of this process. */
+    public boolean fitsOwnFrame(long bytes) {
+        return own.fitsOrdinary(bytes);
+    }
+
     /** Whether a plain {@code tell} can carry so many bytes to another process, whatever its settings. */
     public static boolean fitsAnyFrame(long bytes) {
         return Frames.SMALLEST.fitsOrdinary(bytes);

@@ -306,7 +306,7 @@ final class WireSamples {
                 new HandleCommand.PaceChanged(
                         REPLICA, new ReplicaPace(ServingState.STUCK, 900, 2, true, true, 5, /* occupied= */ false)),
                 new ReplicaCommand.GetActor(replica.unsafeUpcast().narrow()),
-new HandleCommand.KeepMessages("shop.Order", "its reply has a counter"),
+                new HandleCommand.KeepMessages("shop.Order", "its reply has a counter"),
                 new HandleCommand.RequestFailed(
                         2,
                         "java.lang.IllegalStateException",
