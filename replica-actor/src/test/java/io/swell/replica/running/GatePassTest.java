@@ -43,6 +43,7 @@ final class GatePassTest {
     private ActorRef<ReplicaCommand> fillTheCores() throws InterruptedException {
         JobGate gate = new JobGate(new JobGate.Node(new JvmProbe(fixture.kit.system(), HeapGauge.ofThisJvm()), true));
         gate.setJobsPerCore(1);
+        gate.setMemoryDeclared(true); // only the cores limit the jobs
         fixture.gate = gate;
         List<ActorRef<ReplicaCommand>> replicas = new ArrayList<>();
         for (int i = 0; i <= CORES; i++) {
