@@ -22,9 +22,18 @@ class PublicApiTest {
     /** The name of the method or constructor below a Javadoc comment that has the tag {@code @hidden}. */
     private static final Pattern HIDDEN = Pattern.compile("(?s)\\* @hidden\\b.*?\\*/.*?(?<![@\\w])(\\w+)\\(");
 
-    /** To tell whether a run needs a node and when that has joined, to end it within a shutdown hook, and to add HikariCP's waits to a call. */
+    /** To tell whether a run needs a node and when that has joined, to end it within a shutdown hook, to tell whether methods
+     * have a deadline, and to add HikariCP's waits to a call. */
     private static final Set<String> INTERNAL = Set.of(
-            "SwellSettings", "ManagementSettings", "WebStarter", "Joining", "FirstRuns", "SystemEnd", "CallWaits");
+            "SwellSettings",
+            "ManagementSettings",
+            "WebStarter",
+            "Joining",
+            "FirstRuns",
+            "SystemEnd",
+            "CallWaits",
+            "LongestJob",
+            "OwnWork");
 
     private final JavaClasses starter = new ClassFileImporter()
             .importUrl(
