@@ -113,12 +113,9 @@ final class ChildMarkers {
         return markers < MOST && loadOf(cell) > inMailbox && !nested.isHandle(child.path());
     }
 
-    /** Whether a marker would be answered at once. */
+    /** Whether an {@link ActorProbe} would be over at once. */
     static boolean isIdle(ActorRef child) {
-        return child instanceof ActorRefWithCell ref
-                && ref.underlying() instanceof ActorCell cell
-                && isPlain(cell.mailbox().messageQueue())
-                && loadOf(cell) == 0;
+        return child instanceof ActorRefWithCell ref && ref.underlying() instanceof ActorCell cell && loadOf(cell) == 0;
     }
 
     private static int loadOf(ActorCell cell) {
