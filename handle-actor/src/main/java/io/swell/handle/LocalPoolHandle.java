@@ -88,9 +88,16 @@ final class LocalPoolHandle {
     /** To be called after each message of the handle. */
     void noteWaiting(OngoingRequests ongoing) {
         RunningReplicas running = ongoing.replicas();
-        if (running.replicas().size() < target && running.version() != toldVersion && ongoing.hasWaiting()) {
+        if (running.version() == toldVersion || !ongoing.hasWaiting()) {
+            return;
+        }
+        int wanted = running.replicas().size() + ongoing.waiting();
+        if (running.lacksPool()) {
             toldVersion = running.version();
-            pool.messagesWait(running.replicas().size() + ongoing.waiting());
+            pool.unseenWorkWaits(wanted);
+        } else if (running.replicas().size() < target) {
+            toldVersion = running.version();
+            pool.messagesWait(wanted);
         }
     }
 }

@@ -26,6 +26,9 @@ public final class LocalPoolLink {
 
         /** With so many actors, no message would wait. */
         void messagesWait(int actors);
+
+        /** The same for work that Swell cannot see, for which no controller would add an actor. */
+        void unseenWorkWaits(int actors);
     }
 
     private final RouterGroup group;

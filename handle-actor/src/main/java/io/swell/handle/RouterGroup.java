@@ -107,9 +107,9 @@ final class RouterGroup {
     }
 
     /** A message that a replica has still runs when its handle stops. */
-    static boolean isGivenUp(RequestOutcome.Failure failure) {
+    static boolean isGivenUp(RoutedMessage message, RequestOutcome.Failure failure) {
         return failure instanceof HandlerFailed failed
-                ? UNDELIVERED.contains(failed.errorType())
+                ? message.wasProbe() || UNDELIVERED.contains(failed.errorType())
                 : !(failure instanceof RequestOutcome.NotRunning && failure.begun());
     }
 

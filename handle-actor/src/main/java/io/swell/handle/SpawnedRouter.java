@@ -224,7 +224,7 @@ public final class SpawnedRouter extends RoutedMessage.Source {
 
     @Override
     public void failed(RoutedMessage message, Failure why) {
-        if (RouterGroup.isGivenUp(why)) {
+        if (RouterGroup.isGivenUp(message, why)) {
             message.ownContext()
                     .thread()
                     .run(() -> group.giveUp(message.content(), message.sender(), self, system, why.message()));

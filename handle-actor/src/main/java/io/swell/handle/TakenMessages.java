@@ -33,7 +33,7 @@ final class TakenMessages extends RoutedMessage.Source {
 
     @Override
     public void failed(RoutedMessage message, RequestOutcome.Failure why) {
-        if (RouterGroup.isGivenUp(why)) {
+        if (RouterGroup.isGivenUp(message, why)) {
             Object content = readIfPossible((Payload) message.content());
             message.ownContext()
                     .thread()

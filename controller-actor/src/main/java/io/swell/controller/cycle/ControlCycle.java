@@ -173,6 +173,9 @@ public final class ControlCycle {
         if (needs.hasBroadcast()) {
             holds.broadcastWaits(needs.deployment(), nowMicros);
         }
+        if (needs.unseen() != RouterNeeds.Unseen.NONE) {
+            autoscaler.observeUnseenWork(needs.deployment(), nowMicros);
+        }
         if (needs.staying() != RouterNeeds.Staying.NONE) {
             DeploymentLoad load = autoscaler.load().find(needs.deployment());
             int messages = needs.stayingQueued();

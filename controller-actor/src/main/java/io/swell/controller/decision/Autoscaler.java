@@ -310,6 +310,14 @@ public final class Autoscaler {
         }
     }
 
+    /** A router has sent messages to actors whose work Swell cannot see. */
+    public void observeUnseenWork(DeploymentId deployment, long nowMicros) {
+        Scaled scaled = deployments.find(deployment);
+        if (scaled != null && scaled.state.overrides().sawUnseenWork(nowMicros)) {
+            deployments.touch(scaled);
+        }
+    }
+
     /** Only the status shows these requests. They cause no decision. */
     public void observeUnexplained(Unexplained found, long nowMicros) {
         ifDeployed(found.deployment(), scaler -> scaler.account().misses().take(found, nowMicros));
@@ -354,6 +362,9 @@ public final class Autoscaler {
             return;
         }
         IdleTerms terms = scaler.idleTerms();
+        if (scaled.idleTerms != null && terms.most() != scaled.idleTerms.most()) {
+            resized.add(scaler.id());
+        }
         if (scaled.needed != scaler.needed() || !terms.equals(scaled.idleTerms)) {
             scaled.needed = scaler.needed();
             scaled.idleTerms = terms;
@@ -372,7 +383,7 @@ public final class Autoscaler {
         return taken;
     }
 
-    /** The deployments whose measured slots, or most busy actors, have changed since the last call. */
+    /** The deployments whose measured slots, most busy actors or pool size have changed since the last call. */
     public List<DeploymentId> takeResized() {
         List<DeploymentId> taken = List.copyOf(resized);
         resized.clear();

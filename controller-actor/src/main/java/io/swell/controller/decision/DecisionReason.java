@@ -86,6 +86,8 @@ public enum DecisionReason {
     SECOND_NODE(Course.OPEN, Nodes.NOT_FOR_IDLE, Limit.NONE),
     /** Fewer actors would do, but each node keeps the size of the pool that they replace. */
     POOL_SIZE(Course.OPEN, Nodes.NOT_FOR_IDLE, Limit.NONE),
+    /** Swell cannot see how much work the actors have, so they run as a pool of {@code max-replicas}. */
+    UNSEEN_WORK(Course.OPEN, Nodes.NOT_FOR_IDLE, Limit.NONE),
     /** Fewer actors would do, but nodes keep theirs for messages that cannot be sent. */
     STAYING_MESSAGES(Course.OPEN, Nodes.NOT_FOR_IDLE, Limit.NONE),
 

@@ -207,7 +207,7 @@ public final class DeploymentScaler {
         }
         ActorCounts actors = account.calls().states().counts();
         boolean mayAddIdle = actors.all() > 0
-                && IdleTerms.of(config(), 0).hasFloor()
+                && (IdleTerms.of(config(), 0).hasFloor() || overrides.hasPool(seen.nowMicros()))
                 && decision.target() < now.bounds().upper();
         boolean isHeld = overrides.holdsActors() && decision.reason() == DecisionReason.BROADCASTS;
         latest = budget.claim(
@@ -482,7 +482,14 @@ public final class DeploymentScaler {
         }
         int room = budget == null ? Integer.MAX_VALUE : Math.max(target, budget.room());
         int most = latest.reason().limit == Link.Limit.NONE ? Math.min(mostReplicas(), room) : target;
-        return IdleTerms.of(config(), most).beside(needed());
+        return IdleTerms.of(config(), most)
+                .asPool(overrides.hasPool(latest.atMicros()))
+                .beside(needed());
+    }
+
+    /** The actors that work gets which Swell cannot see; 0 if only the present ones. */
+    public int poolSize() {
+        return config().hasWrittenMaximum() ? idleTerms().most() : 0;
     }
 
     /** What each of so many local pools is allowed. The need is that of all together, so it is enough for any one of them. */
@@ -504,7 +511,7 @@ public final class DeploymentScaler {
                         config().minReplicas(),
                         share,
                         needed(),
-                        terms.mayStay() ? terms.most() : needed(),
+                        terms.mayStay() || terms.isPool() ? terms.most() : needed(),
                         terms.most(),
                         isWritten,
                         terms.hasFloor());

@@ -13,10 +13,13 @@ import io.swell.shared.protocol.routes.BroadcastHold;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** What the {@link TargetRule}s of one deployment need to remember: schedule, manual order, broadcasts, nodes, sick replicas and missing data. */
+/** What the {@link TargetRule}s of one deployment need to remember: schedule, manual order, broadcasts, unseen work, nodes, sick replicas and missing data. */
 final class Overrides {
 
     private static final long NOT_MISSING = Long.MIN_VALUE;
+
+    /** Routers repeat every few seconds that they have unseen work, and a report may get lost. */
+    private static final long POOL_MICROS = 15_000_000;
 
     private DecisionRules rules;
     /** Milliseconds since 1970 less those of monotonic time. */
@@ -40,6 +43,9 @@ final class Overrides {
 
     /** Only an operator changes it, by an order or by other bounds. */
     private int heldActors;
+
+    /** Until when work that Swell cannot see has its pool. */
+    private long poolUntilMicros = Long.MIN_VALUE;
 
     private long scheduledUntilMicros;
     private long dataMissingSinceMicros = NOT_MISSING;
@@ -90,6 +96,18 @@ final class Overrides {
     void hold(BroadcastHold changed, int actors) {
         hold = changed;
         heldActors = actors;
+    }
+
+    /** Notes work that Swell cannot see, and returns whether a decision is due. Its pool stays as long as the actors of a peak. */
+    boolean sawUnseenWork(long nowMicros) {
+        boolean isNews = !hasPool(nowMicros);
+        poolUntilMicros = nowMicros
+                + Math.max(POOL_MICROS, DecisionRules.micros(rules.config().keepAfterPeak()));
+        return isNews;
+    }
+
+    boolean hasPool(long nowMicros) {
+        return nowMicros < poolUntilMicros && rules.config().hasWrittenMaximum();
     }
 
     boolean holdsActors() {
@@ -199,6 +217,7 @@ final class Overrides {
     long dueMicros(long nowMicros) {
         long due = Math.min(
                 scheduledUntilMicros, substitutes == null ? Long.MAX_VALUE : nowMicros + Substitutes.CHECK_MICROS);
+        due = hasPool(nowMicros) ? Math.min(due, poolUntilMicros) : due;
         ScalingOrder held = order(nowMicros);
         if (held != null) {
             due = Math.min(due, micros(held.untilMillis()));

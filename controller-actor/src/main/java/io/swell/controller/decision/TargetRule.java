@@ -82,6 +82,10 @@ enum TargetRule {
         }
         IdleTerms terms =
                 IdleTerms.of(its.config(), actors.all()).beside(soFar.decision().needed());
+        if (its.overrides().hasPool(soFar.decision().atMicros())
+                && soFar.decision().needed() > 0) {
+            return floor(actors.all(), DecisionReason.UNSEEN_WORK, its);
+        }
         int least = terms.floor(actors);
         return terms.keepsAll(actors) && actors.all() > least
                 ? floor(actors.all(), DecisionReason.IDLE_ACTORS_STAY, its)

@@ -26,7 +26,7 @@ final class FloorReviews {
     }
 
     void planned(DeploymentState deployment) {
-        if (deployment.isDeployed() && deployment.idleTerms().hasFloor() && deployment.isOfRouters()) {
+        if (deployment.isDeployed() && deployment.idleTerms().startsActors() && deployment.isOfRouters()) {
             all.add(deployment);
             due.add(deployment);
         } else if (all.remove(deployment)) {

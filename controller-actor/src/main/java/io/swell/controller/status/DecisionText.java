@@ -221,6 +221,8 @@ public final class DecisionText {
                 "it has substitutes for actors that were stuck or suspect in the last 3 min" + otherwiseHas();
             case SECOND_NODE -> "it keeps actors on two nodes, in case one is lost" + otherwiseHas();
             case STAYING_MESSAGES -> "each node whose messages cannot be sent has its own actors" + otherwiseHas();
+            case UNSEEN_WORK ->
+                "its actors' work may go on after their turns, unseen, so they share the messages evenly, as a pool of max-replicas";
             case POOL_OF_ONE ->
                 "a pool of one keeps its messages in order, so it grows only if max-replicas is written";
 

@@ -273,6 +273,7 @@ public final class StatusBoard {
                         .withMostBusyActors(autoscaler.of(deployment).outlook().mostBusyActors())
                         .withAtMaximum(hold == BroadcastHold.HELD
                                 || located.size() >= config.autoscaling().maxReplicas())
+                        .withPoolSize(autoscaler.of(deployment).poolSize())
                         .withHold(hold)
                         .withLocalPools(
                                 fleet.isLocal(deployment)

@@ -93,6 +93,10 @@ final class Backlog {
     }
 
     /** Each message arrives later than the one before it, since the queue is sorted by arrival. */
+    long lastNumber() {
+        return lastNumber;
+    }
+
     void number(RoutedMessage message, long arrivedNanos) {
         lastArrivalNanos = lastNumber > 0 && arrivedNanos - lastArrivalNanos <= 0 ? lastArrivalNanos + 1 : arrivedNanos;
         message.arrivedNanos = lastArrivalNanos;
@@ -215,7 +219,7 @@ final class Backlog {
     void fit(Attempt attempt, ReplicaLoad replica, long now) {
         RunningReplicas running = ongoing.replicas();
         Run run = attempt.call().run();
-        int most = running.longestRunAt(replica);
+        int most = running.longestRunAt(replica, now);
         boolean isHead = attempt == head();
         List<RoutedMessage> offered = isHead
                 ? runFrom(run.first(), most, now)

@@ -32,6 +32,7 @@ public final class CallHistory {
     private final ResponseTimes times = new ResponseTimes();
     private final Overload overload = new Overload(times);
     private final SuspectShares suspects = new SuspectShares();
+    private final EvenShares shares = new EvenShares();
     private final Outliers outliers = new Outliers();
     private List<ReplicaLoad> described = List.of();
     private volatile long reviewedSecond = Long.MIN_VALUE;
@@ -65,6 +66,10 @@ public final class CallHistory {
 
     SuspectShares suspects() {
         return suspects;
+    }
+
+    EvenShares shares() {
+        return shares;
     }
 
     RetryBudget budget() {
@@ -105,8 +110,12 @@ public final class CallHistory {
             case ANSWERED -> {
                 score.answered(Outliers.isSlow(took, times.medianNanos()), messages);
                 times.answered(took, nowNanos);
+                suspects.outage.answered();
             }
-            case FAILED -> score.failed(times.answers(), messages);
+            case FAILED -> {
+                score.failed(times.answers(), messages);
+                suspects.outage.failed(took);
+            }
             case TIMED_OUT -> {
                 score.unanswered();
                 overload.timedOut(attempt, nowNanos);

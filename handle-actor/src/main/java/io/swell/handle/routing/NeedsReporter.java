@@ -2,9 +2,10 @@ package io.swell.handle.routing;
 
 import io.swell.shared.load.RouterNeeds;
 import io.swell.shared.load.RouterNeeds.Staying;
+import io.swell.shared.load.RouterNeeds.Unseen;
 import org.jspecify.annotations.Nullable;
 
-/** Has the {@link RouterNeeds} of a handle reported: at once when they arise or grow, and then every second. */
+/** Has the {@link RouterNeeds} of a handle reported: at once when they arise or grow, and then every second or, if nothing waits for them, less often. */
 final class NeedsReporter {
 
     private static final long INTERVAL_NANOS = 1_000_000_000;
@@ -15,11 +16,15 @@ final class NeedsReporter {
     /** Messages that have waited so long are worth an actor of another node. */
     static final long OVERDUE_NANOS = 1_000_000_000;
 
+    /** Thousands of deployments may have unseen work all the time. The controller keeps their pools for several times as long. */
+    private static final long UNSEEN_INTERVAL_NANOS = 5_000_000_000L;
+
     private final OngoingRequests ongoing;
     private final Backlog backlog;
     private @Nullable RouterNeeds reported;
     private long reportedNanos;
     private long reportedStays;
+    private long reportedNumber;
 
     NeedsReporter(OngoingRequests ongoing, Backlog backlog) {
         this.ongoing = ongoing;
@@ -33,22 +38,37 @@ final class NeedsReporter {
                 backlog.hasBroadcast() && !ongoing.replicas().limits().routing().statelessBroadcasts();
         int queued = backlog.stayingQueued(now);
         boolean hasStaying = queued > 0 || staying.found() != reportedStays;
-        if (!hasBroadcast && !hasStaying) {
+        Unseen unseen = unseen();
+        if (!hasBroadcast && !hasStaying && unseen == Unseen.NONE) {
             return;
         }
+        boolean isPressing = hasBroadcast || hasStaying || unseen == Unseen.WITHOUT_POOL;
 
         RouterNeeds last = reported;
         if (last == null
-                || now - reportedNanos >= INTERVAL_NANOS
+                || now - reportedNanos >= (isPressing ? INTERVAL_NANOS : UNSEEN_INTERVAL_NANOS)
+                || unseen.compareTo(last.unseen()) > 0
                 || (hasBroadcast && !last.hasBroadcast())
                 || (staying.lackActor() && last.staying() != Staying.WITHOUT_ACTOR)
                 || queued > GROWTH * last.stayingQueued()) {
             reported = new RouterNeeds(
-                    ongoing.deployment, hasBroadcast, hasStaying ? state(queued, now) : Staying.NONE, queued);
+                    ongoing.deployment, hasBroadcast, hasStaying ? state(queued, now) : Staying.NONE, queued, unseen);
+            reportedNumber = backlog.lastNumber();
             reportedNanos = now;
             reportedStays = staying.found();
             ongoing.listener.needs(reported);
         }
+    }
+
+    private Unseen unseen() {
+        RunningReplicas running = ongoing.replicas();
+        EvenShares shares = running.history().shares();
+        if (running.limits().poolSize() == 0
+                || backlog.lastNumber() == reportedNumber
+                || !shares.needsPool(running.replicas())) {
+            return Unseen.NONE;
+        }
+        return running.lacksPool() ? Unseen.WITHOUT_POOL : Unseen.SPREAD;
     }
 
     private Staying state(int queued, long now) {

@@ -39,6 +39,14 @@ public final class ReplicaLoad {
     /** For {@link SuspectShares}: how many messages the process must have sent before it gets another. */
     final AtomicLong nextShare = new AtomicLong();
 
+    /** The same: how many it had sent before the last one for this replica. */
+    volatile long sentBeforeLast;
+
+    /** For {@link EvenShares}, which writes both: how many more messages it may get, and whether it has left its last share untaken. */
+    volatile int share = EvenShares.NEW;
+
+    boolean isPassedOver;
+
     private final AtomicLong askedInPeriod = new AtomicLong(Long.MIN_VALUE);
     private final ReplicaId replica;
     private final String node;

@@ -41,6 +41,7 @@ final class ReplicaPicker {
 
     private final RunningReplicas running;
     private final Call call;
+    private final int waiting;
     private final long nowNanos;
     private final RandomGenerator random;
 
@@ -63,9 +64,10 @@ final class ReplicaPicker {
     /** Whether it has met such a replica, and the call could use a warm one instead. */
     private boolean prefersWarm;
 
-    private ReplicaPicker(RunningReplicas running, Call call, long nowNanos, RandomGenerator random) {
+    private ReplicaPicker(RunningReplicas running, Call call, int waiting, long nowNanos, RandomGenerator random) {
         this.running = running;
         this.call = call;
+        this.waiting = waiting;
         this.nowNanos = nowNanos;
         this.random = random;
         this.candidates = candidates(running, call);
@@ -98,9 +100,13 @@ final class ReplicaPicker {
         return allowed;
     }
 
-    /** Never picks a replica that drains, has just refused a request, cannot be reached or has had an attempt of the call. */
-    static Pick pick(RunningReplicas running, Call call, long nowNanos, RandomGenerator random) {
-        ReplicaPicker picker = new ReplicaPicker(running, call, nowNanos, random);
+    /**
+     * Never picks a replica that drains, has just refused a request, cannot be reached or has had an attempt of the call.
+     *
+     * @param waiting calls or messages of its handle
+     */
+    static Pick pick(RunningReplicas running, Call call, int waiting, long nowNanos, RandomGenerator random) {
+        ReplicaPicker picker = new ReplicaPicker(running, call, waiting, nowNanos, random);
         ReplicaLoad addressee = call.addressee();
         return addressee == null ? picker.pick() : picker.pickOnly(addressee);
     }
@@ -131,10 +137,11 @@ final class ReplicaPicker {
         if (chosen == null && hasActors) {
             chosen = reserve(candidates, it -> isProbeDue(it) && fits(it));
         }
+        boolean isSpread = isSpread();
         if (chosen == null) {
-            chosen = reserve(candidates, it -> fits(it) && isSound(it));
+            chosen = isSpread ? reserveInShare() : reserve(candidates, it -> fits(it) && isSound(it));
         }
-        if (chosen == null && prefersWarm) {
+        if (chosen == null && prefersWarm && !isSpread) {
             chosen = reserve(candidates, it -> fits(it) && isBetterThanWaiting(it));
         }
         if (chosen == null && hasOutliers) {
@@ -158,6 +165,23 @@ final class ReplicaPicker {
             canary.share().given(isCanary);
         }
         return new Slot(chosen);
+    }
+
+    /** A message in a cycle cannot wait for its share, and one that was refused may have no other replica than its keeper. */
+    private boolean isSpread() {
+        MessageOrder order = call.order();
+        return order != null
+                && running.history().shares().appliesTo(running.replicas())
+                && call.chain().spareSlots() == 0
+                && order.keeperOf(call) == null;
+    }
+
+    private @Nullable ReplicaLoad reserveInShare() {
+        Predicate<ReplicaLoad> takesIt = it -> it.share > 0 && !it.isSuspect() && !isAvoided(it) && fits(it);
+        ReplicaLoad chosen = reserve(candidates, takesIt);
+        return chosen == null && running.history().shares().divide(running, candidates, call.arrivedNanos(), nowNanos)
+                ? reserve(candidates, takesIt)
+                : chosen;
     }
 
     /** See {@link StayingMessages}. */
@@ -204,11 +228,18 @@ final class ReplicaPicker {
                 && running.history().suspects().isProbeDue(replica);
     }
 
-    /** A run that was refused may have no other replica than its keeper. */
+    /** A run that was refused may have no other replica than its keeper. A message that waits alone is no backlog, and probes at once. */
     private boolean mayHaveMore(ReplicaLoad suspect) {
+        SuspectShares shares = running.history().suspects();
+        if (waiting > 1
+                && SuspectShares.isInOutage(suspect, running.replicas())
+                && !shares.outage.allowsProbe(nowNanos)) {
+            return false;
+        }
         MessageOrder order = call.order();
         return (order != null && order.keeperOf(call) == suspect)
-                || running.history().suspects().allows(suspect, call.ageNanos(nowNanos), candidates, this::mayUse);
+                || (!shares.sparesBroken(suspect, running)
+                        && shares.allows(suspect, call.ageNanos(nowNanos), candidates, this::mayUse));
     }
 
     private boolean isAvoided(ReplicaLoad replica) {

@@ -337,7 +337,7 @@ public final class RequestDispatcher {
     }
 
     private Pick pick(Call call, long now) {
-        return ReplicaPicker.pick(ongoing.replicas(), call, now, random);
+        return ReplicaPicker.pick(ongoing.replicas(), call, ongoing.waiting(), now, random);
     }
 
     void send(Attempt attempt, ReplicaLoad replica, long now) {
@@ -347,7 +347,15 @@ public final class RequestDispatcher {
         }
         RunningReplicas running = ongoing.replicas();
         if (!attempt.wasSent() || replica.isSuspect()) {
-            running.history().suspects().given(replica, attempt.call().size(), running.replicas());
+            running.history().suspects().given(replica, attempt.call().size(), running.replicas(), now);
+        }
+        if (backlog != null && SuspectShares.isInOutage(replica, running.replicas())) {
+            attempt.call().run().messages().forEach(it -> it.wasProbe = true);
+        }
+        if (running.history().shares().appliesTo(running.replicas())) {
+            running.history()
+                    .shares()
+                    .given(replica, attempt.call().size(), attempt.call().arrivedNanos(), now);
         }
         ReplicaLoad keeper = backlog == null ? null : backlog.order.keeperOf(attempt.call());
         ongoing.assign(attempt, replica, now);

@@ -74,6 +74,8 @@ public final class RoutedMessage {
     /** Its place among the messages of its handle, from 1. */
     long number;
 
+    boolean wasProbe;
+
     long arrivedNanos;
 
     /** What {@link WaitingMemory} holds for it; 0 unless it has had to wait. */
@@ -110,6 +112,11 @@ public final class RoutedMessage {
 
     public CallContext ownContext() {
         return own == null ? CallContext.NONE : own.context();
+    }
+
+    /** Whether it went to an actor although all were known to throw. If it fails there, that is Swell's doing. */
+    public boolean wasProbe() {
+        return wasProbe;
     }
 
     public boolean isBroadcast() {

@@ -54,6 +54,11 @@ public record RunningReplicas(
         history.noteSlots(limits.maxOngoingRequests());
     }
 
+    /** Whether the actors' work cannot be seen, and the pool for it has yet to start. */
+    public boolean lacksPool() {
+        return history.shares().needsPool(replicas) && history.shares().awaitsPool(this);
+    }
+
     public boolean isEmpty() {
         return replicas.isEmpty();
     }
@@ -104,17 +109,21 @@ public record RunningReplicas(
         return replicas.stream().anyMatch(replica -> replica.hasRoom(limits.maxOngoingRequests(), nowNanos));
     }
 
-    /** A canary, and a suspect beside sound replicas, get single messages, so that they stay within their shares. */
-    int longestRunAt(ReplicaLoad replica) {
+    /** A canary, and a suspect beside sound replicas or in an outage, get single messages, so that they stay within their shares. */
+    int longestRunAt(ReplicaLoad replica, long nowNanos) {
         boolean isOnTrial = (tried != null && tried.replicas().contains(replica))
-                || (replica.isSuspect() && SuspectShares.hasSound(replicas));
-        return isOnTrial ? 1 : replica.window().longestRun(replica.reserved());
+                || (replica.isSuspect() && SuspectShares.hasSound(replicas))
+                || (replica.window().pace().throwing()
+                        && !history.suspects().outage.isLasting(nowNanos));
+        int longest = isOnTrial ? 1 : replica.window().longestRun(replica.reserved());
+        return history.shares().appliesTo(replicas) ? Math.clamp(replica.share, 1, longest) : longest;
     }
 
     /** An actor has told its pace, which is compared with that of its warm siblings. Replies show that quick turns do their work. */
     void compareTurns(ReplicaLoad replica) {
         history.noteActors();
         ReplicaPace pace = replica.window().pace();
+        history.shares().paced(pace);
         long[] siblings = new long[pace.replies() || !limits.routing().avoidOutliers() ? 0 : replicas.size()];
         for (int i = 0; i < siblings.length; i++) {
             ReplicaLoad other = replicas.get(i);

@@ -20,18 +20,30 @@ final class SuspectShares {
     /** Rounds that a suspect may catch up on if all are suspect, so that one long turn does not hold up the others. */
     private static final int SAVED_ROUNDS = 4;
 
+    final OutageProbes outage = new OutageProbes();
+
     private final AtomicLong sent = new AtomicLong();
 
-    /** Whether there is a replica to wait for. One that is only full for a moment counts. */
+    /** Whether there is a replica to wait for. One that is only full for a moment counts, unless it restarts after each message. */
     static boolean hasSound(List<ReplicaLoad> replicas) {
         return replicas.stream()
                 .anyMatch(it -> it.isUsable()
                         && !it.isSuspect()
+                        && !it.window().pace().throwing()
                         && !it.window().pace().state().isSick());
     }
 
-    void given(ReplicaLoad replica, int messages, List<ReplicaLoad> all) {
+    /** Whether a message for it is one of the {@link OutageProbes}. */
+    static boolean isInOutage(ReplicaLoad replica, List<ReplicaLoad> all) {
+        return replica.window().pace().throwing() && !hasSound(all);
+    }
+
+    void given(ReplicaLoad replica, int messages, List<ReplicaLoad> all, long nowNanos) {
+        if (isInOutage(replica, all)) {
+            outage.probed(nowNanos);
+        }
         long before = sent.getAndAdd(messages);
+        replica.sentBeforeLast = before;
         if (replica.isSuspect()) {
             long round = messages
                     * all.stream()
@@ -44,6 +56,22 @@ final class SuspectShares {
 
     boolean isProbeDue(ReplicaLoad suspect) {
         return sent.get() - suspect.nextShare.get() >= PROBE_EVERY;
+    }
+
+    /**
+     * Whether it is the only actor that throws, and has had its share. It has failed at least twice before it was found out, which is what a
+     * pool gives it in two rounds.
+     */
+    boolean sparesBroken(ReplicaLoad suspect, RunningReplicas running) {
+        List<ReplicaLoad> all = running.replicas();
+        return suspect.window().pace().throwing()
+                && sent.get() - suspect.sentBeforeLast
+                        < Math.min(
+                                PROBE_EVERY,
+                                2L * Math.max(all.size(), running.limits().poolSize()))
+                && hasSound(all)
+                && all.stream()
+                        .allMatch(it -> it == suspect || !it.window().pace().throwing());
     }
 
     /** @param mayUse whether the order of the message lets it go to a replica */

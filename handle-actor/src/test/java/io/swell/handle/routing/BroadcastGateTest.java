@@ -86,7 +86,7 @@ class BroadcastGateTest {
 
     /** Its actors answer immediately. */
     private static final class Story extends DrivenHandle {
-        private static final ReplicaPace PACE = new ReplicaPace(ServingState.SERVING, SECOND, 1, true, false, 0, false);
+        private static final ReplicaPace PACE = new ReplicaPace(ServingState.SERVING, SECOND, 1, true);
 
         final MessageRouting routing = new MessageRouting(dispatcher, Nanos.LONGEST, () -> CallContext.NONE);
         private final RoutedMessage.Source router = Loads.router(new ArrayList<>());

@@ -76,7 +76,7 @@ final class Loads {
 
     /** The replica at which a new call gets a slot. */
     static Optional<ReplicaLoad> pick(RunningReplicas running, long now, RandomGenerator random) {
-        return ReplicaPicker.pick(running, call(0, now, 1), now, random) instanceof ReplicaPicker.Slot slot
+        return ReplicaPicker.pick(running, call(0, now, 1), 0, now, random) instanceof ReplicaPicker.Slot slot
                 ? Optional.of(slot.replica())
                 : Optional.empty();
     }

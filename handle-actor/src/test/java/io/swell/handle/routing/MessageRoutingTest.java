@@ -25,8 +25,16 @@ class MessageRoutingTest {
     private static final long MILLI = DrivenHandle.MILLI;
     private static final long SECOND = DrivenHandle.SECOND;
 
-    private static final ReplicaPace STUCK_IN_STASH =
-            new ReplicaPace(ServingState.STUCK, SECOND, 1, true, true, /* cap= */ 0, /* occupied= */ false);
+    private static final ReplicaPace STUCK_IN_STASH = new ReplicaPace(
+            ServingState.STUCK,
+            SECOND,
+            1,
+            true,
+            true,
+            /* cap= */ 0,
+            /* occupied= */ false,
+            ReplicaPace.Work.SEEN,
+            false);
 
     private static ReplicaPace serving(long turnNanos) {
         return new ReplicaPace(ServingState.SERVING, turnNanos, 1, true);
@@ -338,8 +346,10 @@ class MessageRoutingTest {
     }
 
     private static Story withOccupiedActors(boolean atMaximum) {
-        ReplicaPace occupied = new ReplicaPace(ServingState.SERVING, 0, 16, true, false, 0, true);
-        ReplicaPace slowToTell = new ReplicaPace(ServingState.SERVING, 0, 2, true, false, 0, true);
+        ReplicaPace occupied =
+                new ReplicaPace(ServingState.SERVING, 0, 16, true, false, 0, true, ReplicaPace.Work.SEEN, false);
+        ReplicaPace slowToTell =
+                new ReplicaPace(ServingState.SERVING, 0, 2, true, false, 0, true, ReplicaPace.Work.SEEN, false);
         return new Story(occupied, slowToTell).with(limits -> limits.withAtMaximum(atMaximum));
     }
 

@@ -57,7 +57,7 @@ class ReplicaPickerTest {
         Call back = new Call("back", CallContext.NONE, cycle, false, outcome -> {}, NOW, 1_000);
 
         assertThat(Loads.pick(cut, NOW, random)).isEmpty();
-        assertThat(ReplicaPicker.pick(cut, back, NOW, random)).isEqualTo(new ReplicaPicker.Slot(one.get(0)));
+        assertThat(ReplicaPicker.pick(cut, back, 0, NOW, random)).isEqualTo(new ReplicaPicker.Slot(one.get(0)));
     }
 
     @Test

@@ -57,7 +57,8 @@ class StayingMessagesTest {
         story.send(6);
         story.finish(far);
         assertThat(story.got(far)).containsExactly(1, 3, 5);
-        assertThat(story.needs.getLast()).isEqualTo(new RouterNeeds(Loads.ECHO, false, Staying.WITHOUT_ACTOR, 3));
+        assertThat(story.needs.getLast())
+                .isEqualTo(new RouterNeeds(Loads.ECHO, false, Staying.WITHOUT_ACTOR, 3, RouterNeeds.Unseen.NONE));
 
         story.isUnsendable = number -> true;
         story.has(here, far).send(1);
@@ -111,7 +112,8 @@ class StayingMessagesTest {
 
             story.pass(2 * NeedsReporter.OVERDUE_NANOS);
 
-            assertThat(story.needs.getLast()).isEqualTo(new RouterNeeds(Loads.ECHO, false, Staying.OVERDUE, 100));
+            assertThat(story.needs.getLast())
+                    .isEqualTo(new RouterNeeds(Loads.ECHO, false, Staying.OVERDUE, 100, RouterNeeds.Unseen.NONE));
         }
     }
 

@@ -3,6 +3,7 @@ package io.swell.replica.pace;
 import io.swell.shared.protocol.hosts.ActorUse;
 import io.swell.shared.protocol.hosts.ActorUse.Kind;
 import io.swell.shared.protocol.runs.ReplicaPace;
+import io.swell.shared.protocol.runs.ReplicaPace.Work;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ public final class ActorPace {
 
     final StashPace stash = new StashPace();
     final ChildPace children = new ChildPace();
+    final UnseenWork unseen = new UnseenWork();
 
     private final Map<Class<?>, Habits> habits = new HashMap<>();
     private final Mean laterReply = new Mean(TURNS);
@@ -67,6 +69,7 @@ public final class ActorPace {
     void turnTook(long nanos, boolean isAnswered) {
         turn.add((double) nanos);
         turnsSinceReading++;
+        unseen.turnHasEnded();
         nanosSinceReading += nanos;
         answeredShare.add(isAnswered ? 1 : 0);
         leavesOpen = !isAnswered;
@@ -107,9 +110,24 @@ public final class ActorPace {
         return queue == null || stash.isQueue() ? 0 : queue.lanes();
     }
 
+    Work work() {
+        if (!unseen.isLikely() || turn.value() >= AHEAD_NANOS) {
+            return Work.SEEN;
+        }
+        boolean isGuessed = stash.isQueue()
+                || stash.isPresumedQueue()
+                || children.lanes() * children.messageNanos() >= UnseenWork.QUICK_NANOS;
+        return isGuessed ? Work.GUESSED : Work.UNSEEN;
+    }
+
+    /** Whether one actor with so many open replies has more than a pool would be likely to give it. All of them end if it does. */
+    boolean isCrowded(int open) {
+        return open >= CREDIT && lanes() + children.lanes() == 0 && !queue().seemsSerial();
+    }
+
     /** The replies that one actor may have open. One more than its lanes goes on testing their number. */
     int mostOpen() {
-        return lanes() > 0 ? lanes() + 1 : answersMostAtOnce() ? MOST_OPEN : credit;
+        return work() == Work.UNSEEN ? MOST_OPEN : lanes() > 0 ? lanes() + 1 : answersMostAtOnce() ? MOST_OPEN : credit;
     }
 
     /** From one reply to the next in a lane, or else from a turn to its reply. */
@@ -131,6 +149,7 @@ public final class ActorPace {
                 ? laterReply.value() > Math.max(AHEAD_NANOS, turn.value())
                 : turn.value() < ReplicaPace.MOST_AHEAD_NANOS;
         return !hasOverlapped
+                && work() != Work.UNSEEN
                 && !answersMostAtOnce()
                 && worksLater
                 && !stash.isQueue()

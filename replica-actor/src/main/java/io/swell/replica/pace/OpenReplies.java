@@ -53,11 +53,9 @@ final class OpenReplies {
 
     private long doubtfulUntilNanos;
 
-    /** How many times as long as an answered message the usual one stays open, and an unanswered one. */
-    private double usualStay = 1;
-
+    /** How many times as long as an answered message an unanswered one stays open. */
     private double unansweredStay = 1;
-    private boolean endsAtChildren;
+
     private boolean hasNamed;
     private boolean hasCalls;
     private boolean isDraining;
@@ -104,6 +102,9 @@ final class OpenReplies {
             forget(visit);
             return 0;
         }
+        if (visit.isGivenUp) {
+            pace.unseen.retract();
+        }
         silence.end();
         habits.missing.add(visit.isLeftUnanswered);
         habits.laterReply.add((double) tookNanos);
@@ -112,9 +113,7 @@ final class OpenReplies {
         }
         double usual = Math.max(1, pace.replyNanos(habits));
         unansweredStay = (double) Overdue.after(usual) / usual;
-        endsAtChildren |= visit.isLeftUnanswered;
-        usualStay =
-                habits.usuallyRepliesLater() || endsAtChildren ? 1 : 1 + habits.missing.share() * (unansweredStay - 1);
+
         repliedNanos = nowNanos;
         widenedNanos = nowNanos;
         longestNanos = Math.max(longestNanos, tookNanos);
@@ -166,6 +165,10 @@ final class OpenReplies {
                 overdue.add(visit);
                 if (visit.becomes(missed(visit, nowNanos))) {
                     judged.add(visit);
+                }
+                if (visit.verdict == Verdict.DONE) {
+                    visit.isGivenUp = true;
+                    pace.unseen.add();
                 }
             }
         }
@@ -279,7 +282,7 @@ final class OpenReplies {
 
     /** How many may be open. Those that stay unanswered must not leave the actor idle. */
     int most(long nowNanos) {
-        double most = 1 + Math.rint((pace.mostOpen() - 1) * (silence.isSuspect(nowNanos) ? unansweredStay : usualStay));
+        double most = 1 + Math.rint((pace.mostOpen() - 1) * (silence.isSuspect(nowNanos) ? unansweredStay : 1));
         return (int) Math.min(most, hasNamed ? terms.mostNamed() : ActorPace.MOST_OPEN);
     }
 

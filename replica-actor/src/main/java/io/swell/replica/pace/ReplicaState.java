@@ -218,6 +218,9 @@ public final class ReplicaState {
                 && !visit.endsAtChild
                 && habits.oftenLacksReplies()
                 && nowNanos - visit.turnEndedNanos > habits.quickestReplyNanos / 2;
+        if ((visit.endsAtChild || visit.isLeftUnanswered) && !visit.hasEnded) {
+            pace.unseen.add();
+        }
         return !visit.hasEnded && (visit.endsAtChild || visit.isLeftUnanswered);
     }
 
@@ -313,7 +316,7 @@ public final class ReplicaState {
         Habits habits = requireNonNull(visit.habits);
         boolean wasSuspect = exceptions.isSuspect(nowNanos);
         failures.add(visit.hasFailed, habits.failures, nowNanos);
-        exceptions.add(visit.hasThrown, habits.exceptions, nowNanos);
+        exceptions.addAlone(visit.hasThrown, habits.exceptions, nowNanos);
         if (!exceptions.isSuspect(nowNanos)) {
             restNanos = nowNanos;
         } else if (wasSuspect) {
@@ -329,6 +332,11 @@ public final class ReplicaState {
         Habits habits = requireNonNull(visit.habits);
         boolean isMute = !visit.hasEnded && !isOpen;
         boolean isQuick = habits.isQuick(tookNanos);
+        if (isMute
+                ? tookNanos < UnseenWork.QUICK_NANOS
+                : isOpen && visit.until != Until.RESPONSE && pace.isCrowded(replies.size())) {
+            pace.unseen.add();
+        }
         turnsWithoutReply = isMute ? Math.min(FEW_TURNS, turnsWithoutReply + 1) : 0;
         if (visit.hasThrown && isQuick && pace.busyNanos() >= ActorPace.SLOW_NANOS) {
             return;
@@ -582,7 +590,9 @@ public final class ReplicaState {
                 turnsWithoutReply < FEW_TURNS,
                 state == ServingState.STUCK && !isRestarting && turnOvertimeNanos(nowNanos) < 0,
                 terms.cap(),
-                isOccupied(nowNanos));
+                isOccupied(nowNanos),
+                pace.work(),
+                exceptions.isSuspect(nowNanos));
     }
 
     /** The time for which turns have gone on after their responses, since the last call. */

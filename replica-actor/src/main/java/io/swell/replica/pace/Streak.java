@@ -1,5 +1,7 @@
 package io.swell.replica.pace;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The bad outcomes in a row of one actor. They make it suspect once chance does not explain them. Times are in nanoseconds. */
@@ -9,6 +11,8 @@ final class Streak {
 
     /** A suspect gets few messages, and so few chances to clear itself. After this time, it takes one more bad outcome. */
     private static final long MEMORY_NANOS = 20_000_000_000L;
+
+    private static final int MOST_WITHHELD = 64;
 
     /** How often about the latest 200 outcomes were bad, among sound actors. */
     static final class Odds {
@@ -41,6 +45,7 @@ final class Streak {
     }
 
     private final double leastShare;
+    private final List<Odds> withheld = new ArrayList<>(0);
     private double chance = 1;
     private long length;
     private @Nullable Odds odds;
@@ -54,16 +59,38 @@ final class Streak {
 
     /** A suspect's bad outcomes do not become usual. */
     void add(boolean isBad, Odds usual, long nowNanos) {
-        if (isBad) {
-            firstNanos = chance == 1 ? nowNanos : firstNanos;
-            latestNanos = nowNanos;
-            length = chance == 1 ? 1 : length + 1;
-            odds = usual;
-        }
-        if (!isBad || chance > UNLIKELY) {
-            chance = isBad ? chance * Math.max(leastShare, usual.share()) : 1;
+        if (count(isBad, usual, nowNanos)) {
             usual.add(isBad);
         }
+    }
+
+    /**
+     * The same, but bad outcomes become usual only once a good one has followed them. Otherwise actors that begin to fail together would
+     * each take the others' failures for usual.
+     */
+    void addAlone(boolean isBad, Odds usual, long nowNanos) {
+        if (count(isBad, usual, nowNanos) && isBad && withheld.size() < MOST_WITHHELD) {
+            withheld.add(usual);
+        } else if (!isBad) {
+            withheld.forEach(it -> it.add(true));
+            withheld.clear();
+            usual.add(false);
+        }
+    }
+
+    /** Returns false for a suspect's bad outcome. */
+    private boolean count(boolean isBad, Odds usual, long nowNanos) {
+        if (!isBad) {
+            chance = 1;
+            return true;
+        }
+        firstNanos = chance == 1 ? nowNanos : firstNanos;
+        latestNanos = nowNanos;
+        length = chance == 1 ? 1 : length + 1;
+        odds = usual;
+        boolean isChance = chance > UNLIKELY;
+        chance *= isChance ? Math.max(leastShare, usual.share()) : 1;
+        return isChance;
     }
 
     void end() {

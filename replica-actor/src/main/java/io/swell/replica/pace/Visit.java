@@ -69,6 +69,9 @@ public class Visit {
 
     boolean endsAtChild;
     boolean isLeftUnanswered;
+    /** Whether its reply was given up, and counts as {@link UnseenWork}. */
+    boolean isGivenUp;
+
     boolean hasFailed;
 
     /** Whether it has failed by an exception, rather than by an error as its reply. */

@@ -64,7 +64,10 @@ final class PaceNews {
 
     /** Fewer lanes can wait for an answer, since the replica refuses what is too much. */
     private static boolean isNews(ReplicaPace pace, ReplicaPace told) {
-        return pace.state() != told.state() || pace.lanes() > told.lanes() || pace.occupied() != told.occupied();
+        return pace.state() != told.state()
+                || pace.lanes() > told.lanes()
+                || pace.occupied() != told.occupied()
+                || pace.work() != told.work();
     }
 
     private void forgetSilent(long nowNanos) {

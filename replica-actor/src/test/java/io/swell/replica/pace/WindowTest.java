@@ -10,9 +10,13 @@ import static org.assertj.core.api.Assertions.within;
 import io.swell.replica.pace.Visit.Until;
 import io.swell.replica.pace.Visit.Verdict;
 import io.swell.shared.protocol.hosts.ActorUse;
+import io.swell.shared.protocol.runs.ReplicaPace.Work;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The state of an actor behind routers, in virtual time. */
@@ -206,6 +210,68 @@ final class WindowTest {
 
         assertThat(state.ends(visit, false, 0, now + 1_000 * MILLI)).isEqualTo(900 * MILLI);
         assertThat(state.ends(visit, false, 0, now + 1_000 * MILLI)).isZero();
+    }
+
+    private Work work() {
+        return state.pace(ANY, 0, now).work();
+    }
+
+    @Test
+    void aQuickTurnWithoutAReplyMayHideWorkAndALongOneDoesNot() {
+        work(1, 0);
+        assertThat(work()).isEqualTo(Work.UNSEEN);
+
+        work(3, 100);
+        assertThat(work()).isEqualTo(Work.SEEN);
+    }
+
+    @Test
+    void aMissingReplyHidesWorkUntilItComesAfterAll() {
+        replyLater(1, 100);
+        assertThat(work()).isEqualTo(Work.SEEN);
+
+        Visit late = leaveOpen(Until.FOUND_REPLY);
+        pass(1_000);
+        assertThat(work()).isEqualTo(Work.UNSEEN);
+
+        state.ends(late, false, 0, now);
+        assertThat(work()).isEqualTo(Work.SEEN);
+    }
+
+    @Test
+    void anActorThatRepliesFromFuturesGetsAPoolForABurst() {
+        IntStream.range(0, 15).forEach(_ -> leaveOpen(Until.FOUND_REPLY));
+        assertThat(work()).isEqualTo(Work.SEEN);
+
+        leaveOpen(Until.FOUND_REPLY);
+        assertThat(work()).isEqualTo(Work.UNSEEN);
+    }
+
+    @Test
+    void childrenWithoutRepliesStillTakeOneMessageEach() {
+        childWorks(passToChild(Until.END_OF_TURN), 200);
+        passToChild(Until.END_OF_TURN);
+        passToChild(Until.END_OF_TURN);
+
+        assertThat(work()).isEqualTo(Work.GUESSED);
+        assertThat(state.room(ANY, now)).as("the one that may wait for 125 ms").isOne();
+    }
+
+    @Test
+    void actorsThatBeginToThrowTogetherAreSuspectAtTheirSecondMessage() {
+        List<ReplicaState> actors = Stream.generate(() -> replica(0)).limit(10).toList();
+        work(20, 100);
+
+        for (int round = 0; round < 2; round++) {
+            for (ReplicaState actor : actors) {
+                state = actor;
+                Visit visit = begin(Until.END_OF_TURN);
+                state.throwsAt(visit, 0, now);
+                state.turnEnds(visit, 0, now);
+            }
+        }
+
+        assertThat(actors).allMatch(actor -> actor.pace(ANY, 0, now).throwing());
     }
 
     private Visit passToChild(Until until) {
@@ -413,7 +479,6 @@ final class WindowTest {
     void aWrittenNumberLimitsOnlyNamedReplies() {
         state = replica(2);
 
-        assertThat(leaveOpen(Until.FOUND_REPLY).verdict()).isEqualTo(Verdict.SET_ASIDE);
         Visit named = leaveOpen(Until.NAMED_REPLY);
         pass(59_000);
         assertThat(named.verdict()).isEqualTo(Verdict.HOLDS_ITS_SLOT);
@@ -426,6 +491,7 @@ final class WindowTest {
         Visit second = leaveOpen(Until.NAMED_REPLY);
         assertThat(state.room(ANY, now)).isZero();
         state.ends(second, false, 0, now);
+        assertThat(leaveOpen(Until.FOUND_REPLY).verdict()).isEqualTo(Verdict.SET_ASIDE);
         assertThat(state.room(ANY, now)).isOne();
     }
 
@@ -441,39 +507,23 @@ final class WindowTest {
     }
 
     @Test
-    void findsAStashThatAnswersOnlySomeMessagesAndKeepsItBusy() {
-        Deque<Visit> stash = new ArrayDeque<>();
-        int idle = 0;
-        for (int i = 0; i < 300; i++) {
-            while (state.room(ANY, now) > 0) {
-                stash.add(leaveOpen(Until.FOUND_REPLY));
-            }
+    void aQueueThatAnswersOnlySomeMessagesTakesWhatAPoolWouldGiveIt() {
+        for (int i = 0; i < 50; i++) {
+            Visit next = leaveOpen(Until.FOUND_REPLY);
             pass(200);
-            Visit next = stash.poll();
-            idle += next == null ? 1 : 0;
-            if (next != null && random.nextBoolean()) {
+            if (random.nextBoolean()) {
                 state.ends(next, false, 0, now);
             }
         }
 
-        assertThat(pace.read().kind()).isEqualTo(ActorUse.Kind.INNER_QUEUE);
-        assertThat(pace.read().seconds()).isBetween(0.15, 0.25);
-        assertThat(stash).hasSizeLessThan(10);
-        assertThat(idle).isLessThan(60);
+        assertThat(work()).isEqualTo(Work.UNSEEN);
+        assertThat(state.pace(ANY, 0, now).occupied()).isFalse();
+        assertThat(state.room(ANY, now)).isGreaterThan(1_000);
     }
 
     @Test
     void anActorWithoutAQueueSoonTakesThousands() {
-        Deque<Visit> futures = new ArrayDeque<>();
-        for (int round = 0; round < 6; round++) {
-            while (state.room(ANY, now) > 0) {
-                futures.add(leaveOpen(Until.FOUND_REPLY));
-            }
-            pass(500);
-            while (!futures.isEmpty()) {
-                state.ends(futures.remove(), false, 0, now += 1_000);
-            }
-        }
+        IntStream.range(0, 16).forEach(_ -> leaveOpen(Until.FOUND_REPLY));
 
         assertThat(state.room(ANY, now)).isGreaterThan(1_000);
     }

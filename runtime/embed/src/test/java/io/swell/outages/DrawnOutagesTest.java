@@ -27,6 +27,9 @@ class DrawnOutagesTest {
 
     private static final int MOST_DRAWN = 10_000;
 
+    /** One of its outages has found large replies that were lost without a word. */
+    private static final long USUAL_SEED = 307_278_266;
+
     /** Between the first stages, so that their JVMs do not all start at once. */
     private static final Duration STAGGER = Duration.ofSeconds(8);
 
@@ -35,7 +38,7 @@ class DrawnOutagesTest {
 
     @Test
     void noRouterStopsLongerOrLosesMoreThanAGroupRouter() throws IOException, InterruptedException {
-        long seed = Long.getLong("stories.seed", 1);
+        long seed = Long.getLong("stories.seed", USUAL_SEED);
         Pattern wanted = Pattern.compile(System.getProperty("outages.with", ""));
         System.out.println("stories.seed=" + seed);
         List<Outage> outages = IntStream.range(0, MOST_DRAWN)

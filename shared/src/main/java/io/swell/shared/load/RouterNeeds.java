@@ -4,14 +4,16 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import io.swell.shared.id.DeploymentId;
 
 /**
- * What the routers of a process need of a deployment's actors, beyond their number. It may get lost, so it is repeated every second while it
+ * What the routers of a process need of a deployment's actors, beyond their number. It may get lost, so it is repeated while it
  * is true.
  *
  * @param hasBroadcast whether one waits
  * @param staying the state of the messages that cannot leave the process
  * @param stayingQueued how many of those wait
+ * @param unseen whether messages have gone to actors whose work Swell cannot see
  */
-public record RouterNeeds(DeploymentId deployment, boolean hasBroadcast, Staying staying, int stayingQueued) {
+public record RouterNeeds(
+        DeploymentId deployment, boolean hasBroadcast, Staying staying, int stayingQueued, Unseen unseen) {
 
     /** From the least pressing on. */
     public enum Staying {
@@ -26,12 +28,21 @@ public record RouterNeeds(DeploymentId deployment, boolean hasBroadcast, Staying
         WITHOUT_ACTOR
     }
 
+    /** From the least pressing on. */
+    public enum Unseen {
+        NONE,
+        /** There have been some since the last report. */
+        SPREAD,
+        /** Their pool has not started yet. */
+        WITHOUT_POOL
+    }
+
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     public RouterNeeds {}
 
     /** Whether messages wait for the controller's answer. */
     public boolean awaitsAnswer() {
-        return hasBroadcast || staying.compareTo(Staying.OVERDUE) >= 0;
+        return hasBroadcast || staying.compareTo(Staying.OVERDUE) >= 0 || unseen == Unseen.WITHOUT_POOL;
     }
 
     /** Both may be of the same handle, so their numbers do not add up. */
@@ -40,6 +51,7 @@ public record RouterNeeds(DeploymentId deployment, boolean hasBroadcast, Staying
                 deployment,
                 hasBroadcast || other.hasBroadcast,
                 staying.compareTo(other.staying) > 0 ? staying : other.staying,
-                Math.max(stayingQueued, other.stayingQueued));
+                Math.max(stayingQueued, other.stayingQueued),
+                unseen.compareTo(other.unseen) > 0 ? unseen : other.unseen);
     }
 }

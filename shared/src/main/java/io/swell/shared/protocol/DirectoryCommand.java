@@ -77,6 +77,7 @@ public sealed interface DirectoryCommand {
      * @param sloWait requests that wait longer count as late
      * @param mostBusyActors that may have messages of routers at a time; 0 for no limit
      * @param atMaximum whether {@code max-replicas} run or the actors are held, so that no message should wait for a further one
+     * @param poolSize the actors that start for work that Swell cannot see; 0 if {@code max-replicas} is not written
      * @param hold whether a broadcast may go to the actors
      * @param localPools present if the actors belong to local pools, and so have no routes
      */
@@ -87,6 +88,7 @@ public sealed interface DirectoryCommand {
             RoutingConfig routing,
             int mostBusyActors,
             boolean atMaximum,
+            int poolSize,
             BroadcastHold hold,
             Optional<LocalPoolLimits> localPools) {
 
@@ -100,6 +102,7 @@ public sealed interface DirectoryCommand {
                     routing,
                     0,
                     false,
+                    0,
                     BroadcastHold.NONE,
                     Optional.empty());
         }
@@ -108,7 +111,15 @@ public sealed interface DirectoryCommand {
             return most == mostBusyActors
                     ? this
                     : new RoutingLimits(
-                            maxOngoingRequests, maxQueuedRequests, sloWait, routing, most, atMaximum, hold, localPools);
+                            maxOngoingRequests,
+                            maxQueuedRequests,
+                            sloWait,
+                            routing,
+                            most,
+                            atMaximum,
+                            poolSize,
+                            hold,
+                            localPools);
         }
 
         public RoutingLimits withAtMaximum(boolean is) {
@@ -121,6 +132,22 @@ public sealed interface DirectoryCommand {
                             routing,
                             mostBusyActors,
                             is,
+                            poolSize,
+                            hold,
+                            localPools);
+        }
+
+        public RoutingLimits withPoolSize(int size) {
+            return size == poolSize
+                    ? this
+                    : new RoutingLimits(
+                            maxOngoingRequests,
+                            maxQueuedRequests,
+                            sloWait,
+                            routing,
+                            mostBusyActors,
+                            atMaximum,
+                            size,
                             hold,
                             localPools);
         }
@@ -135,6 +162,7 @@ public sealed interface DirectoryCommand {
                             routing,
                             mostBusyActors,
                             atMaximum,
+                            poolSize,
                             other,
                             localPools);
         }
@@ -149,6 +177,7 @@ public sealed interface DirectoryCommand {
                             routing,
                             mostBusyActors,
                             atMaximum,
+                            poolSize,
                             hold,
                             allowed);
         }

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PackedCallSerializer extends SerializerWithStringManifest implements ByteBufferSerializer {
 
+    private static final List<ReplicaPace.Work> WORK = List.of(ReplicaPace.Work.values());
+
     private static final int IDENTIFIER = 7305;
 
     private static final String REQUEST = "q";
@@ -204,6 +206,8 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         });
         out.number(pace.cap());
         out.flag(pace.occupied());
+        out.number(pace.work().ordinal());
+        out.flag(pace.throwing());
     }
 
     private static RunReceipt readReceipt(PackedInput in) {
@@ -218,8 +222,13 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
                 in.list(() -> new RunReceipt.FailedMessage((int) in.number(), in.text(), in.text()));
         int cap = (int) in.number();
         boolean occupied = in.flag();
+        ReplicaPace.Work work = WORK.get((int) in.number());
+        boolean throwing = in.flag();
         return new RunReceipt(
-                new ReplicaPace(state, turnNanos, lanes, replies, false, cap, occupied), heldNanos, taken, failures);
+                new ReplicaPace(state, turnNanos, lanes, replies, false, cap, occupied, work, throwing),
+                heldNanos,
+                taken,
+                failures);
     }
 
     private void writeRef(ActorRef<?> ref, PackedOutput out) {

@@ -188,7 +188,12 @@ final class WireSamples {
                                 List.of(new EdgeUse(ECHO, new DeploymentId("stock"), 9, 8, 70_000, 6_000)),
                                 List.of(new ErrorCounts(ECHO, 4, 3, 2, 1)),
                                 List.of(new HoldUp(ECHO, true, 7_000)),
-                                List.of(new RouterNeeds(ECHO, true, RouterNeeds.Staying.OVERDUE, 12)))),
+                                List.of(new RouterNeeds(
+                                        ECHO,
+                                        true,
+                                        RouterNeeds.Staying.OVERDUE,
+                                        12,
+                                        RouterNeeds.Unseen.WITHOUT_POOL)))),
                 new ControllerCommand.SayGoodbye(PROCESS),
                 new ControllerCommand.TermRefused(new Term(3, -17)),
                 new ControllerCommand.HostReport(
@@ -299,12 +304,31 @@ final class WireSamples {
                         1_500,
                         65,
                         Optional.of(new RunReceipt(
-                                new ReplicaPace(ServingState.SUSPECT, 900, 2, true, false, 5, /* occupied= */ false),
+                                new ReplicaPace(
+                                        ServingState.SUSPECT,
+                                        900,
+                                        2,
+                                        true,
+                                        false,
+                                        5,
+                                        false,
+                                        ReplicaPace.Work.UNSEEN,
+                                        /* throwing= */ true),
                                 7_000,
                                 3,
                                 List.of(new RunReceipt.FailedMessage(1, "type", "error"))))),
                 new HandleCommand.PaceChanged(
-                        REPLICA, new ReplicaPace(ServingState.STUCK, 900, 2, true, true, 5, /* occupied= */ false)),
+                        REPLICA,
+                        new ReplicaPace(
+                                ServingState.STUCK,
+                                900,
+                                2,
+                                true,
+                                true,
+                                5,
+                                false,
+                                ReplicaPace.Work.GUESSED,
+                                /* throwing= */ false)),
                 new ReplicaCommand.GetActor(replica.unsafeUpcast().narrow()),
                 new HandleCommand.KeepMessages("shop.Order", "its reply has a counter"),
                 new HandleCommand.RequestFailed(

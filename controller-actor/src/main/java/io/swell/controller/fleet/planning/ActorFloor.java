@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /**
  * The actors that a router's deployment has without any load, unless {@code min-replicas} is written: on each node those of the pool that
  * it replaces there, and otherwise one on each of two nodes. They start as {@link IdleActors}, so only on nodes that have room anyway.
+ * While Swell cannot see their work, the floor is the written {@code max-replicas}.
  */
 final class ActorFloor {
 
@@ -30,11 +31,14 @@ final class ActorFloor {
 
     /** The hosts on which the floor lacks an actor, with or without room. */
     static List<Host> lacking(DeploymentState deployment, Hosts hosts) {
-        if (!deployment.idleTerms().hasFloor()
+        if (!deployment.idleTerms().startsActors()
                 || !deployment.isOfRouters()
                 || !deployment.neighbours(deployment.template()).equals(Neighbours.ORDINARY)
                 || IdleActors.room(deployment) <= 0) {
             return List.of();
+        }
+        if (deployment.idleTerms().isPool()) {
+            return candidates(deployment, hosts).toList();
         }
         List<Replica> all = IdleActors.present(deployment);
         Map<Host, List<Replica>> byHost = IdleActors.byHost(all);

@@ -419,7 +419,8 @@ public final class DeploymentReconciler {
                 || deployment.broadcastHold() != BroadcastHold.NONE) {
             return false;
         }
-        if (IdleActors.allStay(deployment) && (deployment.idleTerms().hasFloor() || IdleActors.room(deployment) <= 0)) {
+        if (IdleActors.allStay(deployment)
+                && (deployment.idleTerms().startsActors() || IdleActors.room(deployment) <= 0)) {
             return false; // the move could stop an actor, and the floor reaches a second host without that
         }
         Predicate<Host> stays = host -> host.isKept() || (deployment.prefersTwoHosts() && host.serves());

@@ -161,7 +161,9 @@ public final class IdleActors {
         List<Replica> ofFloor = new ArrayList<>();
         for (Replica actor :
                 VictimOrder.rank(select(deployment, it -> !it.host().isVacated()))) {
-            if (actor.isPinned() || (deployment.idleTerms().hasFloor() && ActorFloor.needs(actor, left))) {
+            if (actor.isPinned()
+                    || deployment.idleTerms().isPool()
+                    || (deployment.idleTerms().hasFloor() && ActorFloor.needs(actor, left))) {
                 ofFloor.add(actor);
             } else if (!allStay || going.size() < excess) {
                 going.add(actor);

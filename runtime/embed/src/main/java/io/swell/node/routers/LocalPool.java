@@ -10,6 +10,7 @@ import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.PoisonPill;
 import io.swell.controller.fleet.DeployedSpecs;
 import io.swell.handle.LocalPoolLink;
+import io.swell.replica.heap.HeapGauge;
 import io.swell.replica.host.LocalPoolReplicas;
 import io.swell.replica.running.PoolRoutee;
 import io.swell.replica.running.RouteeFamily;
@@ -58,6 +59,8 @@ final class LocalPool {
 
     private record MessagesWait(int actors) implements Event {}
 
+    private record UnseenWorkWaits(int actors) implements Event {}
+
     private record LastMessageEnded() implements Event {}
 
     private enum Kind {
@@ -98,6 +101,9 @@ final class LocalPool {
     /** A broadcast that waits for those, and what has followed it. */
     private final Queue<Letter> behindStarts = new ArrayDeque<>(0);
 
+    /** The actors that the waiting messages of unseen work still ask for. */
+    private int forUnseenWork;
+
     private boolean hasStatelessBroadcasts;
     private boolean isAtMaximum;
     private Phase phase = Phase.OPEN;
@@ -117,10 +123,14 @@ final class LocalPool {
                 context,
                 config.id(),
                 new RoutingLimits(
-                        config.maxOngoingRequests(),
-                        config.maxQueuedRequests(),
-                        config.autoscaling().sloWait(),
-                        config.routing()),
+                                config.maxOngoingRequests(),
+                                config.maxQueuedRequests(),
+                                config.autoscaling().sloWait(),
+                                config.routing())
+                        .withPoolSize(
+                                config.autoscaling().hasWrittenMaximum()
+                                        ? config.autoscaling().maxReplicas()
+                                        : 0),
                 new OfHandle(self),
                 node.node(),
                 node.newHandle());
@@ -143,6 +153,11 @@ final class LocalPool {
         @Override
         public void messagesWait(int actors) {
             pool.tell(new MessagesWait(actors), ActorRef.noSender());
+        }
+
+        @Override
+        public void unseenWorkWaits(int actors) {
+            pool.tell(new UnseenWorkWaits(actors), ActorRef.noSender());
         }
     }
 
@@ -244,6 +259,10 @@ final class LocalPool {
                 resize(0);
             }
             case MessagesWait(int wanted) -> resize(wanted);
+            case UnseenWorkWaits(int wanted) -> {
+                forUnseenWork = wanted;
+                resize(wanted);
+            }
             case LastMessageEnded _ -> {
                 endPhase(); // an actor that has started behind the last broadcast has missed it
                 actors.keySet().forEach(actor -> actor.tell(PoisonPill.getInstance(), ActorRef.noSender()));
@@ -302,6 +321,11 @@ final class LocalPool {
 
     /** @param wanted actors with which no message would wait; 0 if none is known to wait */
     private void resize(int wanted) {
+        if (forUnseenWork > 0 && starting.isEmpty()) {
+            int step = hasHeapToDouble() ? Math.min(forUnseenWork, 2 * actors.size()) : 0;
+            size.spreadOver(step);
+            forUnseenWork = step > 0 && step < forUnseenWork ? forUnseenWork : 0;
+        }
         if (phase == Phase.OPEN || (phase == Phase.ENDING && wanted > 0)) {
             IntStream.range(0, size.toStart(actors.size(), wanted)).forEach(_ -> start());
         }
@@ -316,6 +340,14 @@ final class LocalPool {
             family.setHold(size.hold());
             host.tell(new LocalPoolReplicas.Recount(plan.deployment().id()));
         }
+    }
+
+    /** No load has shown that the actors are needed, and each may be large. So they must not fill the heap. */
+    private static boolean hasHeapToDouble() {
+        return Math.min(
+                        HeapGauge.used(),
+                        HeapGauge.ofThisJvm().map(it -> it.latest().bytes()).orElse(Long.MAX_VALUE))
+                < Runtime.getRuntime().maxMemory() / 3;
     }
 
     private void start() {

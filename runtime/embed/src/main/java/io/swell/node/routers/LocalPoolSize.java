@@ -16,6 +16,9 @@ final class LocalPoolSize {
     private LocalPoolLimits limits;
     private int ended;
 
+    /** The actors for work that Swell cannot see. They stay until the controller keeps fewer. */
+    private int forUnseenWork;
+
     /** The actors that have had the first broadcast. */
     private OptionalInt held = OptionalInt.empty();
 
@@ -26,7 +29,13 @@ final class LocalPoolSize {
     }
 
     void setLimits(LocalPoolLimits present) {
+        forUnseenWork = present.kept() < limits.kept() ? 0 : forUnseenWork;
         limits = present;
+    }
+
+    /** Gives each message of unseen work an actor, up to a written maximum. */
+    void spreadOver(int actors) {
+        forUnseenWork = limits.isMostWritten() ? Math.max(forUnseenWork, actors + ended) : 0;
     }
 
     /** The program adds or removes actors. */
@@ -74,7 +83,8 @@ final class LocalPoolSize {
     }
 
     private int floor() {
-        return Math.max(Math.max(limits.least(), limits.share()), limits.keepsItsSize() ? size : 0);
+        return Math.max(
+                Math.max(limits.least(), Math.max(limits.share(), forUnseenWork)), limits.keepsItsSize() ? size : 0);
     }
 
     private int most() {

@@ -35,8 +35,10 @@ import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -67,6 +69,8 @@ class LocalPoolTest {
               one.autoscaling {}
               unwritten.autoscaling {}
               busy.autoscaling.max-replicas = 4
+              unseen.autoscaling.max-replicas = 6
+              failing {}
               typed.autoscaling.max-replicas = 4
               ordered.autoscaling.max-replicas = 4
               shared.autoscaling.max-replicas = 4
@@ -145,6 +149,34 @@ class LocalPoolTest {
             assertThat(status.health()).isEqualTo(Availability.DEPLOYED);
             assertThat(status.reason()).contains("2 local pools");
         });
+    }
+
+    @Test
+    void aBurstOfUnseenWorkIsSpreadOverTheWrittenMaximum() {
+        Map<ActorRef, Integer> got = new ConcurrentHashMap<>();
+        ActorRef pool =
+                node.actorOf(Swell.pool("unseen", 2, actor((self, _) -> got.merge(self.getSelf(), 1, Integer::sum))));
+
+        IntStream.range(0, 600).forEach(number -> pool.tell(number, ActorRef.noSender()));
+
+        await().atMost(PATIENCE)
+                .until(() -> got.values().stream().mapToInt(it -> it).sum() == 600);
+        assertThat(size(pool)).isEqualTo(6);
+    }
+
+    @Test
+    void theBacklogOfALastingFailureEndsInDeadLetters() {
+        TestKit letters = new TestKit(node);
+        node.getEventStream().subscribe(letters.getRef(), DeadLetter.class);
+        Props failing = actor((_, _) -> {
+            throw new IllegalStateException("the partner is down");
+        });
+        ActorRef pool = node.actorOf(Swell.pool("failing", 2, failing));
+
+        IntStream.range(0, 8).forEach(number -> pool.tell("doomed " + number, ActorRef.noSender()));
+
+        letters.fishForMessage(
+                PATIENCE, "the last message", it -> ((DeadLetter) it).message().equals("doomed 7"));
     }
 
     @Test

@@ -36,6 +36,7 @@ public record RoutesColumns(
         long sloWaitNanos,
         int mostBusyActors,
         boolean atMaximum,
+        int poolSize,
         BroadcastHold hold,
         List<LocalPoolLimits> localPools,
         boolean idempotent,
@@ -96,6 +97,7 @@ public record RoutesColumns(
                 limits.sloWait().map(Duration::toNanos).orElse(NO_PROMISE),
                 limits.mostBusyActors(),
                 limits.atMaximum(),
+                limits.poolSize(),
                 limits.hold(),
                 limits.localPools().stream().toList(),
                 routing.idempotent(),
@@ -134,6 +136,7 @@ public record RoutesColumns(
                 routing,
                 mostBusyActors,
                 atMaximum,
+                poolSize,
                 hold,
                 localPools.stream().findFirst());
     }

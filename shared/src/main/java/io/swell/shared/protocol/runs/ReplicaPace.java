@@ -16,6 +16,8 @@ import io.swell.shared.protocol.hosts.ServingState;
  *     receipt between nodes lacks this
  * @param cap the most messages that may be open, by a written {@code max-ongoing-requests}; 0 for no limit
  * @param occupied whether a further message may have to wait long for its open work
+ *
+ * @param throwing whether it is suspect because its actor throws at each message
  */
 public record ReplicaPace(
         ServingState state,
@@ -24,7 +26,19 @@ public record ReplicaPace(
         boolean replies,
         @JsonInclude(Include.NON_DEFAULT) boolean stuckInStash,
         @JsonInclude(Include.NON_DEFAULT) int cap,
-        @JsonInclude(Include.NON_DEFAULT) boolean occupied) {
+        @JsonInclude(Include.NON_DEFAULT) boolean occupied,
+        Work work,
+        @JsonInclude(Include.NON_DEFAULT) boolean throwing) {
+
+    /** How much Swell knows of an actor's work. All but the first kind get a pool of a written {@code max-replicas}. */
+    public enum Work {
+        /** Its turns or its replies show when it is free. */
+        SEEN,
+        /** Only its stash or its children do. */
+        GUESSED,
+        /** Nothing does, so it gets an even share of the messages. */
+        UNSEEN
+    }
 
     /** A replica refuses a message that would wait longer in its actor's mailbox. */
     public static final long MOST_AHEAD_NANOS = 125_000_000;
@@ -34,10 +48,10 @@ public record ReplicaPace(
 
     /** Of an actor that is not stuck in its stash. */
     public ReplicaPace(ServingState state, long turnNanos, int lanes, boolean replies) {
-        this(state, turnNanos, lanes, replies, false, 0, false);
+        this(state, turnNanos, lanes, replies, false, 0, false, Work.SEEN, false);
     }
 
     public ReplicaPace withState(ServingState other) {
-        return new ReplicaPace(other, turnNanos, lanes, replies, stuckInStash, cap, occupied);
+        return new ReplicaPace(other, turnNanos, lanes, replies, stuckInStash, cap, occupied, work, throwing);
     }
 }
