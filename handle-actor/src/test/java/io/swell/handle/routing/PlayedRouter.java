@@ -36,7 +36,7 @@ final class PlayedRouter extends DrivenHandle {
     private final int poolSize;
     private RunningReplicas routes = Loads.held(Loads.table(3, List.of()));
     private int messages;
-    private long events;
+    private long answered;
 
     /** @param answers by the index of the actor, and the number of a run's first message */
     PlayedRouter(int first, int poolSize, BiFunction<Integer, Integer, Answer> answers) {
@@ -100,7 +100,7 @@ final class PlayedRouter extends DrivenHandle {
                 .toList();
         RunReceipt receipt = new RunReceipt(
                 answer.pace(), Math.min(answer.afterNanos(), answer.pace().turnNanos()), numbers.size(), failures);
-        agenda.add(new Event(now + answer.afterNanos(), events++, () -> complete(run.id(), receipt, now)));
+        agenda.add(new Event(now + answer.afterNanos(), answered++, () -> complete(run.id(), receipt, now)));
         return super.execute(run, waitedNanos, nextWaitedNanos);
     }
 }

@@ -3,6 +3,9 @@ package io.swell.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.stories.Story.Caller;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +34,7 @@ class DrawnActorsTest {
     private static final int MOST_REPEATS = Integer.getInteger("stories.repeats", 2);
 
     @Test
-    void noActorFaresWorseThanBehindAGroupRouter() {
+    void noActorFaresWorseThanBehindAGroupRouter() throws IOException {
         long seed = Long.getLong("stories.seed", 1);
         List<Story> open = chosen(seed);
         System.out.println("stories.seed=" + seed);
@@ -58,6 +61,10 @@ class DrawnActorsTest {
         String text = String.join("\n", summary.lines())
                 + (HAS_TWINS ? "\nsummary: handle and router lose over two points apart in " + unequal : "");
         System.out.println(text);
+        String file = System.getProperty("stories.summary");
+        if (file != null) {
+            Files.writeString(Path.of(file), text + "\n");
+        }
         assertThat(summary.unlisted()).withFailMessage(() -> text).isEmpty();
         assertThat(unequal).withFailMessage(() -> text).isEmpty();
     }

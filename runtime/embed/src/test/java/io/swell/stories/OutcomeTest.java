@@ -63,13 +63,10 @@ class OutcomeTest {
     }
 
     @Test
-    void anOutageMayCostOnlyAsMuchOfABacklogAsTheChildrenWouldHaveDone() {
-        Load ofLongJobs = new Load(new Shape.Batch(10, 0), 10, 45, 20, Sizes.EVEN, 10, 1); // 20 children do five in 5 s
-        Kind kind = story(Work.CHILDREN, ofLongJobs).kind();
-        Story outage = new Story(0, 0, Caller.ROUTER, kind, ofLongJobs, Trouble.PARTNER_FAILS, 4);
-
-        assertThat(losing(5, outage, IDLE).unlistedFaults()).doesNotContain(Fault.LOST);
-        assertThat(losing(6, outage, IDLE).unlistedFaults()).contains(Fault.LOST);
+    void noKnownLimitExcusesALostMessage() {
+        assertThat(IntStream.range(0, 1000).mapToObj(number -> unplayed(StoryDraw.of(1, number), IDLE)))
+                .allMatch(it -> KnownLimit.excusing(it, Fault.LOST).isEmpty()
+                        && KnownLimit.excusing(it, Fault.LOST_WITHOUT_TROUBLE).isEmpty());
     }
 
     @Test
@@ -79,6 +76,7 @@ class OutcomeTest {
         assertThat(new Summary(7, List.of(outcome), 0).lines())
                 .contains(
                         "summary: 1 late beyond their control [0]; of these, 1 without trouble [0]",
+                        "summary: shares: 100.0 % are late, and 100.0 % lose more; the late ones by their limits: {none=1}",
                         "summary: 0 fail as listed []; 1 fail unlisted [0]")
                 .anyMatch(line -> line.endsWith(outcome.toString()));
     }

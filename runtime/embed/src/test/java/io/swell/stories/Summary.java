@@ -4,7 +4,10 @@ import io.swell.stories.Outcome.Fault;
 import io.swell.stories.Story.Trouble;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The last lines of a run: how many stories had each fault, and then the line of each story that had one. */
 record Summary(long seed, List<Outcome> outcomes, int repeats) {
@@ -24,6 +27,11 @@ record Summary(long seed, List<Outcome> outcomes, int repeats) {
                         those(it -> it.has(Fault.LOST) || it.has(Fault.LOST_WITHOUT_TROUBLE)))
                 + "; of these, "
                 + count("for good and without trouble", those(it -> it.has(Fault.LOST_WITHOUT_TROUBLE))));
+        lines.add("shares: %.1f %% are late, and %.1f %% lose more; the late ones by their limits: %s"
+                .formatted(
+                        percent(it -> it.has(Fault.LATE)),
+                        percent(it -> it.has(Fault.LOST) || it.has(Fault.LOST_WITHOUT_TROUBLE)),
+                        kindsOfLate()));
         for (Fault fault : Fault.values()) {
             List<Outcome> some = those(it -> it.has(fault));
             if (!some.isEmpty()
@@ -43,6 +51,20 @@ record Summary(long seed, List<Outcome> outcomes, int repeats) {
         listed.forEach(it -> lines.add("listed " + it.limits() + " " + it));
         unlisted().forEach(it -> lines.add("unlisted " + it.unlistedFaults() + " " + it));
         return lines.stream().map(line -> "summary: " + line).toList();
+    }
+
+    private double percent(Predicate<Outcome> wanted) {
+        return 100.0 * those(wanted).size() / outcomes.size();
+    }
+
+    /** Each story counts for the first limit that excuses it. */
+    private Map<String, Long> kindsOfLate() {
+        return those(it -> it.has(Fault.LATE)).stream()
+                .map(it -> KnownLimit.excusing(it, Fault.LATE).stream()
+                        .findFirst()
+                        .map(KnownLimit::name)
+                        .orElse("none"))
+                .collect(Collectors.groupingBy(name -> name, TreeMap::new, Collectors.counting()));
     }
 
     private List<Outcome> those(Predicate<Outcome> wanted) {

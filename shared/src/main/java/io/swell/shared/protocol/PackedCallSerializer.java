@@ -206,7 +206,7 @@ final class PackedCallSerializer extends SerializerWithStringManifest implements
         });
         out.number(pace.cap());
         out.flag(pace.occupied());
-        out.number(pace.work().ordinal());
+        out.number(WORK.indexOf(pace.work()));
         out.flag(pace.throwing());
     }
 
