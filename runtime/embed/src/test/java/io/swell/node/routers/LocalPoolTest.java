@@ -8,6 +8,7 @@ import static io.swell.PoolNodes.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import akka.actor.CoordinatedShutdown;
@@ -77,7 +78,7 @@ class LocalPoolTest {
               held.autoscaling.max-replicas = 4
               stateless { stateless-broadcasts = true, autoscaling.max-replicas = 4 }
               brief.autoscaling { max-replicas = 4, keep-after-peak = 1s }
-              buffers.autoscaling { max-replicas = 2, keep-after-peak = 1s }
+              buffers.autoscaling.max-replicas = 2
             }
             """;
 
@@ -98,6 +99,15 @@ class LocalPoolTest {
             }
             reply(self, self.getSelf());
         });
+    }
+
+    private static final class Hourly extends AbstractActor {
+
+        @Override
+        public Receive createReceive() {
+            getContext().setReceiveTimeout(Duration.ofHours(1));
+            return emptyBehavior();
+        }
     }
 
     private static int size(ActorRef pool) {
@@ -290,13 +300,14 @@ class LocalPoolTest {
     @Test
     void anActorThatIsNoLongerNeededStaysForItsTimerButNotBeyondItsPool() {
         TestKit probe = new TestKit(node);
-        ActorRef pool = node.actorOf(Swell.pool("buffers", 1, actor((self, message) -> {
-            self.getContext().setReceiveTimeout(Duration.ofHours(1));
-            ((CountDownLatch) message).countDown();
-            ((CountDownLatch) message).await();
-            reply(self, "taken");
-        })));
-        needActors(pool, 2);
+        ActorRef pool = node.actorOf(Swell.pool("buffers", 2, Props.create(Hourly.class, Hourly::new)));
+        await().atMost(PATIENCE).until(() -> status(node, "buffers").running() == 2);
+
+        Swell.get(node)
+                .orders()
+                .scale("buffers", 1, Optional.empty())
+                .toCompletableFuture()
+                .join();
 
         await().atMost(PATIENCE)
                 .untilAsserted(() ->
