@@ -1,5 +1,7 @@
 package io.swell.controller.load.throughput;
 
+import java.util.List;
+
 /**
  * The throughput, concurrency and response time of one deployment during some seconds. Means follow from Little's law, so no request
  * is timed.
@@ -40,6 +42,14 @@ public record Window(
                 isSaturated && other.isSaturated);
     }
 
+    public static Window sum(List<Window> windows) {
+        return windows.stream().reduce(EMPTY, Window::plus);
+    }
+
+    public long ended() {
+        return answers + failures;
+    }
+
     /** Answers per second. */
     public double rate() {
         return answers / seconds;
@@ -55,9 +65,14 @@ public record Window(
         return workedSeconds / answers;
     }
 
+    /** Seconds at a replica for each request that has ended in any way. Those that have only begun are taken to be half done. */
+    public double turn() {
+        return workedSeconds / ((double) ended() + 0.5);
+    }
+
     /** Some seconds of all requests, for each that ended with or without an answer; 0 if none did. */
     public double perRequest(double allSeconds) {
-        return answers + failures == 0 ? 0 : allSeconds / (double) (answers + failures);
+        return ended() == 0 ? 0 : allSeconds / (double) ended();
     }
 
     public double ongoing() {
@@ -103,6 +118,11 @@ public record Window(
     public boolean gainedOver(Window other) {
         double possible = Math.max(1.1, atOnce() / other.atOnce());
         return rate() >= Math.max(Math.sqrt(possible), 1 + 2.5 * noise(other)) * other.rate();
+    }
+
+    /** Whether one of the two rates is lower than the other by a fifth, and not by chance. */
+    public boolean differsFrom(Window other) {
+        return fellBelow(0.8, other) || other.fellBelow(0.8, this);
     }
 
     /** Whether it has fewer than a share of the answers that the other's rate gives in its time, and not by chance. */
