@@ -152,8 +152,7 @@ public final class DeploymentScaler {
             return null;
         }
         return new BottleneckWatch.Terms(
-                slots().present(),
-                overrides.rulesAt(nowMicros).bounds().lower(),
+                Math.max(1, overrides.rulesAt(nowMicros).bounds().lower()),
                 queue.pauseMicros(rules.config()),
                 running < target || lastReason == DecisionReason.WAITS_FOR_UPSCALE_DELAY);
     }

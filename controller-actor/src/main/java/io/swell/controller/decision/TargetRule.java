@@ -4,7 +4,6 @@ import io.swell.controller.autoscaling.adaptive.ActorSizing;
 import io.swell.controller.autoscaling.adaptive.Bound;
 import io.swell.controller.decision.Evaluation.Memory;
 import io.swell.controller.load.account.ChainLoad.Callee;
-import io.swell.controller.load.bottleneck.Limit;
 import io.swell.controller.load.slots.ActorCounts;
 import io.swell.controller.load.slots.IdleTerms;
 import io.swell.controller.load.slots.Silence;
@@ -121,16 +120,16 @@ enum TargetRule {
 
     /** With {@code stop-at-bottleneck}, there are no more replicas than have raised the throughput, or than a test of that needs. */
     BOTTLENECK(Sequel.IGNORED, (soFar, its) -> {
-        Limit limit = its.bottleneck().limit();
-        if (limit == null
-                || !its.stopsAtBottleneck(soFar.decision().atMicros())
+        int limit = its.bottleneck().limit();
+        if (!its.stopsAtBottleneck(soFar.decision().atMicros())
                 || soFar.decision().reason() == DecisionReason.FALLBACK) {
             return null;
         }
-        return switch (limit.phase()) {
-            case FEWER -> ceiling(limit.replicas(), DecisionReason.TRIES_FEWER, its);
-            case HOLD -> ceiling(limit.replicas(), DecisionReason.AT_BOTTLENECK, its);
-            case MORE -> ceiling(limit.replicas(), DecisionReason.TRIES_MORE, its);
+        return switch (its.bottleneck().phase()) {
+            case OPEN -> null;
+            case FEWER -> ceiling(limit, DecisionReason.TRIES_FEWER, its);
+            case HOLD -> ceiling(limit, DecisionReason.AT_BOTTLENECK, its);
+            case MORE -> ceiling(limit, DecisionReason.TRIES_MORE, its);
         };
     }),
 

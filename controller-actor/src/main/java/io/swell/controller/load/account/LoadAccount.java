@@ -19,6 +19,7 @@ import io.swell.controller.load.slots.Slowdown;
 import io.swell.controller.load.slots.Step;
 import io.swell.controller.load.throughput.KeptTotals;
 import io.swell.controller.load.throughput.Totals;
+import io.swell.controller.load.throughput.Trial;
 import io.swell.shared.load.HoldUp;
 import io.swell.shared.protocol.ControllerCommand.ServerUse;
 import io.swell.shared.protocol.hosts.ActorUse;
@@ -210,7 +211,7 @@ public final class LoadAccount {
             if (chain.isHeldUp() || (chain.isHindered() && step.window().answers() == 0)) {
                 learner.interrupt();
             } else {
-                learner.watch(step.withWork(chain.own(1)), slowdown(), bottleneck.limit() == null);
+                learner.watch(step.withWork(chain.own(1)), slowdown(), bottleneck.limit() == Trial.NONE);
             }
             chooseCapacity();
         }
@@ -227,7 +228,7 @@ public final class LoadAccount {
         } else {
             boolean mayExperiment = !capacity.isOnTrial() && !areSlotsGrowing();
             int slots = windows == null ? capacity.present() : windows.reach();
-            bottleneck.watch(own, terms != null && mayExperiment ? terms.withSlots(slots) : null);
+            bottleneck.watch(own, slots, mayExperiment ? terms : null);
         }
     }
 
@@ -320,9 +321,7 @@ public final class LoadAccount {
         } else if (cold.share() > 0) {
             return Slowdown.WARMING;
         }
-        return inReplicas == Slowdown.NONE && bottleneck.finding().isPresent()
-                ? Slowdown.SLOWER_DEPENDENCY
-                : inReplicas;
+        return inReplicas;
     }
 
     /** The part of an integral of the ongoing requests that is demand. */

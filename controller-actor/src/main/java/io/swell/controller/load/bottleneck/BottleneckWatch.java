@@ -2,6 +2,7 @@ package io.swell.controller.load.bottleneck;
 
 import io.swell.controller.load.slots.UsualTime;
 import io.swell.controller.load.throughput.Totals;
+import io.swell.controller.load.throughput.Trial;
 import io.swell.controller.load.throughput.Window;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -9,8 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Detects when more concurrency no longer raises one deployment's throughput. It always looks for {@link Evidence}. With
- * {@code stop-at-bottleneck} it also runs an {@link Experiment}, on evidence or on {@link Suspicion}. Until one confirms a finding,
- * {@link Doubt} tests it. One thread only.
+ * {@code stop-at-bottleneck} it also runs an {@link Experiment}, on evidence or on {@link Suspicion}.
+ *
+ * <p>Heavier requests look like evidence too. So without an experiment, a finding limits nothing until more replicas have failed to raise the
+ * throughput. Even then, requests may have got heavier just as those came, so after each pause nodes are bought for a third more. One thread
+ * only.
  */
 public final class BottleneckWatch {
 
@@ -19,81 +23,109 @@ public final class BottleneckWatch {
     /** Shorter, so that an experiment notices a fall soon. */
     private static final long EXPERIMENT_WINDOW_MICROS = 1_500_000;
 
+    /** A smaller rise of concurrency would let noise refute a real bottleneck. */
+    private static final double LEAST_RISE = 1.2;
+
     /**
      * What an experiment may do.
      *
-     * @param slots of a replica
-     * @param leastReplicas that the deployment must keep
+     * @param leastReplicas that the deployment must keep; at least 1
      * @param pauseMicros least time between two changes
      * @param isGrowing whether more replicas are on their way
      */
-    public record Terms(int slots, int leastReplicas, long pauseMicros, boolean isGrowing) {
-
-        public Terms withSlots(int present) {
-            return new Terms(present, leastReplicas, pauseMicros, isGrowing);
-        }
-    }
+    public record Terms(int leastReplicas, long pauseMicros, boolean isGrowing) {}
 
     private final Windows windows = new Windows();
     private final Suspicion suspicion = new Suspicion();
 
     private @Nullable Finding finding;
     private @Nullable Experiment experiment;
-    /** Null unless there is a finding that no experiment has confirmed. */
-    private @Nullable Doubt doubt;
+
+    /** Tests a finding with more replicas: after 1, 5, 21 and 85 minutes, so that few nodes are bought before an operator has seen the alert. */
+    private final Trial doubt = new Trial(60, Double.POSITIVE_INFINITY);
+
+    /** The fewest replicas since the finding. */
+    private int fewestReplicas;
 
     private long windowMicros;
 
     /**
      * Takes in the totals before a decision.
      *
+     * @param slots of a replica
      * @param terms null if no experiment may run
      */
-    public void watch(Totals now, @Nullable Terms terms) {
+    public void watch(Totals now, int slots, @Nullable Terms terms) {
         if (terms == null) {
             experiment = null;
         } else {
-            suspicion.watch(now);
+            suspicion.watch(now, terms.isGrowing());
         }
         int closed = windows.add(now, experiment == null ? WINDOW_MICROS : EXPERIMENT_WINDOW_MICROS);
         if (closed == 0) {
             return;
         }
         windowMicros = now.atMicros();
-        if (experiment != null && terms != null) {
-            // The earlier of two windows is from before a change of replicas.
-            experiment.watch(windows.newest(closed), now.replicas(), terms.pauseMicros() / 1e6);
+        // The earlier of two windows is from before a change of replicas.
+        Window latest = Window.sum(windows.newest(closed));
+        if (experiment != null) {
+            experiment.watch(latest, now.replicas());
             follow(experiment);
-            updateDoubt(now);
             return;
         }
         finding = finding == null ? Evidence.in(windows).orElse(null) : checked(finding);
-        updateDoubt(now);
+        test(latest, now.replicas());
         if (terms != null) {
-            for (int age = closed - 1; age >= 0; age--) {
-                suspicion.watch(windows.get(age), terms.isGrowing());
-            }
-            considerExperiment(terms);
+            considerExperiment(latest, slots, terms);
         }
     }
 
-    private void updateDoubt(Totals now) {
-        if (finding == null || (experiment != null && experiment.proof() != null)) {
-            doubt = null;
-        } else if (doubt == null) {
-            doubt = new Doubt(finding.more(), now, Evidence.replicasFailedToHelp(windows, finding));
-        } else {
-            doubt.watch(now, windows.lasting(UsualTime.RECENT_SECONDS));
+    /** The first try is that of the policy, which adds replicas by itself. */
+    private void test(Window latest, int replicas) {
+        doubt.add(latest, true);
+        if (finding == null) {
+            doubt.lift();
+        } else if (doubt.phase() == Trial.Phase.OPEN) {
+            doubt.tryMore(Trial.NONE, finding.more(), 0);
+            fewestReplicas = replicas;
+            if (haveReplicasFailed(finding)) {
+                doubt.hold(0);
+            }
+        } else if (doubt.phase() == Trial.Phase.HOLD) {
+            if (doubt.isDue()) {
+                doubt.hold(replicas + (replicas + 2) / 3);
+            }
+        } else if (replicas <= fewestReplicas) {
+            fewestReplicas = replicas;
+            doubt.measureAfter(0);
+        } else if (doubt.measured().seconds() >= UsualTime.RECENT_SECONDS && hasRisen(windows.recent())) {
+            doubt.hold(0);
         }
+    }
+
+    /** Whether replicas were added while the deployment was at its limit already, and the calls that they let in brought no throughput. */
+    private boolean haveReplicasFailed(Finding found) {
+        Window before = windows.beforeGrowth((1 + Evidence.REACH) * found.more().seconds())
+                .filter(window -> window.isSaturated()
+                        || window.work() > Finding.LEAST_RISE * found.fewer().work())
+                .filter(window ->
+                        window.atOnce() * Finding.LEAST_RISE <= found.more().atOnce())
+                .reduce(Window.EMPTY, Window::plus);
+        return before.answers() >= Evidence.LEAST_ANSWERS && new Finding(before, found.more()).isLikely();
+    }
+
+    private boolean hasRisen(Window present) {
+        return present.answers() > 0
+                && present.atOnce() >= LEAST_RISE * doubt.before().atOnce();
     }
 
     /** The finding with the present numbers; null if it is no longer true. */
     private @Nullable Finding checked(Finding earlier) {
-        Window present = windows.lasting(UsualTime.RECENT_SECONDS);
+        Window present = windows.recent();
         if (present.answers() == 0) {
             return present.atOnce() > earlier.fewer().atOnce() ? earlier : null;
         }
-        if (doubt != null && doubt.isRefutedBy(present)) {
+        if (hasRisen(present) && present.gainedOver(doubt.before())) {
             windows.clear(); // they would give the same evidence again
             return null;
         }
@@ -106,28 +138,30 @@ public final class BottleneckWatch {
         return isStillFull ? earlier : null;
     }
 
-    private void considerExperiment(Terms terms) {
-        int count = windows.countFor(UsualTime.RECENT_SECONDS, Experiment.STEP_ANSWERS);
-        if (count == 0) {
-            return;
-        }
-        Window present = windows.newest(count);
-        boolean isWorthIt = finding != null || suspicion.arises(present);
-        if (isWorthIt && Experiment.firstCut(present, terms.slots()) >= Math.max(1, terms.leastReplicas())) {
+    private void considerExperiment(Window latest, int slots, Terms terms) {
+        Window present = Window.sum(windows.newest(UsualTime.RECENT_SECONDS, Experiment.STEP_ANSWERS));
+        boolean isWorthIt = present.answers() > 0 && (finding != null || suspicion.arises(present, latest));
+        if (isWorthIt && Experiment.firstCut(present, slots) >= terms.leastReplicas()) {
             double knee = finding == null ? present.atOnce() : finding.knee();
-            experiment = new Experiment(present, knee, terms.slots(), terms.leastReplicas());
+            experiment = new Experiment(present, knee, slots, terms);
         }
     }
 
     private void follow(Experiment running) {
-        if (running.isOver()) {
+        if (running.trial.phase() == Trial.Phase.OPEN) {
             suspicion.refute(running.reference(), running.proof() != null);
             windows.clear();
-            finding = null;
+            forget();
             experiment = null;
         } else if (running.proof() != null) {
             finding = running.proof();
+            doubt.hold(0);
         }
+    }
+
+    private void forget() {
+        finding = null;
+        doubt.lift();
     }
 
     /** The totals lack the load of a process that does not report. */
@@ -139,8 +173,7 @@ public final class BottleneckWatch {
     public void standBack() {
         windows.interrupt();
         windows.keepNewest();
-        finding = null;
-        doubt = null;
+        forget();
     }
 
     /** The concurrency says nothing, as when calls wait for another deployment or an actor is sick. Only {@link #recent} goes on. */
@@ -148,8 +181,7 @@ public final class BottleneckWatch {
         if (windows.add(now, WINDOW_MICROS) > 0) {
             windowMicros = now.atMicros();
             windows.keepNewest();
-            finding = null;
-            doubt = null;
+            forget();
             experiment = null;
         }
     }
@@ -161,25 +193,29 @@ public final class BottleneckWatch {
 
     /** Whether it has a bottleneck at which more replicas have failed to help. */
     public boolean isTested() {
-        return finding != null && (doubt == null || doubt.isTested());
+        return doubt.phase() == Trial.Phase.HOLD;
     }
 
-    /** The replicas that fill the bottleneck, with a margin, or that test it; empty until it is tested, or while it seems to have grown. */
+    /** The replicas that fill the bottleneck, with a margin, or that test it; empty until it is tested. */
     public OptionalInt usefulReplicas(int slots) {
-        return finding == null || !isTested() || (experiment != null && experiment.hasShifted())
+        return finding == null || !isTested()
                 ? OptionalInt.empty()
-                : OptionalInt.of(
-                        Math.max((int) Math.ceil(finding.knee() / slots) + 1, doubt == null ? 0 : doubt.admitted()));
+                : OptionalInt.of(Math.max((int) Math.ceil(finding.knee() / slots) + 1, doubt.held()));
     }
 
-    /** Null while no experiment runs. */
-    public @Nullable Limit limit() {
-        return experiment == null ? null : experiment.limit();
+    /** What its experiment does. */
+    public Trial.Phase phase() {
+        return experiment == null ? Trial.Phase.OPEN : experiment.trial.phase();
+    }
+
+    /** The most replicas that its experiment allows. */
+    public int limit() {
+        return experiment == null ? Trial.NONE : experiment.trial.limit();
     }
 
     /** The last 20 s or more; empty if no request ran in them, or they are long ago. */
     public Optional<Window> recent(long nowMicros) {
-        Window recent = windows.lasting(UsualTime.RECENT_SECONDS);
+        Window recent = windows.recent();
         boolean isOld = (nowMicros - windowMicros) / 1e6 > 3 * UsualTime.RECENT_SECONDS;
         return recent.workedSeconds() == 0 || isOld ? Optional.empty() : Optional.of(recent);
     }

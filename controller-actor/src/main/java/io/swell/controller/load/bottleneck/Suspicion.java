@@ -1,6 +1,7 @@
 package io.swell.controller.load.bottleneck;
 
 import io.swell.controller.load.throughput.Totals;
+import io.swell.controller.load.throughput.Trial;
 import io.swell.controller.load.throughput.Window;
 import org.jspecify.annotations.Nullable;
 
@@ -27,64 +28,45 @@ final class Suspicion {
     /** Such a slowdown is suspect with any load, such as callers that pause between their calls. */
     private static final double GROSS_SLOWDOWN = 10;
 
+    /** Noise can refute a true suspicion, so a queue that stays is tried again after a pause. */
+    private final Trial retries = new Trial(PINNED_SECONDS, Double.POSITIVE_INFINITY);
+
     /** The latest time at which more requests at once still brought more answers; null before the first. */
     private @Nullable Window healthy;
-
-    private double settlingSeconds;
-    private double saturatedSeconds;
-    private double quietSeconds;
-
-    /** Noise can refute a true suspicion, so a queue that stays is tried again, ever more seldom. */
-    private double retrySeconds = PINNED_SECONDS;
 
     /** The latest time in which an experiment found no bottleneck; null before the first. */
     private @Nullable Window cleared;
 
+    private double quietSeconds;
     private int steadyOngoing;
-    private long steadySinceMicros;
-    private double steadySeconds;
+    private long pinnedSinceMicros;
+    private double pinnedSeconds;
 
     /** Callers in a loop keep the ongoing requests constant. With random arrivals they vary by their square root. */
-    void watch(Totals now) {
+    void watch(Totals now, boolean isGrowing) {
         int ongoing = now.queued() + now.working();
-        if (Math.abs(ongoing - steadyOngoing) > Math.sqrt(steadyOngoing) / 2) {
-            steadyOngoing = ongoing;
-            steadySinceMicros = now.atMicros();
-        }
-        steadySeconds = (now.atMicros() - steadySinceMicros) / 1e6;
+        boolean isSteady = Math.abs(ongoing - steadyOngoing) <= Math.sqrt(steadyOngoing) / 2;
+        steadyOngoing = isSteady ? steadyOngoing : ongoing;
+        pinnedSinceMicros = (now.isSaturated() ? isGrowing : !isSteady) ? now.atMicros() : pinnedSinceMicros;
+        pinnedSeconds = (now.atMicros() - pinnedSinceMicros) / 1e6;
     }
 
-    /** Answers that fall although no fewer requests run show that requests got heavier. */
-    void watch(Window latest, boolean isGrowing) {
-        saturatedSeconds = latest.isSaturated() && !isGrowing ? saturatedSeconds + latest.seconds() : 0;
-        quietSeconds = Math.max(0, quietSeconds - latest.seconds());
-        boolean gotHeavier = healthy != null && latest.atOnce() >= healthy.atOnce() && latest.fellBelow(0.7, healthy);
-        settlingSeconds = gotHeavier ? SETTLING_SECONDS : Math.max(0, settlingSeconds - latest.seconds());
-    }
-
-    boolean arises(Window present) {
-        boolean waitsForAnswers = present.isSaturated() || steadySeconds >= 0.75 * present.seconds();
-        if (healthy == null) {
+    /** @param latest the part of the present that is new */
+    boolean arises(Window present, Window latest) {
+        retries.add(latest, false);
+        healthy = healthy == null ? present : healthy;
+        boolean gotHeavier = latest.atOnce() >= healthy.atOnce() && latest.fellBelow(0.7, healthy);
+        quietSeconds = Math.max(gotHeavier ? SETTLING_SECONDS : 0, quietSeconds - latest.seconds());
+        boolean isPinned = pinnedSeconds >= 0.75 * present.seconds();
+        boolean standsStill = isPinned
+                && pinnedSeconds >= PINNED_SECONDS
+                && (isUntested(present) || (present.isSaturated() && retries.isDue()));
+        boolean isSlower =
+                new Finding(healthy, present).isCertain(isPinned || present.isSaturated() ? 1 : GROSS_SLOWDOWN);
+        if (quietSeconds > 0 || present.work() <= healthy.work() || present.atOnce() < healthy.atOnce()) {
             healthy = present;
         }
-        Finding finding = new Finding(healthy, present);
-
-        if (quietSeconds > 0) {
-            healthy = present;
-            return false;
-        }
-        double pinnedSeconds = present.hasQueue() ? saturatedSeconds : steadySeconds;
-        if (saturatedSeconds >= Math.max(retrySeconds, 0.75 * present.seconds())
-                || (pinnedSeconds >= Math.max(PINNED_SECONDS, 0.75 * present.seconds()) && isUntested(present))) {
-            return true;
-        }
-        if (settlingSeconds == 0 && finding.isCertain(waitsForAnswers ? 1 : GROSS_SLOWDOWN)) {
-            return true;
-        }
-        if (settlingSeconds > 0 || present.work() <= healthy.work() || present.atOnce() < healthy.atOnce()) {
-            healthy = present;
-        }
-        return false;
+        return quietSeconds == 0 && (standsStill || isSlower);
     }
 
     private boolean isUntested(Window present) {
@@ -100,8 +82,7 @@ final class Suspicion {
      */
     void refute(Window time, boolean addsReplicas) {
         quietSeconds = addsReplicas ? WARM_UP_SECONDS : 0;
-        retrySeconds = addsReplicas ? PINNED_SECONDS : 2 * retrySeconds;
-        saturatedSeconds = 0;
+        retries.hold(Trial.NONE);
         healthy = time;
         cleared = time;
     }

@@ -1,10 +1,12 @@
 package io.swell.controller.load.bottleneck;
 
+import io.swell.controller.load.slots.UsualTime;
 import io.swell.controller.load.throughput.KeptTotals;
 import io.swell.controller.load.throughput.Totals;
 import io.swell.controller.load.throughput.Window;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,43 +99,39 @@ final class Windows {
         closed.clear();
     }
 
-    int size() {
-        return closed.size();
+    /** The newest windows. */
+    List<Window> newest(int count) {
+        return closed.subList(0, Math.min(count, closed.size()));
     }
 
-    /** Whether replicas have been added since that window. */
-    boolean isBeforeGrowth(int age) {
-        return age >= sinceGrowth;
-    }
-
-    /** @param age 0 for the newest */
-    Window get(int age) {
-        return closed.get(age);
-    }
-
-    /** How many of the newest windows together have so many seconds and answers; 0 if all of them do not. */
-    int countFor(double seconds, int answers) {
+    /** The newest windows that together have so many seconds and answers; none if all of them do not. */
+    List<Window> newest(double seconds, int answers) {
         Window sum = Window.EMPTY;
         for (int age = 0; age < closed.size(); age++) {
             sum = sum.plus(closed.get(age));
             if (sum.has(seconds, answers)) {
-                return age + 1;
+                return newest(age + 1);
             }
         }
-        return 0;
+        return List.of();
     }
 
-    /** The sum of the newest windows. */
-    Window newest(int count) {
-        return closed.stream().limit(count).reduce(Window.EMPTY, Window::plus);
-    }
-
-    /** The newest windows that last so long together, or all of them. */
-    Window lasting(double seconds) {
-        Window sum = Window.EMPTY;
-        for (int age = 0; age < closed.size() && sum.seconds() < seconds; age++) {
-            sum = sum.plus(closed.get(age));
+    /** The windows from an age on that last so long together, or all of them. The newest has the age 0. */
+    List<Window> lasting(int age, double seconds) {
+        int end = age;
+        for (double sum = 0; end < closed.size() && sum < seconds; end++) {
+            sum += closed.get(end).seconds();
         }
-        return sum;
+        return closed.subList(age, end);
+    }
+
+    /** The last 20 s or more. */
+    Window recent() {
+        return Window.sum(lasting(0, UsualTime.RECENT_SECONDS));
+    }
+
+    /** The windows of so long a time that are from before the latest replicas were added. */
+    Stream<Window> beforeGrowth(double seconds) {
+        return lasting(0, seconds).stream().skip(sinceGrowth);
     }
 }

@@ -3,6 +3,7 @@ package io.swell.controller.load.bottleneck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.swell.controller.load.throughput.Totals;
+import io.swell.controller.load.throughput.Trial;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -43,9 +44,9 @@ class BottleneckWatchTest {
                     100 - working,
                     working,
                     warmFrom.size());
-            watch.watch(totals, new BottleneckWatch.Terms(5, 1, 0, false));
-            Limit limit = watch.limit();
-            int target = second < 10 ? 2 : Math.min(20, limit == null ? 20 : limit.replicas());
+            watch.watch(totals, 5, new BottleneckWatch.Terms(1, 0, false));
+
+            int target = second < 10 ? 2 : Math.min(20, watch.limit());
             while (warmFrom.size() < target) {
                 warmFrom.add(second + warmUpSeconds);
             }
@@ -61,7 +62,7 @@ class BottleneckWatchTest {
         run(10 * seconds);
 
         assertThat(warmFrom).hasSize(20);
-        assertThat(watch.limit()).isNull();
+        assertThat(watch.limit()).isEqualTo(Trial.NONE);
         assertThat(watch.finding()).isEmpty();
     }
 
