@@ -1,22 +1,23 @@
 package io.swell.controller.load.slots;
 
-import io.swell.controller.load.slots.SlotTrial.Verdict;
+import io.swell.controller.load.slots.SlotChange.Verdict;
+import io.swell.controller.load.throughput.FailureAlarm;
+import io.swell.controller.load.throughput.Trial;
 import io.swell.controller.load.throughput.Window;
 import java.nio.ByteBuffer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the slots of a deployment's replicas for {@code max-ongoing-requests = auto}. They begin at 5, and follow five principles:
  *
  * <ol>
  *   <li><b>Only answers add slots.</b> A replica gets twice the concurrency that its load has needed: throughput × usual time. Slots that
- *       are full all the same get a {@link SlotTrial}. While calls are overdue, a replica takes 5.
+ *       are full all the same get a {@link Trial}. While calls are overdue, a replica takes 5.
  *   <li><b>Failures count.</b> If more calls fail than usual, or none ends, the concurrency that last worked becomes a ceiling. Calls that
  *       fail there too do not fail because of the slots.
- *   <li><b>Calls wait in Swell's queue</b>, where the policy sees them. If hosts, a trial or the removal of replicas ({@link RemovalTrial})
+ *   <li><b>Calls wait in Swell's queue</b>, where the policy sees them. If hosts, a trial or {@link ReplicaRemovals}
  *       show that they wait for each other, the concurrency that gives the full throughput becomes a ceiling.
  *   <li><b>Nothing is cut while nothing is short.</b> Slow calls beside free slots or a short queue take no slot away.
- *   <li><b>A limit ends with its cause.</b> Those of the CPU and the heap follow their measurements, and a {@link Ceiling} fades.
+ *   <li><b>A limit ends with its cause.</b> Those of the CPU and the heap follow their measurements, and a ceiling fades.
  * </ol>
  */
 final class MeasuredSlots {
@@ -33,15 +34,26 @@ final class MeasuredSlots {
 
     private static final double SLOW = MARGIN * MARGIN;
     private static final double WORKED_HALF_LIFE_SECONDS = 600;
+    private static final double FIRST_PAUSE_SECONDS = 15;
+
+    /** Finding a ceiling of contention again delays calls, so it takes at least so long to rise by itself. */
+    private static final double CONTENTION_FADE_SECONDS = 600;
 
     private final int bound;
     private final UsualTime usual;
-    private final FailureAlarm alarm = new FailureAlarm();
-    private final RemovalTrial removals = new RemovalTrial();
-    private final Ceiling byFailures = new Ceiling(0);
+    private final FailureAlarm alarm = new FailureAlarm(0.005);
+    private final ReplicaRemovals removals = new ReplicaRemovals();
 
-    /** Finding it again delays calls, so it fades slowly. */
-    private final Ceiling byContention = new Ceiling(600);
+    /** Holds the ceiling, and tries other slots. */
+    private final Trial trial = new Trial(FIRST_PAUSE_SECONDS, 3_600);
+
+    private SlotLimit ceilingCause = SlotLimit.CONTENTION;
+
+    /** For which the ceiling has held nothing back, since it last changed. */
+    private double calmSeconds;
+
+    /** The replicas before the latest try. */
+    private int replicasBefore;
 
     private int byCpu = Integer.MAX_VALUE;
     private boolean hasOnlyCeilings;
@@ -56,13 +68,6 @@ final class MeasuredSlots {
 
     private double recentRate;
     private double silentSeconds;
-    private @Nullable SlotTrial trial;
-
-    /** Since the slots were last judged. */
-    private Window window = Window.EMPTY;
-
-    /** Until the calls of the time before a change have ended. */
-    private double settlingSeconds;
 
     MeasuredSlots(int bound, UsualTime usual) {
         this.usual = usual;
@@ -70,7 +75,7 @@ final class MeasuredSlots {
     }
 
     int present() {
-        return trial == null ? proven() : Math.min(trial.slots(), room());
+        return trial.isTrying() ? Math.min(trial.limit(), room()) : proven();
     }
 
     /** The slots outside of trials. */
@@ -85,40 +90,40 @@ final class MeasuredSlots {
 
     /** The most slots that a replica can get, by what is known. A single bad minute is no lasting limit. */
     int reach() {
-        return Math.min(room(), byFailures.isConfirmed() ? ceiling() : byContention.slots());
+        return Math.min(room(), trial.pause() > FIRST_PAUSE_SECONDS ? trial.held() : byContention());
     }
 
     private int room() {
         return Math.min(bound, Math.min(byCpu, byHeap));
     }
 
-    private int ceiling() {
-        return Math.min(byFailures.slots(), byContention.slots());
+    private int byContention() {
+        return ceilingCause == SlotLimit.CONTENTION ? trial.held() : Trial.NONE;
     }
 
     SlotLimit limit() {
-        if (ceiling() < room()) {
-            return ceiling() == byContention.slots() ? SlotLimit.CONTENTION : SlotLimit.FAILURES;
+        if (trial.held() < room()) {
+            return ceilingCause;
         }
         return room() == bound ? SlotLimit.BOUND : room() == byCpu ? SlotLimit.CPU : SlotLimit.HEAP;
     }
 
     boolean isContended() {
-        return byContention.slots() < room();
+        return byContention() < room();
     }
 
     /** The slots at the {@link #limit}. */
     int most() {
-        return Math.min(room(), ceiling());
+        return Math.min(room(), trial.held());
     }
 
     /** Whether a connection pool has set the present ceiling. Hosts then see no more waits for it. */
     boolean areFittedToPool() {
-        return byPool == byContention.slots();
+        return byPool == byContention();
     }
 
     boolean isOnTrial() {
-        return trial != null;
+        return trial.isTrying();
     }
 
     /** No answer for three times the usual time of a call, and at least 1.5 s, since quick calls may just pause. */
@@ -141,14 +146,11 @@ final class MeasuredSlots {
     void fitPool(int running) {
         int enough = (int) Math.max(running, Math.round(worked / MARGIN));
         // Hosts see too few calls run just after a rise, so a test of the ceiling may only raise it.
-        boolean isNew = present() > byContention.slots()
-                ? running > byContention.slots()
-                : Math.max(FIRST, enough) < byContention.slots() / 1.1;
+        boolean isNew =
+                present() > byContention() ? running > byContention() : Math.max(FIRST, enough) < byContention() / 1.1;
         if (isNew && !areCallsOverdue()) {
-            byContention.set(enough);
-            byPool = byContention.slots();
-            trial = null;
-            settle(usual.unhinderedSeconds());
+            setCeiling(enough, SlotLimit.CONTENTION);
+            byPool = trial.held();
         }
     }
 
@@ -164,33 +166,51 @@ final class MeasuredSlots {
         double concurrency = latest.atOnce() / replicas;
         // Handles count calls that time out after a long queue as failures too. Fewer slots would make more of those.
         boolean hasLongQueue = latest.hasLongQueue();
-        boolean mayHang = latest.failures() > 0 ? !hasLongQueue || trial != null : concurrency >= FIRST / MARGIN;
+        boolean mayHang = latest.failures() > 0 ? !hasLongQueue || trial.isTrying() : concurrency >= FIRST / MARGIN;
         if (followSilence(latest, mayHang)) {
             return;
         }
         removals.observe(latest, replicas)
-                .ifPresent(enough -> byContention.set(Math.min(enough, byContention.slots())));
-        if (latest.answers() > 0) {
-            boolean isCalm = !latest.isSaturated();
-            byFailures.age(latest.seconds(), isCalm, bound);
-            // Only calls that come near it at their usual speed speak against it.
-            boolean isNear = concurrency > byContention.slots() / 2.0;
-            byContention.age(latest.seconds(), isCalm && isNear && !isSlower(latest, MARGIN), bound);
+                .ifPresent(enough -> setCeiling(Math.min(enough, byContention()), SlotLimit.CONTENTION));
+        fadeCeiling(latest, concurrency);
+        if (!trial.isTrying() && latest.isSaturated() && !trial.measured().isSaturated()) {
+            trial.measureAfter(0);
         }
-        boolean isSettled = settlingSeconds <= 0 && concurrency <= MARGIN * present();
-        settlingSeconds -= latest.seconds();
+        boolean isSettled = trial.add(latest, concurrency <= MARGIN * present());
         boolean failsInQueue = hasLongQueue || (latest.isSaturated() && !isSlower(latest, MARGIN));
-        if ((isSettled || present() > lastWorked()) && !failsInQueue && alarm.rings(latest)) {
+        Window window = trial.measured();
+        // Full slots cannot wait for many long calls to end.
+        boolean isUrgent = window.seconds() >= 5 && (window.isSaturated() || trial.isTrying());
+        if ((isSettled || present() > lastWorked())
+                && !failsInQueue
+                && alarm.rings(latest, (double) latest.ended(), 3)) {
             onFailures(latest);
-        } else if (isSettled) {
-            window = trial == null && latest.isSaturated() && !window.isSaturated() ? latest : window.plus(latest);
-            // Full slots cannot wait for many long calls to end.
-            boolean isUrgent = window.seconds() >= 5 && (window.isSaturated() || trial != null);
-            if (window.hasTurnedOver(isUrgent ? FIRST : UsualTime.ENOUGH_ANSWERS)) {
-                judge(replicas, drainSeconds, mayTry);
-                window = Window.EMPTY;
+        } else if (isSettled && window.hasTurnedOver(isUrgent ? FIRST : UsualTime.ENOUGH_ANSWERS)) {
+            trial.measureAfter(0);
+            judge(window, replicas, drainSeconds, mayTry);
+        }
+    }
+
+    /** Raises it by a quarter after each calm pause. Against contention, only calls count that come near it at their usual speed. */
+    private void fadeCeiling(Window latest, double concurrency) {
+        boolean isOfFailures = ceilingCause == SlotLimit.FAILURES;
+        boolean isRefuted = isOfFailures || (concurrency > trial.held() / 2.0 && !isSlower(latest, MARGIN));
+        calmSeconds += latest.answers() > 0 && !latest.isSaturated() && isRefuted ? latest.seconds() : 0;
+        if (trial.phase() == Trial.Phase.HOLD
+                && calmSeconds >= Math.max(trial.pause(), isOfFailures ? 0 : CONTENTION_FADE_SECONDS)) {
+            calmSeconds = 0;
+            trial.move((int) Math.round(MARGIN * trial.held()));
+            if (trial.held() >= bound) {
+                trial.lift();
             }
         }
+    }
+
+    private void setCeiling(int slots, SlotLimit cause) {
+        ceilingCause = cause;
+        calmSeconds = 0;
+        trial.hold(Math.max(FIRST, slots));
+        trial.measureAfter(settlingSeconds(usual.unhinderedSeconds()));
     }
 
     private boolean isSlower(Window calls, double timesTheUsual) {
@@ -202,7 +222,7 @@ final class MeasuredSlots {
         boolean wereOverdue = areCallsOverdue();
         silentSeconds = latest.answers() == 0 && (wereOverdue || mayHang) ? silentSeconds + latest.seconds() : 0;
         if (wereOverdue) {
-            settle(usual.unhinderedSeconds());
+            trial.measureAfter(settlingSeconds(usual.unhinderedSeconds()));
         } else if (areCallsOverdue()) {
             retreat();
         }
@@ -212,45 +232,46 @@ final class MeasuredSlots {
     private void onFailures(Window latest) {
         if (present() > lastWorked()) {
             retreat();
-            byFailures.postponeTest(); // one slot beyond a quota can fail a whole queue in an instant
         } else if (latest.answers() > latest.failures()) {
-            alarm.accept();
-            byFailures.remove();
+            alarm.accept((double) alarm.run().failures(), (double) alarm.run().ended());
+            if (ceilingCause == SlotLimit.FAILURES) {
+                trial.lift();
+            }
         }
     }
 
     private int lastWorked() {
-        return trial != null && trial.isRaise() ? Math.min(earned, most()) : (int) Math.max(FIRST, Math.ceil(worked));
+        return trial.phase() == Trial.Phase.MORE ? Math.min(earned, most()) : (int) Math.max(FIRST, Math.ceil(worked));
     }
 
     private void retreat() {
-        byFailures.set(Math.min(lastWorked(), ceiling()));
-        trial = null;
-        settle(usual.unhinderedSeconds());
+        setCeiling(
+                Math.min(lastWorked(), trial.held()),
+                lastWorked() < byContention() ? SlotLimit.FAILURES : SlotLimit.CONTENTION);
     }
 
     /** The slots stay as they are, and calls that run now do not count for the next verdict. */
     void interrupt() {
         silentSeconds = 0;
-        settle(usual.unhinderedSeconds());
+        trial.measureAfter(settlingSeconds(usual.unhinderedSeconds()));
     }
 
-    private void settle(double callSeconds) {
-        window = Window.EMPTY;
-        settlingSeconds = Double.isFinite(callSeconds) ? Math.max(0.5, callSeconds) : 0.5;
+    /** Until the calls of the time before a change have ended. */
+    private static double settlingSeconds(double callSeconds) {
+        return Double.isFinite(callSeconds) ? Math.max(0.5, callSeconds) : 0.5;
     }
 
-    private void judge(int replicas, double drainSeconds, boolean mayTry) {
+    private void judge(Window window, int replicas, double drainSeconds, boolean mayTry) {
         double concurrency = window.atOnce() / replicas;
         double slowdown = usual.slowdownOf(window);
         double served = concurrency / Math.max(1, slowdown);
         // A full pool keeps up its throughput, unlike a dependency that has become slower.
         boolean hasThroughputFallen = window.rate() < recentRate / MARGIN
-                || (byContention.exists() && served * replicas < byContention.slots() / HEADROOM);
+                || (byContention() != Trial.NONE && served * replicas < byContention() / HEADROOM);
         recentRate -= Math.expm1(-window.seconds() / UsualTime.RECENT_SECONDS) * (window.rate() - recentRate);
         worked = Math.max(served, worked * Math.pow(0.5, window.seconds() / WORKED_HALF_LIFE_SECONDS));
-        boolean mayCut = trial == null || !trial.isRaise();
-        if (trial != null && !conclude(trial, replicas, mayTry)) {
+        boolean mayCut = trial.phase() != Trial.Phase.MORE;
+        if (trial.isTrying() && !conclude(window, replicas, mayTry)) {
             return;
         }
         if (!window.isSaturated()) {
@@ -262,8 +283,7 @@ final class MeasuredSlots {
         }
         boolean isSlow = slowdown > MARGIN * Math.exp(1 / Math.sqrt((double) window.answers()));
         if (drainSeconds > 5 && (mayTry || !isSlow)) {
-            Slowdown ifSlow = mayCut && !hasThroughputFallen ? Slowdown.FULL_IN_JVM : Slowdown.SLOWER_DEPENDENCY;
-            chooseTrial(replicas, slowdown, isSlow ? ifSlow : Slowdown.NONE, drainSeconds);
+            chooseTry(window, replicas, isSlow, mayCut && !hasThroughputFallen, drainSeconds);
         }
     }
 
@@ -271,48 +291,45 @@ final class MeasuredSlots {
      * The slots are full, and the queue does not go away by itself. A trial has up to four times the slots, or twice as
      * many if calls are slow or a ceiling is known. Where contention is suspected, it has down to half of them.
      */
-    private void chooseTrial(int replicas, double slowdown, Slowdown suspected, double drainSeconds) {
+    private void chooseTry(Window window, int replicas, boolean isSlow, boolean mayBeContended, double drainSeconds) {
         double concurrency = window.atOnce() / replicas;
-        boolean hasCeiling = ceiling() != Ceiling.NONE;
-        boolean isSlow = suspected != Slowdown.NONE;
+        boolean hasCeiling = trial.held() != Trial.NONE;
         boolean isFailing = isSlow && window.failures() > window.answers() / 10;
-        boolean isTestDue = drainSeconds > 30 && !isFailing && byFailures.mayBeTested() && byContention.mayBeTested();
-        int fewer = (int) Math.max(FIRST, Math.ceil(concurrency * Math.max(1.1 / slowdown, 0.5)));
+        // One slot beyond a quota can fail a whole queue in an instant.
+        boolean isTestDue =
+                drainSeconds > 30 && !isFailing && trial.hasPaused(ceilingCause == SlotLimit.FAILURES ? 4 : 1);
+        int fewer = (int) Math.max(FIRST, Math.ceil(concurrency * Math.max(1.1 / usual.slowdownOf(window), 0.5)));
         int more = (int)
                 Math.min(isTestDue ? room() : most(), present() * (isSlow || hasCeiling ? HEADROOM : 2 * HEADROOM));
-        if (!suspected.slotsHelp() && window.hasQueue() && fewer < concurrency / 1.15) {
-            begin(fewer, replicas);
+        replicasBefore = replicas;
+        if (mayBeContended && isSlow && window.hasQueue() && fewer < concurrency / 1.15) {
+            trial.tryFewer(fewer, window, settlingSeconds(window.work()));
         } else if (more > present()) {
-            begin(more, replicas);
+            trial.tryMore(more, window, settlingSeconds(window.work()));
         }
     }
 
-    private void begin(int slots, int replicas) {
-        trial = new SlotTrial(window, replicas, slots);
-        settle(window.work());
-    }
-
-    /** Returns whether the window also describes the slots that follow. */
-    private boolean conclude(SlotTrial ended, int replicas, boolean mayTry) {
-        Verdict verdict = mayTry ? ended.verdict(window, replicas) : Verdict.UNCLEAR;
-        trial = null;
+    /** Ends a try, and returns whether its window also describes the slots that follow. */
+    private boolean conclude(Window window, int replicas, boolean mayTry) {
+        int tried = trial.limit();
+        boolean isRaise = trial.phase() == Trial.Phase.MORE;
+        SlotChange change = new SlotChange(isRaise, trial.before(), replicasBefore, window, replicas);
+        Verdict verdict = mayTry ? change.verdict() : Verdict.UNCLEAR;
+        trial.takeBack();
         if (verdict == Verdict.CONTENDED) {
-            byContention.set((int) Math.round(ended.enough(window, replicas, usual.unhinderedSeconds())));
-            earned = Math.max(earned, Math.min(ended.slots(), byContention.slots()));
+            setCeiling((int) Math.round(change.enough(usual.unhinderedSeconds())), SlotLimit.CONTENTION);
+            earned = Math.max(earned, Math.min(tried, trial.held()));
         } else if (verdict == Verdict.INDEPENDENT) {
-            usual.restartAt(ended.quickerSeconds(window));
-            if (ended.slots() > ceiling()) {
-                byFailures.remove();
-                byContention.remove();
+            usual.restartAt(change.quickerSeconds());
+            if (tried > trial.held()) {
+                trial.lift();
             }
         }
-        if (ended.isRaise() && ended.slots() <= ceiling() && !isSlower(window, SLOW)) {
-            earned = Math.max(earned, ended.slots());
+        if (isRaise && tried <= trial.held() && !isSlower(window, SLOW)) {
+            earned = Math.max(earned, tried);
         }
-        if (present() != ended.slots()) {
-            settle(window.work());
-        }
-        return verdict != Verdict.CONTENDED && (present() == ended.slots() || !window.isSaturated());
+        trial.measureAfter(present() == tried ? 0 : settlingSeconds(window.work()));
+        return verdict != Verdict.CONTENDED && (present() == tried || !window.isSaturated());
     }
 
     /** Continues from the slots that the replicas have already. */
@@ -323,7 +340,7 @@ final class MeasuredSlots {
 
     /** The last byte names the cause of the ceiling. Stored bytes may have 1 for the heap, whose limit is measured anew. */
     void save(ByteBuffer out) {
-        out.putInt(Math.min(earned, most())).putInt(ceiling()).putFloat((float) usual.unhinderedSeconds());
+        out.putInt(Math.min(earned, most())).putInt(trial.held()).putFloat((float) usual.unhinderedSeconds());
         out.put((byte) (limit() == SlotLimit.FAILURES ? 2 : 0));
     }
 
@@ -332,8 +349,8 @@ final class MeasuredSlots {
         int ceiling = in.getInt();
         usual.restartAt(in.getFloat());
         byte cause = in.get();
-        if (ceiling != Ceiling.NONE && cause != 1) {
-            (cause == 0 ? byContention : byFailures).set(ceiling);
+        if (ceiling != Trial.NONE && cause != 1) {
+            setCeiling(ceiling, cause == 0 ? SlotLimit.CONTENTION : SlotLimit.FAILURES);
         }
     }
 }

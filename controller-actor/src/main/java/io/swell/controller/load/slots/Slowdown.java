@@ -22,12 +22,8 @@ public enum Slowdown {
 
     /** They pile up at a constant throughput. One node is tried. */
     UNEXPLAINED,
-    SLOWER_DEPENDENCY,
-    NONE;
 
-    public boolean slotsHelp() {
-        return this == WARMING || this == SLOWER_DEPENDENCY || this == NONE;
-    }
+    NONE;
 
     /** Whether the time of calls changes for a reason that a trial of other slots would mistake for its own effect. */
     boolean misleadsTrials() {

@@ -4,10 +4,10 @@ import io.swell.controller.load.throughput.Window;
 import java.util.OptionalInt;
 
 /**
- * Takes each removal of replicas as a trial. Calls that wait for a lock from the first one on look like long calls, and a limited number of
+ * Looks for contention whenever replicas go. Calls that wait for a lock from the first one on look like long calls, and a limited number of
  * callers never fills the slots. But then calls take longer in step with the replicas that go, and the throughput falls.
  */
-final class RemovalTrial {
+final class ReplicaRemovals {
 
     private static final double PERIOD_SECONDS = 10;
     private static final int PERIOD_ANSWERS = 100;
@@ -30,7 +30,7 @@ final class RemovalTrial {
         replicasBefore = replicasNow > replicas ? replicasNow : replicasBefore;
         replicas = replicasNow;
         period = earlierCalls > 0 ? period : period.plus(latest);
-        earlierCalls -= (double) (latest.answers() + latest.failures());
+        earlierCalls -= (double) latest.ended();
         if (period.seconds() < PERIOD_SECONDS || !period.hasTurnedOver(PERIOD_ANSWERS)) {
             return OptionalInt.empty();
         }

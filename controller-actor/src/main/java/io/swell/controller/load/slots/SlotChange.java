@@ -3,14 +3,13 @@ package io.swell.controller.load.slots;
 import io.swell.controller.load.throughput.Window;
 
 /**
- * Finds out whether calls wait for each other, by changing the slots. Behind a full pool or a lock, the time of a call follows the
+ * A try of other slots, which shows whether calls wait for each other. Behind a full pool or a lock, the time of a call follows the
  * concurrency. Behind a dependency that is merely slow, it stays.
  *
  * @param before measured with the old slots, which were full
  * @param replicas that ran then
- * @param slots of each replica during the trial
  */
-record SlotTrial(Window before, int replicas, int slots) {
+record SlotChange(boolean isRaise, Window before, int replicas, Window after, int replicasAfter) {
 
     enum Verdict {
         CONTENDED,
@@ -24,15 +23,11 @@ record SlotTrial(Window before, int replicas, int slots) {
     /** Calls are contended if this part of a change of concurrency went into their time, on a logarithmic scale. */
     private static final double INTO_TIME = 0.4;
 
-    boolean isRaise() {
-        return slots > before.atOnce() / replicas;
-    }
-
-    Verdict verdict(Window after, int replicasAfter) {
-        double direction = isRaise() ? 1 : -1;
+    Verdict verdict() {
+        double direction = isRaise ? 1 : -1;
         double change = direction * Math.log(after.atOnce() / replicasAfter / (before.atOnce() / replicas));
         double intoTime = direction * Math.log(after.work() / before.work());
-        if (change < (isRaise() ? 2 : 1) * LEAST_CHANGE) {
+        if (change < (isRaise ? 2 : 1) * LEAST_CHANGE) {
             return Verdict.UNCLEAR;
         }
         if (intoTime < INTO_TIME * change) {
@@ -44,16 +39,16 @@ record SlotTrial(Window before, int replicas, int slots) {
     }
 
     /** The time of a call at the lower of the two concurrencies. */
-    double quickerSeconds(Window after) {
-        return (isRaise() ? before : after).work();
+    double quickerSeconds() {
+        return (isRaise ? before : after).work();
     }
 
     /** The concurrency of a replica that gives the full throughput (Little's law), if calls are contended. */
-    double enough(Window after, int replicasAfter, double usualSeconds) {
-        double quicker = quickerSeconds(after);
+    double enough(double usualSeconds) {
+        double quicker = quickerSeconds();
         // The usual time rests on more calls, but is too low if the dependency has become slower too.
         double seconds = quicker < 1.5 * usualSeconds ? Math.min(quicker, 1.1 * usualSeconds) : quicker;
-        if (!isRaise()) {
+        if (!isRaise) {
             return before.rate() / replicas * seconds;
         }
         double gain = after.rate() / replicasAfter / (before.rate() / replicas);
