@@ -76,6 +76,6 @@ final class ActorLimits {
 
     /** When a limit ends, unless a report comes first. */
     double endsAt(double now) {
-        return Math.min(harm.forgetsAt(), now < holdsBackUntil ? holdsBackUntil : Double.POSITIVE_INFINITY);
+        return now < holdsBackUntil ? holdsBackUntil : Double.POSITIVE_INFINITY;
     }
 }

@@ -5,6 +5,7 @@ import io.swell.controller.load.WholeReplicas;
 import io.swell.controller.load.account.LoadAccount;
 import io.swell.controller.load.throughput.KeptTotals;
 import io.swell.controller.load.throughput.Totals;
+import io.swell.controller.load.throughput.Window;
 import io.swell.shared.config.AutoscalingConfig;
 import io.swell.shared.load.Patience;
 import io.swell.shared.protocol.hosts.ActorUse;
@@ -116,8 +117,8 @@ public final class ActorSizing {
         limits.observe(account.calls().use());
         followActor(account, totals);
         running = totals.replicas();
-        limits.harm.advance(now);
-        followReports(config, totals, account);
+
+        followReports(totals, account);
         hadRoomAt = !account.calls().haveWindows() && facts.hosts().lackRoom() ? hadRoomAt : now;
         double busy = account.calls().haveWindows()
                 ? account.fullness(0).busyReplicas()
@@ -151,50 +152,47 @@ public final class ActorSizing {
         latestStart = start;
     }
 
-    private void followReports(AutoscalingConfig config, Totals totals, LoadAccount account) {
+    private void followReports(Totals totals, LoadAccount account) {
         Totals before = seen.get();
         if (seen.isEmpty() || account.isCatchingUp()) {
             seen.set(totals);
             forOverdue = 0;
         } else if (totals.hasNewsSince(before) || totals.waitedMicros() != before.waitedMicros()) {
             seen.set(totals);
-            Progress step = progress(before, totals, account);
-            rate = step.seconds() > 0 ? step.ended() / step.seconds() : rate;
+            Window step = atActors(before, totals, account);
+            int busy = Math.min(WholeReplicas.up((double) totals.working() / slots), running);
+            rate = step.seconds() > 0 ? (double) step.ended() / step.seconds() : rate;
             boolean areOfRouters = account.calls().areOfRouters(); // slots have ceilings of their own
             if (areOfRouters && !account.lacksProcess()) {
                 limits.harm.observe(
                         step,
-                        new HarmLimit.Situation(
-                                totals.queued(), running, config.maxReplicas(), limits.throughput.messageSeconds()),
-                        now);
+                        new HarmLimit.Situation(totals.queued(), busy, running, limits.throughput.messageSeconds()));
             }
             limits.throughput.observe(
-                    step, before.queued() > 0 ? reason.wanted() : 0, areOfRouters ? limits.harm.usualFailures() : 1);
+                    step,
+                    busy,
+                    before.queued() > 0 ? reason.wanted() : 0,
+                    areOfRouters ? limits.harm.usualFailures() : 1);
             forOverdue = account.lacksProcess() ? 0 : forOverdue(step, totals, account);
         } else if (totals.queued() == 0) {
             forOverdue = 0;
         }
     }
 
-    private Progress progress(Totals from, Totals to, LoadAccount account) {
-        double seconds = (to.atMicros() - from.atMicros()) / 1e6;
-        int actors = Math.max(from.replicas(), to.replicas());
-        double succeeded = (double) (to.answers() - from.answers());
-        double failed = (double) (to.failures() - from.failures())
-                * (1 - account.outcomes().timeoutShare());
-        return new Progress(
-                seconds,
-                Math.min(actors * seconds, (to.workedMicros() - from.workedMicros()) / 1e6 / slots),
-                succeeded + failed + to.working() - from.working(),
-                succeeded,
-                failed,
-                Math.min(WholeReplicas.up((double) to.working() / slots), to.replicas()));
+    /** A step as the actors see it: a message arrives when one of them gets it, and its timeout is not their failure. */
+    private Window atActors(Totals from, Totals to, LoadAccount account) {
+        Window all = Window.between(from, to, false);
+        long failures =
+                Math.round((double) all.failures() * (1 - account.outcomes().timeoutShare()));
+        long begun = all.answers() + failures + to.working() - from.working();
+        double worked = Math.min(Math.max(from.replicas(), to.replicas()) * all.seconds(), all.workedSeconds() / slots);
+        return new Window(all.seconds(), begun, all.answers(), failures, 0, worked, false);
     }
 
     /** The actors for messages that have waited too long, since those ahead of them are longer than usual. Only the latest step shows how long. */
-    private int forOverdue(Progress step, Totals totals, LoadAccount account) {
+    private int forOverdue(Window step, Totals totals, LoadAccount account) {
         int serving = account.calls().states().serving(totals.replicas());
-        double messageSeconds = step.messageSeconds();
+        double messageSeconds = step.turn();
         boolean areLonger = messageSeconds > LONGER * actor.seconds();
         double mostSeconds = (areLonger ? OVERDUE_SHARE : 1) * patience.seconds(serving);
         long overdue = account.queueAge().olderThan(mostSeconds, totals.atMicros());

@@ -1,17 +1,22 @@
 package io.swell.controller.autoscaling.adaptive;
 
+import io.swell.controller.load.throughput.FailureAlarm;
+import io.swell.controller.load.throughput.Trial;
+import io.swell.controller.load.throughput.Window;
+
 /**
  * Finds the most actors that may be busy at a time, if more make messages fail, or get less done in all. A partner that refuses calls
- * beyond its limit does the first, and a database whose locks pile up the second. Invalid messages and longer jobs look the same, so only a
- * trial can tell:
+ * beyond its limit does the first, and a database whose locks pile up the second. The harm begins a {@link Trial}:
  *
- * <pre>
- * OPEN ─ harm ─► CUT    half as many. If that changes nothing, the harm counts as usual, and the limit is lifted
- *                 ▼
- *                HOLD ◄─► PROBE    while messages wait: one more, then two, then four, until the harm is back
- * </pre>
+ * <ol>
+ *   <li>Half as many actors work, or as many as have worked without failures. If that changes nothing, as with invalid messages or longer
+ *       jobs, the harm counts as usual.
+ *   <li>The old number works again, since an outage may just have ended. The cut holds only if the harm returns. A single further
+ *       actor goes first, for a moment: if the cut was just right, that loses far fewer messages.
+ *   <li>After failures, the limit rises to just below the number that fails.
+ * </ol>
  *
- * Times are in seconds.
+ * That number is tried again only after a pause, and if it does no harm then, the limit is lifted. Times are in seconds.
  */
 final class HarmLimit {
 
@@ -23,20 +28,13 @@ final class HarmLimit {
     /**
      * A deployment at a report.
      *
-     * @param running actors
+     * @param busy actors, of those that are running
      * @param usualSeconds of a message while few actors were busy
      */
-    record Situation(int queued, int running, int maxReplicas, double usualSeconds) {}
+    record Situation(int queued, int busy, int running, double usualSeconds) {}
 
-    private enum Phase {
-        OPEN,
-        CUT,
-        HOLD,
-        PROBE
-    }
-
-    /** Failures that begin a trial. Half as many end one, and twice as many begin one after a trial that found nothing. */
-    private static final int FEWEST_FAILURES = 8;
+    /** Unusual failures that a try may have. Twice as many begin no trial yet. */
+    private static final int TOLERATED_FAILURES = 3;
 
     /** The share of failures beyond the usual one that counts as harm. From it on, a deployment is degraded. */
     private static final double HARMFUL_SHARE = 0.05;
@@ -44,277 +42,221 @@ final class HarmLimit {
     /** Messages that give a share of failures, or a rate, to about a tenth. */
     private static final int SAMPLE = 100;
 
-    /** The weight that earlier samples keep in what is usual. */
-    private static final double KEPT = 0.75;
-
     /** The share of a rate below which another one is lower, and not only by chance. */
     private static final double LOWER = 0.8;
 
-    /** A queue that has grown for so long is no mere burst. */
-    private static final double LASTING_SECONDS = 5;
+    /** A queue that has not shrunk for so long is no mere burst. This is also the first pause. */
+    private static final double LASTING_SECONDS = 10;
 
     /** For the routers to learn of a limit, and to report what came of it. */
-    private static final double SHORTEST_PROBE_SECONDS = 0.25;
+    private static final double SHORTEST_TRY_SECONDS = 1;
+
+    /** On a busy machine, failures from before a change are reported for so long. */
+    private static final double LATEST_REPORT_SECONDS = 3;
 
     /** Further cuts without any gain end after this time. Refusals show at once, and slow failures would hold up sound messages for long. */
     private static final double LONGEST_SEARCH_SECONDS = 0.75;
 
-    /** Between probes that bring the harm back. The first is short, since that may be chance. It grows up to the time for which a finding holds. */
-    private static final double FIRST_PAUSE_SECONDS = 5;
+    /** A try loses messages. So while the limit keeps up with the load, it waits for so many pauses: at first for an hour. */
+    private static final int PAUSES_WITHOUT_NEED = 360;
 
-    private static final int PAUSE_GROWTH = 4;
+    /** After so many pauses, at first five minutes, failures that were usual may have another cause. */
+    private static final int PAUSES_OF_USUAL_FAILURES = 30;
 
-    private static final double MEMORY_SECONDS = 300;
-
-    /** A trial that found nothing is repeated only after so many times its length. */
-    private static final int RESTS_PER_TRIAL = 50;
-
-    private Phase phase = Phase.OPEN;
+    private final Trial trial = new Trial(LASTING_SECONDS, 3_600);
+    private final FailureAlarm alarm = new FailureAlarm(HARMFUL_SHARE);
     private Harm harm = Harm.FAILURES;
 
-    /** 0 for none. */
-    private int limit;
-
-    /** The largest limit that has done no harm, and the smallest that has in a probe; 0 for none. */
-    private int harmless;
-
+    /** The fewest actors that have done harm, and whether numbers just below may do so too. */
     private int harmful;
-    private int stride;
 
-    /** Since the latest change or verdict, and the part of that in which messages waited for the limit. */
-    private Progress sample = Progress.NONE;
+    private boolean isSearching;
 
-    private double fullSeconds;
+    /** The limit from before a cut, until it applies again; otherwise 0. */
+    private int oldNumber;
 
-    /** What has caused the latest cut. */
-    private Progress beforeCut = Progress.NONE;
+    /** The most actors that were busy without a failure, and the time without one that may raise that number. */
+    private int proven;
 
-    /** The sample with the highest rate since then. */
-    private Progress best = Progress.NONE;
+    private Window flawless = Window.EMPTY;
 
-    /** The time in which a lasting overload may show, and the queue at its beginning. */
-    private Progress period = Progress.NONE;
+    /** The time in which messages have waited without a break, and the most that did. */
+    private Window backlog = Window.EMPTY;
 
-    private int queuedBeforePeriod;
-
-    /** The latest messages under a limit that did no harm. */
-    private Progress usual = Progress.NONE;
+    private int mostQueued;
 
     /** The time of a message that fewer actors did not shorten. */
     private double harmlessSeconds;
 
-    /** The most actors that were busy without a failure. Failures with no more than these are not due to growth. */
-    private long provenBusy;
+    /** For how long the cuts have gone on, or the present try of more actors has been put to use. */
+    private double triedSeconds;
 
-    private double now;
-    private double changedAt;
-    private double trialBeganAt;
-    private double reachedAt;
-    private double probeAt;
-    private double pause;
-    private double usualUntil = Double.POSITIVE_INFINITY;
-
-    /** Takes in the step up to a report. */
-    void observe(Progress step, Situation at, double nowSeconds) {
-        boolean hasSettled =
-                phase == Phase.OPEN || now > changedAt + (phase == Phase.CUT ? beforeCut.messageSeconds() : 0);
-        now = nowSeconds;
-        boolean isFull = (at.queued > 0 || step.busy() > limit) && at.running >= limit; // some may wait in stashes
-        reachedAt = isFull ? now : reachedAt;
-        boolean failsAtRest = step.succeeded() == 0 && step.failed() > 0 && step.busy() == 0 && at.queued == 0;
-        if (failsAtRest && (phase == Phase.OPEN || phase == Phase.HOLD)) {
-            return; // an outage. Its end would look like the success of a cut
-        }
-        if (hasSettled || phase == Phase.PROBE) { // earlier messages still end under the former limit
-            sample = sample.plus(step);
-            fullSeconds += isFull ? step.seconds() : 0;
-        }
-        switch (phase) {
-            case OPEN -> watch(step, at);
-            case CUT -> judgeCut();
-            case HOLD -> {
-                watch(step, at);
-                if (phase == Phase.HOLD && isFull && now >= probeAt) {
-                    probe(at.maxReplicas);
-                }
+    /** Takes in the step up to a report, in which a message arrives when it goes to an actor. */
+    void observe(Window step, Situation at) {
+        // Some messages may wait in stashes.
+        boolean isFull = (at.queued > 0 || at.busy > trial.limit()) && at.running >= trial.limit();
+        triedSeconds +=
+                isFull || trial.phase() == Trial.Phase.FEWER || trial.limit() == Trial.NONE ? step.seconds() : 0;
+        backlog = at.queued > 0 && !trial.isTrying() ? backlog.plus(step) : Window.EMPTY;
+        mostQueued = backlog.seconds() == 0 ? 0 : Math.max(mostQueued, at.queued);
+        if (trial.add(step, true)) {
+            boolean fails =
+                    alarm.rings(step, tried(step), trial.isTrying() ? TOLERATED_FAILURES : 2 * TOLERATED_FAILURES + 1);
+            switch (trial.phase()) {
+                case FEWER -> judgeCut(trial.measured(), trial.before(), fails, at);
+                case MORE -> judgeMore(trial.measured(), trial.before(), fails);
+                case OPEN, HOLD -> watch(step, at, isFull, fails);
             }
-            case PROBE -> judgeProbe(at.maxReplicas);
         }
     }
 
-    /** Lifts a limit that no queue has reached for long. */
-    void advance(double nowSeconds) {
-        if (nowSeconds >= forgetsAt()) {
-            enter(Phase.OPEN, 0);
+    private void watch(Window step, Situation at, boolean isFull, boolean fails) {
+        int allowed = Math.min(at.running, trial.limit());
+        flawless = step.failures() > 0 ? Window.EMPTY : flawless.plus(step);
+        if (flawless.hasTurnedOver(1)) {
+            proven = Math.max(proven, Math.min(allowed, (int) Math.round(flawless.atOnce())));
+            flawless = Window.EMPTY;
+        }
+
+        boolean isOverload = backlog.seconds() >= LASTING_SECONDS && at.queued + allowed >= mostQueued;
+        if (fails) {
+            double mean = alarm.run().atOnce();
+            int peak = Math.max(at.busy, (int) Math.ceil(mean + ActorSizing.DEVIATIONS * Math.sqrt(mean)));
+            cut(Harm.FAILURES, alarm.run(), Math.min(peak, allowed));
+        } else if (isFull && (isSearching || trial.hasPaused(isOverload ? 1 : PAUSES_WITHOUT_NEED))) {
+            // Each actor too many loses messages.
+            int further = Math.max(1, Math.min(allowed / 4, (harmful - allowed) / 2));
+            tryMore(harm == Harm.FAILURES ? allowed + further : Trial.NONE, trial.before());
+        } else if (usualFailures() > HARMFUL_SHARE && trial.hasPaused(PAUSES_OF_USUAL_FAILURES)) {
+            alarm.accept(0, 1);
+            proven = 0;
+        } else if (backlog.seconds() >= LASTING_SECONDS && backlog.answers() >= SAMPLE) {
+            double longer = ActorSizing.LONGER * Math.max(at.usualSeconds, harmlessSeconds);
+            boolean isLimitedByFailures = harm == Harm.FAILURES && trial.phase() == Trial.Phase.HOLD;
+            if (isOverload && !isLimitedByFailures && backlog.atOnce() > allowed - 1 && backlog.turn() > longer) {
+                cut(Harm.SLOWNESS, backlog, allowed);
+            }
+            backlog = Window.EMPTY;
         }
     }
 
-    double forgetsAt() {
-        return limit == 0 ? Double.POSITIVE_INFINITY : reachedAt + MEMORY_SECONDS;
-    }
-
-    private void watch(Progress step, Situation at) {
-        if (now > usualUntil) { // failures that were usual may have another cause by now
-            usual = Progress.NONE;
-            usualUntil = Double.POSITIVE_INFINITY;
-        }
-        if (step.failed() == 0 && step.succeeded() >= step.meanBusy()) {
-            provenBusy = Math.max(provenBusy, Math.round(step.meanBusy()));
-        }
-        boolean isOutage = usual.failedShare() > 0.5 || (sample.busy() > 0 && sample.busy() <= provenBusy);
-        if (!isOutage && hasFailures(Double.isFinite(usualUntil) ? 2 * FEWEST_FAILURES : FEWEST_FAILURES)) {
-            double mean = sample.meanBusy();
-            int peak = Math.max(sample.busy(), (int) Math.ceil(mean + ActorSizing.DEVIATIONS * Math.sqrt(mean)));
-            beginTrial(Harm.FAILURES, sample, Math.min(peak, limit > 0 ? limit : at.running));
-            return;
-        }
-        if (sample.tried() >= SAMPLE) {
-            usual = usual.times(KEPT).plus(sample);
-            sample = Progress.NONE;
-        }
-        if (phase == Phase.OPEN) {
-            watchRate(step, at);
-        }
-    }
-
-    private void watchRate(Progress step, Situation at) {
-        period = period.plus(step);
-        if (period.seconds() < LASTING_SECONDS || period.succeeded() < SAMPLE) {
-            return;
-        }
-        Progress ended = period;
-        boolean isOverload =
-                queuedBeforePeriod > 0 && at.queued > queuedBeforePeriod && ended.meanBusy() > at.running - 1;
-        period = Progress.NONE;
-        queuedBeforePeriod = at.queued;
-        if (isOverload && ended.messageSeconds() > ActorSizing.LONGER * Math.max(at.usualSeconds, harmlessSeconds)) {
-            beginTrial(Harm.SLOWNESS, ended, at.running);
-        }
-    }
-
-    /** Whether at least so many have failed, and more than is usual. */
-    private boolean hasFailures(int fewest) {
-        return sample.failed() >= fewest && exceedsUsual() && (usual.failed() == 0 || sample.failsMoreThan(usual));
-    }
-
-    private boolean exceedsUsual() {
-        return sample.failedShare() > usual.failedShare() + HARMFUL_SHARE;
-    }
-
-    private void beginTrial(Harm found, Progress evidence, int busy) {
+    /** Failures first take away only the actors beyond those that have worked well, so that an outage costs nothing. */
+    private void cut(Harm found, Window evidence, int busy) {
         harm = found;
-        trialBeganAt = now;
-        reachedAt = now;
-        pause = FIRST_PAUSE_SECONDS;
-        cut(evidence, busy);
-    }
-
-    private void cut(Progress evidence, int busy) {
-        beforeCut = evidence;
-        provenBusy = Math.min(provenBusy, busy / 2);
-        if (busy > 1) {
-            enter(Phase.CUT, busy / 2);
-        } else {
+        int fewer = Math.max(busy / 2, harm == Harm.FAILURES ? proven : 0);
+        if (fewer == 0) {
             takeAsUsual(evidence);
-        }
-    }
-
-    private void takeAsUsual(Progress evidence) {
-        if (harm == Harm.FAILURES) {
-            usual = evidence;
-            usualUntil = now + Math.max(MEMORY_SECONDS, RESTS_PER_TRIAL * (now - trialBeganAt));
         } else {
-            harmlessSeconds = evidence.messageSeconds();
-        }
-        enter(Phase.OPEN, 0);
-    }
-
-    private void judgeCut() {
-        if (sample.ended() < Math.max(limit, FEWEST_FAILURES / 2)) {
-            return;
-        }
-        if (harm == Harm.SLOWNESS) {
-            // Longer jobs show much sooner than a gain does, and the cut harms them.
-            boolean isLower =
-                    sample.ended() >= Math.max(2 * limit, FEWEST_FAILURES) && sample.rate() < LOWER * beforeCut.rate();
-            if (sample.ended() >= SAMPLE && LOWER * sample.rate() > beforeCut.rate()) {
-                confirm();
-            } else if (sample.ended() >= SAMPLE || isLower) {
-                takeAsUsual(beforeCut);
-            }
-        } else if (sample.failed() >= FEWEST_FAILURES / 2.0 && exceedsUsual()) {
-            // A refusal frees its actor at once, so refusals stay the majority until the limit is nearly right.
-            boolean isWorthIt = now - trialBeganAt < LONGEST_SEARCH_SECONDS;
-            if ((isWorthIt && sample.failedShare() > 0.5) || beforeCut.failsMoreThan(sample)) {
-                cut(sample, limit);
-            } else if (sample.failed() >= FEWEST_FAILURES || !isWorthIt) {
-                takeAsUsual(sample.plus(beforeCut));
-            }
-        } else if (!exceedsUsual() && beforeCut.failsMoreThan(sample)) {
-            confirm();
-        } else if (sample.tried() >= 2 * SAMPLE) {
-            takeAsUsual(sample.plus(beforeCut));
+            harmful = trial.phase() == Trial.Phase.OPEN ? busy : harmful;
+            triedSeconds = trial.isTrying() ? triedSeconds : 0;
+            trial.tryFewer(Math.min(fewer, trial.limit()), evidence, evidence.turn());
         }
     }
 
-    private void confirm() {
-        best = sample;
-        usual = usual.failedShare() < sample.failedShare() ? sample : usual;
-        harmless = limit;
-        harmful = 0;
-        stride = 1;
-        probeAt = harm == Harm.FAILURES ? now : now + pause;
-        enter(Phase.HOLD, limit);
-    }
-
-    private void probe(int maxReplicas) {
-        int halfway = harmful == 0 ? Integer.MAX_VALUE : (limit + harmful + 1) / 2;
-        enter(Phase.PROBE, Math.min(maxReplicas, Math.min(limit + stride, halfway)));
-    }
-
-    private void judgeProbe(int maxReplicas) {
-        boolean hasRate = sample.ended() >= SAMPLE;
-        boolean isSlower = harm == Harm.SLOWNESS && hasRate && sample.rate() < LOWER * best.rate();
-        boolean isLongEnough = fullSeconds >= Math.max(SHORTEST_PROBE_SECONDS, 2 * beforeCut.messageSeconds());
-        if (hasFailures(FEWEST_FAILURES / 2) || (isSlower && isLongEnough)) {
-            takeProbeBack();
-        } else if (isLongEnough && (hasRate || (harm == Harm.FAILURES && !exceedsUsual()))) {
-            if (harm == Harm.FAILURES || sample.rate() > best.rate()) {
-                best = sample;
-                harmless = limit;
-            }
-            harmful = harmful > limit ? harmful : 0;
-            stride *= 2;
-            if (limit >= maxReplicas) {
-                enter(Phase.OPEN, 0);
-            } else {
-                probe(maxReplicas);
-            }
+    /** Tells an outage from a partner that takes fewer calls now. Either shows only once the messages from before have ended. */
+    private void judgeFailuresOfProven(Window cut, double usualSeconds) {
+        if (triedSeconds < Math.max(LATEST_REPORT_SECONDS, 2 * usualSeconds)) {
+            trial.measureAfter(0);
+        } else if (cut.answers() > 0) {
+            proven = 0;
+            triedSeconds = 0;
+            cut(harm, cut, trial.limit());
+        } else if (cut.seconds() > 2 * usualSeconds) {
+            takeAsUsual(cut);
         }
     }
 
-    private void takeProbeBack() {
-        boolean isFound = limit == harmless + 1 || harm == Harm.SLOWNESS;
-        harmful = limit;
-        stride = 1;
-        probeAt = isFound ? now + pause : now;
-        pause = isFound ? Math.min(MEMORY_SECONDS, PAUSE_GROWTH * pause) : pause;
-        enter(Phase.HOLD, harmless);
+    /** Failures despite a limit show that it may stem from outages too. */
+    private void takeAsUsual(Window evidence) {
+        if (harm == Harm.FAILURES) {
+            alarm.accept((double) evidence.failures(), tried(evidence));
+            trial.hold(Trial.NONE);
+        } else {
+            harmlessSeconds = evidence.turn();
+            trial.takeBack();
+        }
     }
 
-    private void enter(Phase next, int actors) {
-        phase = next;
-        limit = actors;
-        changedAt = now;
-        sample = Progress.NONE;
-        period = Progress.NONE;
-        queuedBeforePeriod = 0;
-        fullSeconds = 0;
+    private void judgeCut(Window cut, Window before, boolean fails, Situation at) {
+        // A refusal frees its actor at once, so refusals stay the majority until the limit is nearly right.
+        boolean isRefused = triedSeconds < LONGEST_SEARCH_SECONDS && failedShare(cut) > 0.5;
+        boolean helps = harm == Harm.FAILURES
+                ? cut.ended() >= trial.limit() && failsMore(before, cut)
+                : cut.ended() >= SAMPLE && LOWER * cut.rate() > before.rate();
+        // Longer jobs show much sooner than a gain does, and the cut harms them.
+        boolean isInVain = harm == Harm.FAILURES
+                ? tried(cut) >= 2 * SAMPLE || (fails && cut.ended() >= Math.max(trial.limit(), 2 * TOLERATED_FAILURES))
+                : cut.ended() >= SAMPLE || (cut.ended() >= 2L * trial.limit() && cut.rate() < LOWER * before.rate());
+        if (harm == Harm.FAILURES && fails && trial.limit() <= proven) {
+            judgeFailuresOfProven(cut, at.usualSeconds);
+        } else if (harm == Harm.FAILURES && fails && (isRefused || helps)) {
+            cut(harm, cut, trial.limit());
+        } else if (helps && failedShare(cut) <= usualFailures() + HARMFUL_SHARE) {
+            int fewer = trial.limit();
+            int next = Math.min(trial.held(), fewer + 1);
+            // After several cuts, the old number would lose too many messages.
+            isSearching = harm == Harm.FAILURES && fewer < harmful / 2;
+            oldNumber = isSearching ? 0 : trial.held();
+            trial.lift();
+            trial.hold(fewer);
+            tryMore(next, cut);
+        } else if (fails && triedSeconds < LATEST_REPORT_SECONDS && cut.atOnce() > trial.limit() + 1) {
+            trial.measureAfter(0); // the routers have not learned of the cut yet
+        } else if (isInVain) {
+            takeAsUsual(harm == Harm.FAILURES ? cut.plus(before) : before);
+        }
+    }
+
+    private void tryMore(int actors, Window before) {
+        triedSeconds = 0;
+        trial.tryMore(actors, before, 0);
+    }
+
+    /** Without a limit a try holds nothing back, so it may as well last. */
+    private void judgeMore(Window more, Window before, boolean fails) {
+        int tried = trial.limit();
+        boolean isSlower = harm == Harm.SLOWNESS
+                && oldNumber == 0
+                && more.atOnce() > trial.held()
+                && triedSeconds >= before.turn()
+                && more.fellBelow(LOWER, before);
+        boolean isSound = more.ended() >= 2 * SAMPLE || (harm == Harm.FAILURES && more.failures() == 0);
+        double leastSeconds = tried == Trial.NONE ? LASTING_SECONDS : SHORTEST_TRY_SECONDS;
+        if (fails || isSlower) {
+            oldNumber = 0;
+            harmful = Math.min(harmful, tried);
+            isSearching = harm == Harm.FAILURES && tried > trial.held() + 1;
+            trial.hold(trial.held());
+            trial.measureAfter(Math.max(SHORTEST_TRY_SECONDS, more.turn()));
+        } else if (oldNumber > 0) {
+            if (more.seconds() >= SHORTEST_TRY_SECONDS) {
+                tryMore(oldNumber, before);
+                oldNumber = 0;
+            }
+        } else if (isSound && triedSeconds >= Math.max(leastSeconds, 2 * more.turn())) {
+            trial.move(tried < harmful ? tried : Trial.NONE);
+        }
+    }
+
+    /** The messages that failures are compared with. Failures often end far sooner than successes, so the open messages count too. */
+    private static double tried(Window time) {
+        return (double) Math.max(time.arrivals(), time.failures());
+    }
+
+    private static double failedShare(Window time) {
+        return (double) time.failures() / Math.max(1, tried(time));
+    }
+
+    /** Whether one share of failures is above the other by more than three standard errors. */
+    private static boolean failsMore(Window one, Window other) {
+        double common = failedShare(one.plus(other));
+        double variance = common * (1 - common) * (1 / Math.max(1, tried(one)) + 1 / Math.max(1, tried(other)));
+        return failedShare(one) - failedShare(other) > ActorSizing.DEVIATIONS * Math.sqrt(variance);
     }
 
     /** The most actors that may be busy. */
     int actors() {
-        return limit == 0 ? Integer.MAX_VALUE : limit;
+        return trial.limit();
     }
 
     Harm harm() {
@@ -323,6 +265,6 @@ final class HarmLimit {
 
     /** The share of the messages that fail with any number of actors. */
     double usualFailures() {
-        return usual.failedShare();
+        return alarm.usualShare();
     }
 }

@@ -1,5 +1,8 @@
 package io.swell.controller.autoscaling.adaptive;
 
+import io.swell.controller.load.throughput.Trial;
+import io.swell.controller.load.throughput.Window;
+
 /**
  * Stops the growth of actors when their throughput does not rise, as behind a full or stalled database. The limit is three times the
  * actors that would give the present throughput if messages took their usual time. So it triples with each turn while more actors help, and
@@ -12,22 +15,27 @@ public final class ThroughputLimit {
 
     private static final double GAIN = 3;
 
-    /** The gain of a trial, which shows whether messages have only become longer. */
+    /** The gain of a {@link Trial}, in case messages have only become longer. If so, the throughput follows, and the limit with it. */
     private static final double TRIAL_GAIN = 1.6;
 
     /** Messages that have not ended after so long are long jobs. They cannot wait for a measurement, so they get their actors on trust. */
     private static final double LONG_SECONDS = 0.25;
 
-    /** Without reaching the limit for so long, a deployment gets a new trial. */
-    private static final double FORGETTING_SECONDS = 30;
-
     private static final double SHORTEST_SAMPLE_SECONDS = 0.05;
     private static final int FEWEST_ENDS = 8;
 
-    private Progress ofTime = Progress.NONE;
-    private Progress ofRate = Progress.NONE;
-    private Progress ofTrial = Progress.NONE;
-    private Progress sinceReached = Progress.NONE;
+    /** It is forgotten once the limit has not been reached for a pause. */
+    private final Trial trial = new Trial(30, 30);
+
+    private Window ofTime = Window.EMPTY;
+    private Window ofRate = Window.EMPTY;
+
+    private Window sinceReached = Window.EMPTY;
+
+    /** Actors at the latest report, and the most during {@link #ofTime}. */
+    private int busy;
+
+    private int mostBusy;
 
     /** The share of the messages that fail with any number of actors. */
     private double usualFailures;
@@ -35,75 +43,68 @@ public final class ThroughputLimit {
     /** Of a message while further actors did not slow it; 0 until enough have ended. */
     private double usualSeconds;
 
-    /** Messages per second in the latest whole sample, and at the latest trial. */
+    /** Messages per second in the latest whole sample. */
     private double rate;
-
-    private double triedAtRate = Double.POSITIVE_INFINITY;
-    private double secondsBelowLimit;
 
     /**
      * @param wanted actors that the open messages have needed in this step
      * @param failingShare of the messages that fail with any number of actors
      */
-    void observe(Progress step, int wanted, double failingShare) {
+    void observe(Window step, int busyNow, int wanted, double failingShare) {
+        busy = busyNow;
         usualFailures = failingShare;
         boolean wasReached = wanted > Math.max(LEAST, provenActors());
         ofRate = ofRate.plus(step);
         if (ofRate.seconds() >= Math.max(SHORTEST_SAMPLE_SECONDS, messageSeconds())) {
             rate = done(ofRate) / ofRate.seconds();
-            ofRate = Progress.NONE;
+            ofRate = Window.EMPTY;
         }
         followTime(step);
-        if (wasReached) {
-            secondsBelowLimit = 0;
-            sinceReached = sinceReached.plus(step);
-            considerTrial(step);
+        sinceReached = wasReached ? sinceReached.plus(step) : Window.EMPTY;
+        if (trial.add(step, wasReached)) {
+            considerTry(trial.measured());
+        } else if (trial.isDue()) {
+            trial.lift();
         } else {
-            secondsBelowLimit += step.seconds();
-            triedAtRate = secondsBelowLimit > FORGETTING_SECONDS ? Double.POSITIVE_INFINITY : triedAtRate;
-            sinceReached = Progress.NONE;
-            ofTrial = Progress.NONE;
+            trial.measureAfter(0);
         }
     }
 
     /** The messages that count as throughput: the successes, and those that would fail anyway, such as invalid ones. */
-    private double done(Progress sample) {
-        return sample.succeeded() + Math.min(sample.failed(), usualFailures * sample.ended());
+    private double done(Window sample) {
+        return (double) sample.answers()
+                + Math.min((double) sample.failures(), usualFailures * (double) sample.ended());
     }
 
     /** A longer time counts only with few busy actors, or it would follow the queue at a full database. */
-    private void followTime(Progress step) {
+    private void followTime(Window step) {
+        mostBusy = ofTime.seconds() == 0 ? busy : Math.max(mostBusy, busy);
         ofTime = ofTime.plus(step);
-        if (usualSeconds == 0 && ofTime.ended() >= FEWEST_ENDS) {
-            usualSeconds = ofTime.messageSeconds();
-            triedAtRate = areFew(ofTime.busy()) ? triedAtRate : ofTime.busy() / usualSeconds;
-            ofTime = Progress.NONE;
-        } else if (ofTime.ended() >= 4 * Math.max(FEWEST_ENDS, ofTime.busy())) {
-            usualSeconds = Math.min(ofTime.messageSeconds(), areFew(ofTime.busy()) ? Double.MAX_VALUE : usualSeconds);
-            ofTime = Progress.NONE;
+        if (ofTime.ended() >= (isMeasured() ? 4L * Math.max(FEWEST_ENDS, mostBusy) : FEWEST_ENDS)) {
+            boolean areFew = GAIN * mostBusy <= LEAST;
+            if (!areFew && !isMeasured()) {
+                trial.tryMore(mostBusy, ofTime, 0); // their time may include a queue already
+                trial.hold(mostBusy);
+            }
+            usualSeconds = areFew || !isMeasured() ? ofTime.turn() : Math.min(usualSeconds, ofTime.turn());
+            ofTime = Window.EMPTY;
         }
     }
 
-    private static boolean areFew(int actors) {
-        return GAIN * actors <= LEAST;
-    }
-
-    /** Longer messages look like a bottleneck too. A trial is repeated only once the throughput has halved. */
-    private void considerTrial(Progress step) {
-        ofTrial = ofTrial.plus(step);
-        if (ofTrial.seconds() >= 1 && ofTrial.ended() >= Math.max(FEWEST_ENDS, ofTrial.busy())) {
-            double present = done(ofTrial) / ofTrial.seconds();
-            if (present < triedAtRate / 2) {
-                triedAtRate = present;
-                usualSeconds = Math.max(usualSeconds, TRIAL_GAIN / GAIN * ofTrial.messageSeconds());
+    /** Longer messages look like a bottleneck too. The actors of a try stay, so it is repeated only once the throughput has halved. */
+    private void considerTry(Window reached) {
+        if (reached.seconds() >= 1 && reached.ended() >= Math.max(FEWEST_ENDS, busy)) {
+            if (trial.phase() == Trial.Phase.OPEN || reached.fellBelow(0.5, trial.before())) {
+                usualSeconds = Math.max(usualSeconds, TRIAL_GAIN / GAIN * reached.turn());
+                trial.tryMore(provenActors(), reached, 0);
             }
-            ofTrial = Progress.NONE;
+            trial.hold(trial.limit());
         }
     }
 
     /** For which a message usually keeps an actor busy, by the callers' clock; a guess until some have ended. */
     double messageSeconds() {
-        return usualSeconds > 0 ? usualSeconds : ofTime.messageSeconds();
+        return usualSeconds > 0 ? usualSeconds : ofTime.turn();
     }
 
     boolean isMeasured() {
@@ -114,7 +115,7 @@ public final class ThroughputLimit {
     int actors(int slots) {
         boolean areJobsLong = sinceReached.seconds() >= LONG_SECONDS
                 && sinceReached.seconds() < messageSeconds()
-                && sinceReached.ended() < sinceReached.busy() / 4.0;
+                && 4 * sinceReached.ended() < busy;
         return areJobsLong ? Integer.MAX_VALUE : Math.max((LEAST + slots - 1) / slots, provenActors());
     }
 
