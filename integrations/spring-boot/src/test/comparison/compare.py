@@ -262,6 +262,7 @@ DIFFERENCES = {
     ],
     "general starter, no Jackson 2": [
         "findable module JavaTimeModule", "findable module ParameterNamesModule",
+        "bean jacksonGeoModule", "bean pageModule", "bean *.SpringDataJacksonConfiguration",
     ],
     "general starter, only Gson": [
         "*.autoconfigure.jackson.*", "* jacksonObjectMapper*", "bean json*Module*", "bean parameterNamesModule",
