@@ -1,6 +1,5 @@
 package io.swell.node.providers;
 
-import io.swell.shared.annotation.InternalApi;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -12,7 +11,6 @@ import java.util.List;
  * Passes options to a new JVM in an argument file that only this user can read. They may have passwords, and every user can see a command
  * line. Java would print {@code JDK_JAVA_OPTIONS} into the log.
  */
-@InternalApi
 public record OptionsFile(Path path) {
 
     /** @param options one that names an argument file stands for its content, since Java expands none within another */
