@@ -72,7 +72,9 @@ final class ActorWatch {
     }
 
     void answer(ReplicaCommand.GetActor question) {
-        question.replyTo().tell(ActorRefResolver.get(site.system()).toSerializationFormat(inbox.life().programsActor()));
+        question.replyTo()
+                .tell(ActorRefResolver.get(site.system())
+                        .toSerializationFormat(inbox.life().programsActor()));
     }
 
     /** To be called after each event, and before each answer. */
