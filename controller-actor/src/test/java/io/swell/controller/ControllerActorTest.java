@@ -98,7 +98,7 @@ class ControllerActorTest {
                         ECHO,
                         Availability.DEPLOYED,
                         "",
-                        new RoutingLimits(3, -1, Optional.empty()),
+                        new RoutingLimits(3, -1, Optional.empty()).withPoolSize(4),
                         false,
                         List.of(new ReplicaAddress(start.replica(), cluster.replicaRef, false)),
                         List.of()));
