@@ -302,6 +302,7 @@ public final class ReplicaState {
         boolean isOpen = !visit.hasEnded && visit.until != Until.END_OF_TURN && replies.add(visit, nowNanos);
         if (isOpen) {
             pace.children.outlastedTurn(visit.isAtChild);
+            exceptions.end(); // its reply may take long, but the actor has not thrown
         } else {
             if (!work.begin(visit, nowNanos)) {
                 visit.becomes(Verdict.DONE);
