@@ -38,6 +38,7 @@ final class ProtocolCoverageTest {
                         ReplicaCommand.Execute.class,
                         ReplicaCommand.Abandon.class,
                         ReplicaCommand.Inquire.class,
+                        ReplicaCommand.GetActor.class,
                         ReplicaCommand.DeclineSlot.class,
                         ReplicaCommand.Local.class));
     }

@@ -66,6 +66,8 @@ class ResponseStreamsTest {
         ActorRef<ReplicaCommand> replica = fixture.hosted(handler, Duration.ofMinutes(1));
         replica.tell(fixture.request(1));
         fixture.handle.expectMessageClass(RequestCompleted.class);
+        var reader = download.lines().getSource().runWith(Sink.queue(), system);
+        reader.pull().toCompletableFuture().join(); // a stream that nobody reads times out
         replica.tell(Messages.abandon(1, fixture.handle.getRef()));
 
         replica.tell(ReplicaActor.Order.DRAIN_AWAITING_CALLS);
@@ -76,7 +78,7 @@ class ResponseStreamsTest {
 
         fixture.expectNothingMore(replica);
         fixture.host.expectMessage(new ReplicaNews.Waits(ReplicaFixture.REPLICA, "it has open streams"));
-        download.lines().getSource().take(3).runWith(Sink.ignore(), system);
+        reader.cancel();
         fixture.host.expectMessage(new ReplicaNews.Drained(ReplicaFixture.REPLICA));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
+import io.swell.node.NodeMain;
 import io.swell.node.membership.VersionCheck;
 import io.swell.shared.config.SwellSettings;
 import java.io.IOException;
@@ -64,7 +65,7 @@ class ProcessStartTest {
         assertThat(child.hasPath(VersionCheck.VERSION))
                 .as("the version, which its own jars tell")
                 .isFalse();
-        SwellSettings settings = SwellSettings.fromConfig(child);
+        SwellSettings settings = SwellSettings.fromConfig(NodeMain.withDefaults(child));
         assertThat(settings.management().enabled()).isFalse();
         assertThat(child.getBoolean("swell.http.enabled")).isFalse();
         assertThat(settings.recorder().file()).isEmpty();
@@ -84,7 +85,7 @@ class ProcessStartTest {
                 SwellSettings.fromConfig(parent).nodePools().get(0).resources(),
                 List.of("seed"));
 
-        assertThat(SwellSettings.fromConfig(ProcessConfig.merge(parent, own))
+        assertThat(SwellSettings.fromConfig(NodeMain.withDefaults(ProcessConfig.merge(parent, own)))
                         .replicaHost()
                         .resources()
                         .amounts())
