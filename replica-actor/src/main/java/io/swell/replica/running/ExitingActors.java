@@ -60,7 +60,10 @@ public final class ExitingActors {
                 Thread.sleep(BETWEEN_LOOKS);
                 Map<ActorCell, Optional<Envelope>> after = running();
                 List<ActorCell> blocked = before.keySet().stream()
-                        .filter(cell -> after.containsKey(cell) && isSame(before.get(cell), after.get(cell)))
+                        .filter(cell -> after.containsKey(cell)
+                                && isSame(
+                                        Objects.requireNonNull(before.get(cell)),
+                                        Objects.requireNonNull(after.get(cell))))
                         .toList();
                 if (blocked.size() + ended.size() == exiting) {
                     blocked.forEach(this::endIfDue);

@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record OptionsFile(Path path) {
 
-    /** @param options one that names an argument file stands for its content, since Java expands none within another */
+    /** Writes a new file. An option that names an argument file stands for its content, since Java expands none within another. */
     public static OptionsFile write(List<String> options) throws IOException {
         Charset launchers = Charset.forName(System.getProperty("native.encoding"));
         List<String> lines = new ArrayList<>();
