@@ -266,7 +266,7 @@ class NodePoolIT {
 
         scale("filler", 0, 1);
         double before = await(pool ->
-                        pool.nodes().stream().anyMatch(node -> node.why().contains("calls that enter")))
+                        pool.nodes().stream().anyMatch(node -> node.why().contains("that enter through it")))
                 .usage()
                 .draining();
         await(pool -> pool.usage().draining() > before + 3);

@@ -1,12 +1,14 @@
 package io.swell.shared.config;
 
 import com.typesafe.config.Config;
+import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.hocon.Origins;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The key {@code swell.longest-job}. Its default limits only a shutdown, while a written value also limits what Swell ends of its own accord. */
+@InternalApi
 public final class LongestJob {
 
     public static final String KEY = "swell.longest-job";

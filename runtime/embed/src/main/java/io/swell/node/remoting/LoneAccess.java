@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.swell.controller.ControllerSingleton;
 import io.swell.node.Joining;
-import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.config.ClusterSettings;
 import io.swell.shared.config.InvalidConfiguration;
 import io.swell.shared.config.ManagementSettings;
@@ -15,7 +14,6 @@ import java.util.Optional;
  * Closes the cluster port of a lone node: one that has neither seed nodes nor discovery, and that no code joins to a cluster. A check at
  * the join would not do, since Akka delivers messages to any actor without membership. So the port asks for the {@link NodeSecret}.
  */
-@InternalApi
 public final class LoneAccess {
 
     private static final String ARTERY = "akka.remote.artery.";

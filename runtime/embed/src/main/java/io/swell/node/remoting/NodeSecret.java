@@ -2,7 +2,6 @@ package io.swell.node.remoting;
 
 import akka.actor.ClassicActorSystemProvider;
 import akka.actor.setup.Setup;
-import io.swell.shared.annotation.InternalApi;
 import io.swell.shared.lasting.LastingNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * it is first needed, so that a start does not wait for it, and it is never in a file or a configuration. As a {@link Setup}, it gives
  * an actor system the secret of another. Thread-safe.
  */
-@InternalApi
 public final class NodeSecret extends Setup {
 
     private static final char[] NO_PASSWORD = {};

@@ -2,7 +2,6 @@ package io.swell.node.remoting;
 
 import akka.actor.ActorSystem;
 import akka.remote.artery.tcp.SSLEngineProvider;
-import io.swell.shared.annotation.InternalApi;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
@@ -10,7 +9,6 @@ import org.slf4j.LoggerFactory;
 import scala.Option;
 
 /** Gives each connection of a lone node the TLS that asks for its {@link NodeSecret}. {@code swell-lone.conf} names this class. */
-@InternalApi
 public final class SecretEngines implements SSLEngineProvider {
 
     /** The version that Akka's own providers use. */
