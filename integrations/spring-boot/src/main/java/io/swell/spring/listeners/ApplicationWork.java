@@ -28,6 +28,7 @@ public final class ApplicationWork implements ApplicationListener<ContextRefresh
 
     private static final Logger LOG = LoggerFactory.getLogger(ApplicationWork.class);
     private static final long POLL_MILLIS = 200;
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
     /** Under these names the libraries tell what a container listens to. */
     private static final List<String> SOURCES = List.of("queueNames", "containerProperties.topics", "destinationName");
@@ -137,11 +138,24 @@ public final class ApplicationWork implements ApplicationListener<ContextRefresh
         awaited.add(name);
         stopped.push(container);
         try {
-            Containers.finish(container);
-        } catch (RuntimeException e) {
-            LOG.warn("Cannot stop {}; this node does not wait for its jobs.", name, e);
+            for (Duration pause = FIRST_PAUSE; !tryToFinish(container, name); pause = pause.multipliedBy(2)) {
+                Thread.sleep(pause);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         } finally {
             awaited.remove(name);
+        }
+    }
+
+    /** A container that still runs after its stop has failed goes on taking jobs, which the end of this node would cut off. */
+    private static boolean tryToFinish(Lifecycle container, String name) {
+        try {
+            Containers.finish(container);
+            return true;
+        } catch (RuntimeException e) {
+            LOG.warn("The stop of {} has failed; this node waits until it no longer runs.", name, e);
+            return !container.isRunning();
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.broker.BrokerService;
 import org.junit.jupiter.api.Test;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.jms.annotation.EnableJms;
@@ -135,6 +136,37 @@ final class ApplicationWorkIT {
             await().until(node.finishOwnWork()::isDone);
 
             assertThat(node.running()).isOne();
+        }
+    }
+
+    /** Its first stop fails. */
+    static final class FlakyListenerContainer implements Lifecycle {
+
+        private final AtomicInteger stops = new AtomicInteger();
+
+        @Override
+        public void start() {}
+
+        @Override
+        public void stop() {
+            if (stops.incrementAndGet() == 1) {
+                throw new IllegalStateException("the broker does not answer");
+            }
+        }
+
+        @Override
+        public boolean isRunning() {
+            return stops.get() < 2;
+        }
+    }
+
+    @Test
+    void aListenerWhoseStopFailsKeepsItsNodeUntilItHasStopped() {
+        try (ListenerNode node = new ListenerNode(FlakyListenerContainer.class, List.of())) {
+            await().until(node.finishOwnWork()::isDone);
+
+            assertThat(node.context.getBean(FlakyListenerContainer.class).isRunning())
+                    .isFalse();
         }
     }
 
