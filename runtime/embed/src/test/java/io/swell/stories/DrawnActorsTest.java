@@ -23,6 +23,8 @@ class DrawnActorsTest {
     /** A story has a thread pool on each node. From 100 pools on, a JVM keeps starting threads, which fills two CPUs. */
     private static final int AT_ONCE = 34;
 
+    private static final int FEWEST_AT_ONCE = 12;
+
     private static final int MOST_DRAWN = 100_000;
 
     /** Whether each story plays behind a router and behind a handle. */
@@ -32,6 +34,9 @@ class DrawnActorsTest {
 
     /** How often a story is played again because the machine was overloaded. Its last outcome counts. */
     private static final int MOST_REPEATS = Integer.getInteger("stories.repeats", 2);
+
+    /** Falls after an overload, so that a slow machine takes longer instead of showing faults that are its own. */
+    private int atOnce = Integer.getInteger("stories.at-once", AT_ONCE);
 
     @Test
     void noActorFaresWorseThanBehindAGroupRouter() throws IOException {
@@ -69,12 +74,16 @@ class DrawnActorsTest {
         assertThat(unequal).withFailMessage(() -> text).isEmpty();
     }
 
-    private static List<Outcome> play(List<Story> stories) {
-        int atOnce = Integer.getInteger("stories.at-once", AT_ONCE);
+    private List<Outcome> play(List<Story> stories) {
         List<Outcome> outcomes = new ArrayList<>();
-        for (int from = 0; from < stories.size(); from += atOnce) {
-            List<Story> some = stories.subList(from, Math.min(from + atOnce, stories.size()));
-            for (Outcome outcome : Stage.play(some, Duration.ofSeconds(5))) {
+        while (outcomes.size() < stories.size()) {
+            List<Story> some = stories.subList(outcomes.size(), Math.min(outcomes.size() + atOnce, stories.size()));
+            List<Outcome> played = Stage.play(some, Duration.ofSeconds(5));
+            if (atOnce > FEWEST_AT_ONCE
+                    && played.stream().anyMatch(it -> it.delays().showOverload())) {
+                atOnce = Math.max(FEWEST_AT_ONCE, atOnce / 2);
+            }
+            for (Outcome outcome : played) {
                 outcomes.add(outcome);
                 if (!outcome.faults().isEmpty()) {
                     System.out.println(outcome.timeline() + "failed " + outcome);
