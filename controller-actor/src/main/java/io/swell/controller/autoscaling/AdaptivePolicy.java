@@ -315,13 +315,16 @@ final class AdaptivePolicy implements WatchingPolicy, RememberingPolicy, PolicyO
             batch = null;
             return;
         }
-        double part = areLight() ? cpuPart(interval) : 1;
+        // Light actors with windows share a node however slowly they start, so their number says nothing about the CPU
+        // that they have.
+        boolean areLight = hasWindows ? facts.hosts().areActorsLight() : areLight();
+        double part = areLight ? cpuPart(interval) : 1;
         BatchSizing.Situation situation = new BatchSizing.Situation(
                 waitSeconds(context.config()),
                 maxReplicas,
                 part * its.load(),
                 part * sized,
-                areLight(),
+                areLight,
                 actors == null ? 1 : actors.slots(),
                 actors != null && actors.startsQuickly(),
                 account().queueAge().oldestSeconds(context.nowMicros()));

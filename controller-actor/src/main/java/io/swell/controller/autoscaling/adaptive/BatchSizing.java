@@ -17,7 +17,7 @@ import java.util.Locale;
  * units    those of the lasting load + those that {@link JobDeadlines} gives the work; at most what the open requests and the pools can use
  * </pre>
  *
- * Light replicas start at once, so only their nodes are scarce. Their work is CPU time, and counts only while their nodes are full: a stalled
+ * Light replicas start wherever there is room, so only their nodes are scarce. Their work is CPU time, and counts only while their nodes are full: a stalled
  * or full database orders nothing. Other replicas are full by their slots too. Units stay until the open requests have no use for them, and no
  * longer. Times are in seconds.
  */
@@ -64,7 +64,7 @@ public final class BatchSizing {
      *
      * @param lasting units that the lasting load keeps busy
      * @param forecast units that it has or gets
-     * @param areLight whether the replicas start quickly and reserve only what they use
+     * @param areLight whether the replicas reserve only what they use, and {@link ActorSizing} starts them for a queue
      * @param slots the requests that such a replica works on at a time
      * @param startsForQueue whether {@link ActorSizing} adds replicas where there is room
      * @param age of the oldest waiting request

@@ -32,6 +32,7 @@ class BatchNodesTest {
     private final List<Job> jobs = new ArrayList<>();
     private final Map<Long, String> reasons = new TreeMap<>();
     private String goal = "500ms";
+    private Duration replicaStart = Duration.ofMillis(100);
     private Backend database = Backend.UNLIMITED;
 
     private void batch(double at, int count, double cpu, double waits) {
@@ -59,8 +60,7 @@ class BatchNodesTest {
                 .lasting(400)
                 .servedBy(hasActors ? new ActorUse(ActorUse.Kind.LONG_TURNS, 1, 0, true, 1) : ActorUse.NONE);
         DeploymentConfig deployment = settings.deployments().get(0);
-        Conditions conditions = Conditions.of(
-                        deployment, settings, trace, Duration.ofMillis(100), Duration.ofMillis(500))
+        Conditions conditions = Conditions.of(deployment, settings, trace, replicaStart, Duration.ofMillis(500))
                 .withWarmReplicas(1)
                 .withBackend(database);
         return new PoolSimulation(
@@ -88,6 +88,18 @@ class BatchNodesTest {
             assertThat(node.ordered() - at).isLessThan(8);
             assertThat(node.ended() - end(result)).isBetween(KEEP_EMPTY - 5, KEEP_EMPTY + 15);
         });
+    }
+
+    /** In a cold JVM with a small CPU limit, any actor takes longer to start than a message may wait. */
+    @Test
+    void actorsThatStartSlowlyGetTheirNodesToo() {
+        replicaStart = Duration.ofMillis(900);
+        batch(0, 600, 0.3, 0);
+
+        PoolSimulation.Result result = play(true);
+
+        assertThat(result.nodes()).hasSize(3).allMatch(node -> node.ordered() < 10);
+        assertThat(end(result)).isLessThan(85);
     }
 
     @ParameterizedTest
