@@ -47,7 +47,8 @@ final class MeasuredSlots {
     /** Holds the ceiling, and tries other slots. */
     private final Trial trial = new Trial(FIRST_PAUSE_SECONDS, 3_600);
 
-    private SlotLimit ceilingCause = SlotLimit.CONTENTION;
+    /** The ceiling of contention. One of failures may lie below it, and gives way to it again: a lock outlasts an outage. */
+    private int byContention = Trial.NONE;
 
     /** For which the ceiling has held nothing back, since it last changed. */
     private double calmSeconds;
@@ -90,26 +91,26 @@ final class MeasuredSlots {
 
     /** The most slots that a replica can get, by what is known. A single bad minute is no lasting limit. */
     int reach() {
-        return Math.min(room(), trial.pause() > FIRST_PAUSE_SECONDS ? trial.held() : byContention());
+        return Math.min(room(), trial.pause() > FIRST_PAUSE_SECONDS ? trial.held() : byContention);
     }
 
     private int room() {
         return Math.min(bound, Math.min(byCpu, byHeap));
     }
 
-    private int byContention() {
-        return ceilingCause == SlotLimit.CONTENTION ? trial.held() : Trial.NONE;
+    private boolean isCeilingOfFailures() {
+        return trial.held() < byContention;
     }
 
     SlotLimit limit() {
         if (trial.held() < room()) {
-            return ceilingCause;
+            return isCeilingOfFailures() ? SlotLimit.FAILURES : SlotLimit.CONTENTION;
         }
         return room() == bound ? SlotLimit.BOUND : room() == byCpu ? SlotLimit.CPU : SlotLimit.HEAP;
     }
 
     boolean isContended() {
-        return byContention() < room();
+        return byContention < room();
     }
 
     /** The slots at the {@link #limit}. */
@@ -119,7 +120,7 @@ final class MeasuredSlots {
 
     /** Whether a connection pool has set the present ceiling. Hosts then see no more waits for it. */
     boolean areFittedToPool() {
-        return byPool == byContention();
+        return byPool == byContention;
     }
 
     boolean isOnTrial() {
@@ -147,7 +148,7 @@ final class MeasuredSlots {
         int enough = (int) Math.max(running, Math.round(worked / MARGIN));
         // Hosts see too few calls run just after a rise, so a test of the ceiling may only raise it.
         boolean isNew =
-                present() > byContention() ? running > byContention() : Math.max(FIRST, enough) < byContention() / 1.1;
+                present() > byContention ? running > byContention : Math.max(FIRST, enough) < byContention / 1.1;
         if (isNew && !areCallsOverdue()) {
             setCeiling(enough, SlotLimit.CONTENTION);
             byPool = trial.held();
@@ -171,7 +172,7 @@ final class MeasuredSlots {
             return;
         }
         removals.observe(latest, replicas)
-                .ifPresent(enough -> setCeiling(Math.min(enough, byContention()), SlotLimit.CONTENTION));
+                .ifPresent(enough -> setCeiling(Math.min(enough, byContention), SlotLimit.CONTENTION));
         fadeCeiling(latest, concurrency);
         if (!trial.isTrying() && latest.isSaturated() && !trial.measured().isSaturated()) {
             trial.measureAfter(0);
@@ -193,21 +194,28 @@ final class MeasuredSlots {
 
     /** Raises it by a quarter after each calm pause. Against contention, only calls count that come near it at their usual speed. */
     private void fadeCeiling(Window latest, double concurrency) {
-        boolean isOfFailures = ceilingCause == SlotLimit.FAILURES;
+        boolean isOfFailures = isCeilingOfFailures();
         boolean isRefuted = isOfFailures || (concurrency > trial.held() / 2.0 && !isSlower(latest, MARGIN));
         calmSeconds += latest.answers() > 0 && !latest.isSaturated() && isRefuted ? latest.seconds() : 0;
         if (trial.phase() == Trial.Phase.HOLD
                 && calmSeconds >= Math.max(trial.pause(), isOfFailures ? 0 : CONTENTION_FADE_SECONDS)) {
             calmSeconds = 0;
-            trial.move((int) Math.round(MARGIN * trial.held()));
+            int raised = (int) Math.round(MARGIN * trial.held());
+            byContention = isOfFailures ? byContention : raised;
+            trial.move(Math.min(raised, byContention));
             if (trial.held() >= bound) {
-                trial.lift();
+                liftCeilings();
             }
         }
     }
 
+    private void liftCeilings() {
+        byContention = Trial.NONE;
+        trial.lift();
+    }
+
     private void setCeiling(int slots, SlotLimit cause) {
-        ceilingCause = cause;
+        byContention = cause == SlotLimit.CONTENTION ? Math.max(FIRST, slots) : byContention;
         calmSeconds = 0;
         trial.hold(Math.max(FIRST, slots));
         trial.measureAfter(settlingSeconds(usual.unhinderedSeconds()));
@@ -234,8 +242,10 @@ final class MeasuredSlots {
             retreat();
         } else if (latest.answers() > latest.failures()) {
             alarm.accept((double) alarm.run().failures(), (double) alarm.run().ended());
-            if (ceilingCause == SlotLimit.FAILURES) {
+            if (isCeilingOfFailures() && byContention == Trial.NONE) {
                 trial.lift();
+            } else if (isCeilingOfFailures()) {
+                trial.move(byContention);
             }
         }
     }
@@ -245,9 +255,7 @@ final class MeasuredSlots {
     }
 
     private void retreat() {
-        setCeiling(
-                Math.min(lastWorked(), trial.held()),
-                lastWorked() < byContention() ? SlotLimit.FAILURES : SlotLimit.CONTENTION);
+        setCeiling(Math.min(lastWorked(), trial.held()), SlotLimit.FAILURES);
     }
 
     /** The slots stay as they are, and calls that run now do not count for the next verdict. */
@@ -267,7 +275,7 @@ final class MeasuredSlots {
         double served = concurrency / Math.max(1, slowdown);
         // A full pool keeps up its throughput, unlike a dependency that has become slower.
         boolean hasThroughputFallen = window.rate() < recentRate / MARGIN
-                || (byContention() != Trial.NONE && served * replicas < byContention() / HEADROOM);
+                || (byContention != Trial.NONE && served * replicas < byContention / HEADROOM);
         recentRate -= Math.expm1(-window.seconds() / UsualTime.RECENT_SECONDS) * (window.rate() - recentRate);
         worked = Math.max(served, worked * Math.pow(0.5, window.seconds() / WORKED_HALF_LIFE_SECONDS));
         boolean mayCut = trial.phase() != Trial.Phase.MORE;
@@ -296,8 +304,7 @@ final class MeasuredSlots {
         boolean hasCeiling = trial.held() != Trial.NONE;
         boolean isFailing = isSlow && window.failures() > window.answers() / 10;
         // One slot beyond a quota can fail a whole queue in an instant.
-        boolean isTestDue =
-                drainSeconds > 30 && !isFailing && trial.hasPaused(ceilingCause == SlotLimit.FAILURES ? 4 : 1);
+        boolean isTestDue = drainSeconds > 30 && !isFailing && trial.hasPaused(isCeilingOfFailures() ? 4 : 1);
         int fewer = (int) Math.max(FIRST, Math.ceil(concurrency * Math.max(1.1 / usual.slowdownOf(window), 0.5)));
         int more = (int)
                 Math.min(isTestDue ? room() : most(), present() * (isSlow || hasCeiling ? HEADROOM : 2 * HEADROOM));
@@ -322,7 +329,7 @@ final class MeasuredSlots {
         } else if (verdict == Verdict.INDEPENDENT) {
             usual.restartAt(change.quickerSeconds());
             if (tried > trial.held()) {
-                trial.lift();
+                liftCeilings();
             }
         }
         if (isRaise && tried <= trial.held() && !isSlower(window, SLOW)) {
