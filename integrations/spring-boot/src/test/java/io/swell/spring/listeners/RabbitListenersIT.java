@@ -30,6 +30,7 @@ import org.springframework.amqp.core.QueueBuilder;
 import org.springframework.amqp.rabbit.annotation.Queue;
 import org.springframework.amqp.rabbit.annotation.RabbitHandler;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
+import org.springframework.amqp.rabbit.core.RabbitAdmin;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
 import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
@@ -115,8 +116,10 @@ final class RabbitListenersIT extends ListenerChecks<RabbitServer> {
 
             assertThat(due).isEmpty();
             assertThat(node.ended).doesNotHaveDuplicates().hasSizeLessThan(sent.size());
-            await().until(() ->
-                    broker().admin().getQueueInfo(queue).getMessageCount() == sent.size() - node.ended.size());
+            // The type of QueueInformation's count differs between Spring Boot 3 and 4.
+            await().until(() -> broker().admin().getQueueProperties(queue).get(RabbitAdmin.QUEUE_MESSAGE_COUNT)
+                            instanceof Number waiting
+                    && waiting.intValue() == sent.size() - node.ended.size());
         }
     }
 
